@@ -87,6 +87,10 @@ public interface ReplicatedStore extends AutoCloseable {
    * too, so its threads also do the work of large ranges. What it refuses is done as for {@link
    * #async()}. For a server that has threads of its own. A store that cannot do this returns {@link
    * #async()}.
+   *
+   * <p>If {@code executor} runs a task in place, that is on a thread which the whole member depends
+   * on, such as the one that applies changes. What depends on the future must then be short, and
+   * never wait, least of all for this store.
    */
   default AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");

@@ -18,6 +18,7 @@ import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.Peers;
 import io.replistore.raft.internal.transport.RemoteMember;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** What a member says to the others, and hears from them. */
@@ -27,7 +28,6 @@ final class MemberConnections implements AutoCloseable {
   private final OfferedSnapshots offers = new OfferedSnapshots();
   private final RaftRequests incoming;
   private final Peers peers;
-  private final boolean hasOwnThread;
 
   /** Handles messages on the thread of the network; null if it must not. */
   private volatile @Nullable JRaftNode direct;
@@ -63,7 +63,6 @@ final class MemberConnections implements AutoCloseable {
             config.bindPort());
     peers =
         Peers.open(network, local, new Addresses(members.addresses()), incoming, threads.ticker());
-    hasOwnThread = !network.isShared();
   }
 
   Peers peers() {
@@ -83,8 +82,10 @@ final class MemberConnections implements AutoCloseable {
 
   /** From now on {@code node} hears what the others send. */
   void connect(JRaftNode node) {
-    if (hasOwnThread) {
+    Optional<Executor> network = peers.ownThread();
+    if (network.isPresent()) {
       incoming.handleAtOnceBy(node::handleAtOnce);
+      node.proposeOn(network.get());
       direct = node;
     }
     incoming.connect(node.service());

@@ -237,8 +237,10 @@ public final class RaftStateMachine extends StateMachineAdapter {
   /** Each by itself, so that one that fails does not keep the others from being told. */
   private void answer(List<Awaited> answered, List<Outcome> outcomes) {
     for (Awaited one : answered) {
-      Tasks.executeOrRun(
-          executors.completer(), () -> one.proposer.onApplied(outcomes.subList(one.from, one.to)));
+      List<Outcome> own = outcomes.subList(one.from, one.to);
+      if (!one.proposer.onAppliedAtOnce(own)) {
+        Tasks.executeOrRun(executors.completer(), () -> one.proposer.onApplied(own));
+      }
     }
   }
 

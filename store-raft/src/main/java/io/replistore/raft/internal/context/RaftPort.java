@@ -59,6 +59,15 @@ public interface RaftPort {
     void onApplied(List<Outcome> outcomes);
 
     /**
+     * The same on the apply thread, if it is less work than to wake another one.
+     *
+     * @return false if nothing was done, so that {@link #onApplied} has to follow
+     */
+    default boolean onAppliedAtOnce(List<Outcome> outcomes) {
+      return false;
+    }
+
+    /**
      * The entry is certainly not in the log.
      *
      * @param failure the failure to report; null if the proposal should be repeated, because the

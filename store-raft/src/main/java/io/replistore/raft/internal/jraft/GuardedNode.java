@@ -26,12 +26,15 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A node of the Raft implementation with stricter rules for votes and linearizable reads. */
@@ -128,18 +131,45 @@ public final class GuardedNode extends NodeImpl {
 
   @Override
   public void apply(Task task) {
-    if (!isTaken(task)) {
+    handOver(task, this::enqueue);
+  }
+
+  /** As {@link #apply}, but appends and sends it on this thread if nothing is to be waited for. */
+  void applyAtOnce(Task task) {
+    try {
+      handOver(task, this::appendOrEnqueue);
+    } catch (RuntimeException | Error e) {
+      FailStop.stop(this, e);
+    }
+  }
+
+  private void appendOrEnqueue(Task task) {
+    if (!DirectAppend.tryAppend(this, writeLock, task)) {
+      enqueue(task);
+    }
+  }
+
+  private void enqueue(Task task) {
+    try {
+      super.apply(task);
+    } catch (IllegalStateException e) {
+      // The node is shutting down, and has called the closure.
+    }
+  }
+
+  private void handOver(Task task, Consumer<Task> way) {
+    if (!isTaken(task, way)) {
       task.getDone().run(new Status(RaftError.ENODESHUTDOWN, "Node is shutting down."));
     }
   }
 
-  private boolean isTaken(Task task) {
+  private boolean isTaken(Task task, Consumer<Task> way) {
     tasks.readLock().lock();
     try {
       if (isRefusingTasks) {
         return false;
       }
-      super.apply(task);
+      way.accept(task);
       return true;
     } finally {
       tasks.readLock().unlock();
@@ -224,9 +254,14 @@ public final class GuardedNode extends NodeImpl {
    * disk, and a heartbeat to that member would wait for it.
    */
   private boolean isSending() {
+    return replicators().stream().anyMatch(ThreadId::isLocked);
+  }
+
+  /** One for each member that this one leads. */
+  @SuppressWarnings("unchecked")
+  Collection<ThreadId> replicators() {
     Object replicators = Internals.read(Internals.read(this, "replicatorGroup"), "replicatorMap");
-    return replicators instanceof Map<?, ?> all
-        && all.values().stream().anyMatch(one -> one instanceof ThreadId id && id.isLocked());
+    return replicators == null ? List.of() : ((Map<PeerId, ThreadId>) replicators).values();
   }
 
   private static boolean isConfirmation(Message answer) {

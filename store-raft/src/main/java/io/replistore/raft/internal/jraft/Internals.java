@@ -33,6 +33,7 @@ public final class Internals {
               NodeImpl.class,
               Set.of(
                   "applyDisruptor",
+                  "applyQueue",
                   "ballotBox",
                   "currTerm",
                   "electionTimer",
@@ -64,7 +65,7 @@ public final class Internals {
           entry(ThreadId.class, Set.of("lock")));
 
   /** By class and name; some are read for each request. */
-  private static final Map<String, Field> FOUND = new ConcurrentHashMap<>();
+  private static final Map<Class<?>, Map<String, Field>> FOUND = new ConcurrentHashMap<>();
 
   private Internals() {}
 
@@ -78,7 +79,10 @@ public final class Internals {
       return null;
     }
     Class<?> type = owner.getClass();
-    Field field = FOUND.computeIfAbsent(type.getName() + "." + name, key -> find(type, name));
+    Field field =
+        FOUND
+            .computeIfAbsent(type, key -> new ConcurrentHashMap<>())
+            .computeIfAbsent(name, key -> find(type, name));
     try {
       return field.get(owner);
     } catch (IllegalAccessException e) {

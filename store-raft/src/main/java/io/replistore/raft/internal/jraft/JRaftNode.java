@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.threads.Tasks;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -14,6 +15,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
@@ -48,6 +50,7 @@ public final class JRaftNode implements AutoCloseable {
   private final FixedThreadsExecutorGroup appendExecutors;
   private final RaftTimers timers;
   private volatile @Nullable NodeParts parts;
+  private volatile @Nullable Executor network;
 
   /**
    * What a node works with.
@@ -205,6 +208,19 @@ public final class JRaftNode implements AutoCloseable {
   /** Whether the node leads, as far as it knows. The state machine learns of changes later. */
   boolean isLeading() {
     return node.isLeader(false);
+  }
+
+  /** Has proposals appended and sent on {@code network}, the thread that writes to connections. */
+  public void proposeOn(Executor network) {
+    this.network = network;
+  }
+
+  /** Hands {@code task} to the log, after all that came before. Never blocks. */
+  void propose(Task task) {
+    Executor sender = network;
+    if (sender == null || !Tasks.isTaken(sender, () -> node.applyAtOnce(task))) {
+      node.apply(task);
+    }
   }
 
   /** See {@link GuardedNode#handleAtOnce}. */

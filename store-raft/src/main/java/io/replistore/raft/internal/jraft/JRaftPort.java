@@ -54,12 +54,7 @@ public final class JRaftPort implements RaftPort {
     }
     proposed.incrementAndGet();
     ByteBuffer data = ByteBuffer.wrap(entry);
-    Task task = new Task(data, new ProposalClosure(data, listener), term);
-    try {
-      target.node().apply(task);
-    } catch (IllegalStateException e) {
-      // The node is shutting down, and has called the closure.
-    }
+    target.propose(new Task(data, new ProposalClosure(data, listener), term));
   }
 
   @Override

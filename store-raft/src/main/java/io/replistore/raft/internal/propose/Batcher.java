@@ -107,6 +107,14 @@ final class Batcher<T extends Batcher.Item<T>> {
      * back.
      */
     default void expect(int callers) {}
+
+    /**
+     * Ends it if it has a single item and no others wait, which takes no time; returns whether it
+     * did. Whoever is told afterwards finds the way free.
+     */
+    default boolean endIfAlone() {
+      return false;
+    }
   }
 
   /**
@@ -231,6 +239,15 @@ final class Batcher<T extends Batcher.Item<T>> {
       // A single one has nobody to go with.
       if (callers > 1 || (callers == 1 && waitingCount() > 0)) {
         regrouping.await(callers, () -> came - cameBefore);
+      }
+    }
+
+    @Override
+    public boolean endIfAlone() {
+      synchronized (waiting) {
+        boolean isAlone = batch.size() == 1 && waiting.isEmpty();
+        isOver |= isAlone;
+        return isAlone;
       }
     }
 

@@ -139,15 +139,20 @@ final class ForwardQueue {
         call(batch)
             .whenComplete(
                 (answer, error) -> {
-                  Untold one = new Untold(trip);
-                  untold.add(one);
                   if (answer instanceof RpcCodec.Answer.Done) {
                     distance.onAnswer(batch.get(0).leader, sentAt);
                     trip.expect(batch.size());
                   }
+                  Runnable end = trip.endIfAlone() ? () -> {} : untold(trip)::end;
                   CompletableFuture<?> unusedToo =
-                      told(batch, answer, error).whenComplete((none, failure) -> one.end());
+                      told(batch, answer, error).whenComplete((none, failure) -> end.run());
                 });
+  }
+
+  private Untold untold(Batcher.Trip trip) {
+    Untold one = new Untold(trip);
+    untold.add(one);
+    return one;
   }
 
   /** Each command has a deadline of its own here; the leader gets the last of them. */

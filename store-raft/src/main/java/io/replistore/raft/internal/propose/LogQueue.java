@@ -111,6 +111,15 @@ final class LogQueue {
     }
 
     @Override
+    public boolean onAppliedAtOnce(List<Outcome> outcomes) {
+      boolean isAlone = trip.endIfAlone();
+      if (isAlone) {
+        tellListeners(listener -> listener.onApplied(outcomes.get(0)));
+      }
+      return isAlone;
+    }
+
+    @Override
     public void onNotProposed(@Nullable StoreException failure) {
       tell(listener -> listener.onNotProposed(failure));
     }
@@ -121,10 +130,14 @@ final class LogQueue {
     }
 
     private void tell(Consumer<Listener> result) {
+      tellListeners(result);
+      ListenerCall.run("the next entry of the log", trip::end);
+    }
+
+    private void tellListeners(Consumer<Listener> result) {
       for (Waiting one : commands) {
         ListenerCall.run("the listener of a change", () -> result.accept(one.listener));
       }
-      ListenerCall.run("the next entry of the log", trip::end);
     }
   }
 }

@@ -29,7 +29,7 @@ public final class RaftRequests implements RequestHandler {
   private static final int FILE_BYTES_MAX = 4 << 20;
 
   /** Longer messages are not read on the thread of the network. */
-  private static final int AT_ONCE_BYTES_MAX = 64 << 10;
+  static final int AT_ONCE_BYTES_MAX = 64 << 10;
 
   private final String group;
   private final Members members;
@@ -43,7 +43,9 @@ public final class RaftRequests implements RequestHandler {
   private volatile String self = "";
 
   private volatile @Nullable RaftServerService node;
-  private volatile AtOnce atOnce = (term, handling) -> false;
+
+  /** Null if the thread of the network must not handle anything. */
+  private volatile @Nullable AtOnce atOnce;
 
   /**
    * Where requests are handled.
@@ -97,22 +99,32 @@ public final class RaftRequests implements RequestHandler {
     atOnce = runner;
   }
 
-  /** Entries and heartbeats, and questions for the commit index. Votes are written down. */
+  /**
+   * Entries and heartbeats, questions for the commit index, and the changes and renewals of callers
+   * at other members. Votes are written down.
+   */
   @Override
   public boolean handleAtOnce(int type, byte[] body, Reply reply) {
     RaftServerService running = node;
-    boolean isQuick = type == MessageType.APPEND || type == MessageType.READ_INDEX;
+    AtOnce runner = atOnce;
     // A founding that is not certain may have to be written down as well.
-    if (!isQuick
-        || running == null
+    if (running == null
+        || runner == null
         || body.length > AT_ONCE_BYTES_MAX
         || !founding.own().isCertain()) {
+      return false;
+    }
+    if (type == MessageType.CALL_WITH_HEADER && RpcCodec.isQuick(body, MessageHeader.LENGTH)) {
+      answer(type, body, reply);
+      return true;
+    }
+    if (type != MessageType.APPEND && type != MessageType.READ_INDEX) {
       return false;
     }
     MessageType known = MessageType.of(type).orElseThrow();
     try {
       Message request = known.parseRequest(body);
-      return atOnce.run(termOf(request), () -> handleUnlessClosing(running, request, known, reply));
+      return runner.run(termOf(request), () -> handleUnlessClosing(running, request, known, reply));
     } catch (InvalidProtocolBufferException e) {
       return false; // refused when it is handled
     }

@@ -117,7 +117,21 @@ public final class RpcCalls implements LeaderCalls {
 
     @Override
     public void onAnswer(int type, byte[] body) {
-      Tasks.executeOrRun(listening, () -> read(type, body));
+      if (isReadAtOnce(body)) {
+        read(type, body);
+      } else {
+        Tasks.executeOrRun(listening, () -> read(type, body));
+      }
+    }
+
+    /** Whether the thread of the network reads {@code answer} itself. */
+    private boolean isReadAtOnce(byte[] answer) {
+      Peers connected = peers;
+      return question.kind().isQuick()
+          && answer.length <= RaftRequests.AT_ONCE_BYTES_MAX
+          && connected != null
+          && connected.ownThread().isPresent()
+          && others.guard().own().isCertain();
     }
 
     @Override

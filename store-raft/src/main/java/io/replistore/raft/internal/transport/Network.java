@@ -14,11 +14,6 @@ public interface Network {
    */
   NetworkPort open(LocalMember local, Acceptor acceptor);
 
-  /** Whether members share its threads, so that none of them may do its own work there. */
-  default boolean isShared() {
-    return true;
-  }
-
   /** What has gone through it so far; nothing if that is not counted. */
   default PeerTraffic traffic() {
     return PeerTraffic.NONE;

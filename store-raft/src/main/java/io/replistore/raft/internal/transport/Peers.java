@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -126,6 +127,11 @@ public final class Peers implements AutoCloseable {
 
   private PeerLink newLink(String member) {
     return new PeerLink(port, member, addresses, ticker);
+  }
+
+  /** See {@link NetworkPort#ownThread}. */
+  public Optional<Executor> ownThread() {
+    return port.ownThread();
   }
 
   /** Closes the connection to a member, if there is one. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Encodes requests between members, and their answers. */
 public final class RpcCodec {
@@ -87,6 +88,14 @@ public final class RpcCodec {
         default -> false;
       };
     }
+
+    /**
+     * Whether it waits for nobody to take such a question, or its answer, so that the thread of the
+     * network may do it.
+     */
+    public boolean isQuick() {
+      return this == PROPOSE || this == PROPOSE_ALL || this == KEEP_ALIVE;
+    }
   }
 
   /**
@@ -136,14 +145,23 @@ public final class RpcCodec {
 
   /** Whether the question in {@code message} from {@code start} on is urgent, if it is one. */
   public static boolean isUrgent(byte[] message, int start) {
+    return kindOf(message, start).filter(Kind::isUrgent).isPresent();
+  }
+
+  /** Whether the question in {@code message} from {@code start} on is quick, if it is one. */
+  public static boolean isQuick(byte[] message, int start) {
+    return kindOf(message, start).filter(Kind::isQuick).isPresent();
+  }
+
+  private static Optional<Kind> kindOf(byte[] message, int start) {
     try {
       HessianReader in = new HessianReader(message, start);
       in.expectVersion("question format", FORMAT);
       String unusedCluster = in.takeString("cluster");
       String unusedTarget = in.takeString("target");
-      return KIND.read(in).isUrgent();
+      return Optional.of(KIND.read(in));
     } catch (CorruptionException e) {
-      return false; // whoever handles it says what is wrong
+      return Optional.empty(); // whoever handles it says what is wrong
     }
   }
 

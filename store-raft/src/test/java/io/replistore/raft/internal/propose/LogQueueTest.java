@@ -75,6 +75,42 @@ class LogQueueTest {
     assertThat(port.proposals).hasSize(2);
   }
 
+  @Test
+  void onAppliedAtOnce_singleCommandAndNoneWaits_isToldAndLeavesTheWayFree() {
+    add("only");
+
+    assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).isTrue();
+
+    assertThat(told).containsExactly("only");
+    add("next");
+    assertThat(port.proposals).hasSize(2);
+  }
+
+  @Test
+  void onAppliedAtOnce_thereIsMoreToDo_leavesItToAnotherThread() {
+    add("first");
+    add("second", "third");
+    assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).as("others wait").isFalse();
+    assertThat(told).isEmpty();
+
+    port.lastProposal().applied(ProposerFixture.OUTCOME);
+    assertThat(isToldAtOnce(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME)).isFalse();
+    assertThat(told).containsExactly("first");
+  }
+
+  /** What follows such a command may change the members, and wait for the node. */
+  @Test
+  void onAppliedAtOnce_commandOfTheMemberItself_leavesItToAnotherThread() {
+    log.addAlone(COMMAND, 1, new Noting("own", told));
+
+    assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).isFalse();
+    assertThat(told).isEmpty();
+  }
+
+  private boolean isToldAtOnce(Outcome... outcomes) {
+    return port.lastProposal().listener().onAppliedAtOnce(List.of(outcomes));
+  }
+
   /** Raft tells of all entries in one loop when the leader gives up. */
   @Test
   void onUnknown_listenersFail_nothingIsThrown() {

@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -354,6 +355,30 @@ class RaftRequestsTest {
     assertThat(all(PEER).stream().map(this::handleAtOnce))
         .containsExactly(List.of(), List.of("answer 2"), List.of(), List.of(), List.of("answer 0"));
     assertThat(handleAtOnce(append(PEER).toBuilder().setTerm(term + 1).build())).isEmpty();
+  }
+
+  @Test
+  void handleAtOnce_questions_takesShortChangesAndRenewalsOnly() {
+    requests.connect(new FakeNode());
+    founding.onCommitted(7);
+    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, 1)).as("a shared thread").isFalse();
+
+    requests.handleAtOnceBy((term, handling) -> false);
+
+    assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> isAnsweredAtOnce(kind, 1)))
+        .containsExactlyInAnyOrder(
+            RpcCodec.Kind.PROPOSE, RpcCodec.Kind.PROPOSE_ALL, RpcCodec.Kind.KEEP_ALIVE);
+    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, RaftRequests.AT_ONCE_BYTES_MAX)).isFalse();
+  }
+
+  private boolean isAnsweredAtOnce(RpcCodec.Kind kind, int payloadBytes) {
+    RpcCodec.Question question =
+        new RpcCodec.Question("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
+    byte[] body = new MessageHeader(founding.own(), true, 1, 0).before(RpcCodec.encode(question));
+    Replies replies = new Replies();
+    boolean isHandled = requests.handleAtOnce(MessageType.CALL_WITH_HEADER, body, replies);
+    assertThat(replies.replies).hasSize(isHandled ? 1 : 0);
+    return isHandled;
   }
 
   @Test

@@ -1002,6 +1002,35 @@ public class Replicator implements ThreadId.OnError {
         }
     }
 
+    /**
+     * Mended: the log wakes a replicator on a thread of a pool, which takes longer than to send a short entry. If this
+     * returns true, the replicator has sent all there is, and the log does not wake it any more: the caller must call
+     * {@link #wake}.
+     */
+    public static boolean takeOverWaking(final ThreadId id) {
+        final Replicator r = id.isLocked() ? null : (Replicator) id.lock();
+        if (r == null) {
+            return false;
+        }
+        try {
+            return r.waitId > 0 && r.getNextSendIndex() > r.options.getLogManager().getLastLogIndex()
+                   && r.options.getLogManager().removeWaiter(r.waitId);
+        } finally {
+            id.unlock();
+        }
+    }
+
+    /**
+     * Mended: see {@link #takeOverWaking}. Sends what is new, on this thread unless another one is just sending.
+     */
+    public static void wake(final ThreadId id) {
+        if (id.isLocked()) {
+            RpcUtils.runInThread(() -> continueSending(id, 0));
+        } else {
+            continueSending(id, 0);
+        }
+    }
+
     static boolean continueSending(final ThreadId id, final int errCode) {
         if (id == null) {
             //It was destroyed already

@@ -35,11 +35,6 @@ public final class TcpNetwork implements Network {
   }
 
   @Override
-  public boolean isShared() {
-    return false;
-  }
-
-  @Override
   public PeerTraffic traffic() {
     return counts.total();
   }

@@ -20,6 +20,7 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** The listening address of one member, and its connections. */
@@ -154,6 +155,11 @@ final class TcpPort implements NetworkPort {
     if (!closed) {
       dialer.connect(to, listener);
     }
+  }
+
+  @Override
+  public Optional<Executor> ownThread() {
+    return Optional.of(threads.loop());
   }
 
   @Override

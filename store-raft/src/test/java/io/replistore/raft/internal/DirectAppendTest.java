@@ -1,0 +1,129 @@
+package io.replistore.raft.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.MemoryExhaustedException;
+import io.replistore.api.kv.PutResult;
+import io.replistore.core.LoopbackPorts;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.jraft.Internals;
+import io.replistore.raft.internal.jraft.JRaftNode;
+import io.replistore.raft.shaded.disruptor.RingBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.Lock;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which thread of a leader on a real network appends to its log. */
+class DirectAppendTest {
+  private static final String NETWORK = "replistore-a-network";
+  private static final String LONG = "v".repeat(200_000);
+
+  @TempDir Path directory;
+
+  private final List<String> appenders = new CopyOnWriteArrayList<>();
+  private ReplicatedStore store;
+  private JRaftNode node;
+
+  @BeforeEach
+  void open() {
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("direct-append")
+            .self("a", "127.0.0.1:" + LoopbackPorts.free(1).get(0))
+            .requestTimeout(Duration.ofMinutes(1))
+            .dataDirectory(directory)
+            .build();
+    RaftMember member = RaftMember.open(config, MemberEnvironment.real(config));
+    store = member.store();
+    store.kv().put("k", "first");
+    node = member.node().get();
+    node.parts()
+        .log()
+        .addLastLogIndexListener(index -> appenders.add(Thread.currentThread().getName()));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  /** Not each of them, as timers take the lock of the node now and then. */
+  @Test
+  void put_short_isAppendedByTheThreadThatSendsIt() {
+    await()
+        .untilAsserted(
+            () -> {
+              store.kv().put("k", "v");
+              assertThat(appenders).contains(NETWORK);
+            });
+  }
+
+  @Test
+  void put_long_isLeftToTheThreadOfTheNode() {
+    store.kv().put("k", LONG);
+
+    assertThat(appenders).last().asString().contains("NodeImpl");
+  }
+
+  @Test
+  void put_nodeIsLocked_waitsInItsQueueAndNotOnTheNetwork() {
+    Lock lock = (Lock) Internals.read(node.node(), "writeLock");
+    Object queue = Internals.read(node.node(), "applyQueue");
+    CompletableFuture<PutResult> put;
+    lock.lock();
+    try {
+      long before = ((RingBuffer<?>) queue).getCursor();
+      put = store.async().kv().put("k", "v");
+      await().until(() -> ((RingBuffer<?>) queue).getCursor() > before);
+      assertThat(put).isNotDone();
+    } finally {
+      lock.unlock();
+    }
+
+    assertThat(put.join().revision()).isEqualTo(store.kv().get("k").revision());
+  }
+
+  @Test
+  void put_shortOnesBehindLongOnes_doNotOvertake() {
+    List<CompletableFuture<PutResult>> puts =
+        IntStream.range(0, 60)
+            .mapToObj(i -> store.async().kv().put("k", i % 2 == 0 ? LONG : "v"))
+            .toList();
+
+    assertThat(puts.stream().map(put -> put.join().revision().value()).toList()).isSorted();
+  }
+
+  /** The entry was counted, but would never be written. */
+  @Test
+  void put_noMemoryToAppendIt_memberStops() {
+    node.parts()
+        .log()
+        .addLastLogIndexListener(
+            index -> {
+              if (Thread.currentThread().getName().equals(NETWORK)) {
+                throw new OutOfMemoryError("on purpose");
+              }
+            });
+
+    await()
+        .until(
+            () -> {
+              var unused = store.async().kv().put("k", "next");
+              return store.status().role() == Role.STOPPED;
+            });
+    assertThatThrownBy(() -> store.kv().put("k", "later"))
+        .isInstanceOf(MemoryExhaustedException.class);
+  }
+}
