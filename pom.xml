@@ -85,6 +85,7 @@
     <jmh.version>1.37</jmh.version>
 
     <!-- Plugins. -->
+    <antrun-plugin.version>3.2.0</antrun-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
@@ -109,6 +110,12 @@
     <surefire-plugin.version>3.6.1</surefire-plugin.version>
 
     <release.url>https://example.org/replistore</release.url>
+
+    <!-- What store-server runs with, as a program and in benchmarks. The optimizing compiler then
+         copies only small methods into their callers, and at most four levels deep.
+         Otherwise it compiles the long chains of calls in Netty and gRPC again for each link, and
+         takes three times as long. -->
+    <server.jvm.args>-XX:FreqInlineSize=35 -XX:InlineSmallCode=400 -XX:MaxInlineLevel=4</server.jvm.args>
 
     <!-- `exec:java` on the command line runs on every module of the reactor and wants a main class
          in each; only store-examples sets skip to false. -->

@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   A member with a gateway as a program. There are two jars: the ordinary one names what it needs, for tools that fetch
-  that themselves; the one with the classifier `runnable` has everything in it, for java -jar.
+  that themselves; the one with the classifier `runnable` has everything in it, for java -jar. A script
+  and that jar together are the program target/store-server.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -19,6 +20,7 @@
     <!-- Where npm has installed one of them. -->
     <test.node.modules/>
     <main.class>io.replistore.server.Main</main.class>
+    <program>${project.build.directory}/store-server</program>
   </properties>
 
   <dependencies>
@@ -162,6 +164,46 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>program</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="src/main/sh/store-server.sh" tofile="${program}.sh" overwrite="true">
+                  <filterset>
+                    <filter token="options" value="${server.jvm.args}" />
+                  </filterset>
+                </copy>
+                <!-- A new file, as the old one may be running. -->
+                <delete file="${program}" />
+                <concat destfile="${program}" binary="true">
+                  <file file="${program}.sh" />
+                  <file file="${project.build.directory}/${project.build.finalName}-runnable.jar" />
+                </concat>
+                <delete file="${program}.sh" />
+                <chmod file="${program}" perm="a+x" />
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <replistore.program>${program}</replistore.program>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

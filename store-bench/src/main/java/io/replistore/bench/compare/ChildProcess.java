@@ -34,17 +34,18 @@ final class ChildProcess implements AutoCloseable {
   /** Starts a class that ends with its input, with the JVM, options and classes of this process. */
   static ChildProcess java(Class<?> main, List<String> args) throws IOException {
     return new ChildProcess(
-        new ProcessBuilder(javaCommand(main, args))
+        new ProcessBuilder(javaCommand(List.of(), main, args))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start(),
         true);
   }
 
-  /** How to start a class with the JVM, options and classes of this process. */
-  static List<String> javaCommand(Class<?> main, List<String> args) {
+  /** How to start a class with the JVM, options and classes of this process, and {@code more}. */
+  static List<String> javaCommand(List<String> more, Class<?> main, List<String> args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(more);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(args);
     return command;

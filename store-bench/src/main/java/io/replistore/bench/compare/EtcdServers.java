@@ -41,9 +41,14 @@ final class EtcdServers implements AutoCloseable {
             Stream.concat(Stream.of(binary().orElseThrow().toString()), flags.stream()).toList());
   }
 
-  /** Starts members of Replistore in the same way. */
+  /** Starts members of Replistore in the same way, with the options that its program has. */
   static EtcdServers replistore(Place place, int size) throws IOException {
-    return new EtcdServers(place, size, flags -> ChildProcess.javaCommand(Main.class, flags));
+    List<String> options =
+        Arrays.stream(System.getProperty("server.jvm.args", "").split(" ", -1))
+            .filter(option -> !option.isEmpty())
+            .toList();
+    return new EtcdServers(
+        place, size, flags -> ChildProcess.javaCommand(options, Main.class, flags));
   }
 
   /** Where the program is: as the property {@code etcd} says, or on the path. */

@@ -11,12 +11,12 @@ public final class Main {
       """
       Serves clients of etcd v3 from a store of this process.
 
-        java -jar store-server.jar --name a --data-dir data/a \\
+        store-server --name a --data-dir data/a \\
             --listen-client-urls http://127.0.0.1:2379
 
       Flags, variables (ETCD_*) and the configuration file are those of etcd 3.6.
       With --console, a browser can look at the store: http://127.0.0.1:2379/console/
-      java -jar store-server.jar ctl --help tells of the client.
+      store-server ctl --help tells of the client.
       """;
 
   private Main() {}

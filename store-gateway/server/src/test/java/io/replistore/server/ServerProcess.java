@@ -28,14 +28,24 @@ final class ServerProcess implements AutoCloseable {
    * @param scheme how clients come: http or https
    */
   static ServerProcess start(Path directory, String scheme, String... flags) throws IOException {
+    ProcessBuilder java =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Main.class.getName());
+    return start(java, directory, scheme, flags);
+  }
+
+  /** The same by {@code program}, which gets the flags. */
+  static ServerProcess start(ProcessBuilder program, Path directory, String scheme, String... flags)
+      throws IOException {
     List<Integer> ports = LoopbackPorts.free(2);
     String peer = "http://127.0.0.1:" + ports.get(0);
     String client = scheme + "://127.0.0.1:" + ports.get(1);
     Path output = directory.resolve("output");
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:TieredStopAtLevel=1");
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+    List<String> command = new ArrayList<>(program.command());
     command.add("--name=a");
     command.add("--data-dir=" + directory.resolve("data"));
     command.add("--listen-peer-urls=" + peer);
@@ -45,10 +55,7 @@ final class ServerProcess implements AutoCloseable {
     command.add("--advertise-client-urls=" + client);
     Stream.of(flags).forEach(command::add);
     Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+        program.command(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
     ServerProcess started = new ServerProcess(process, output, ports.get(1));
     await().until(() -> started.output().contains("ready to serve") || !process.isAlive());
     return started;

@@ -1,0 +1,17 @@
+#!/bin/sh
+# The beginning of the program store-server. The rest of it is the runnable jar, which cannot give
+# options to its own JVM.
+#
+#   JAVA_HOME  where Java is; otherwise it is looked for on the path
+#   JAVA_OPTS  further options of the JVM, separated by blanks; they overrule those below
+
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+if ! command -v "$java" >/dev/null; then
+  echo "error: there is no $java: install Java 17 or later, or say in JAVA_HOME where it is" >&2
+  exit 1
+fi
+
+# Options are split into words, but are no patterns for the names of files.
+set -f
+# Java takes the place of the shell, so that it gets the signals.
+exec "$java" @options@ ${JAVA_OPTS:-} -jar "$0" "$@"

@@ -1,0 +1,73 @@
+package io.replistore.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The program as the build leaves it: a script and the jar in one file. */
+@DisabledOnOs(OS.WINDOWS)
+class ProgramIT {
+  private static final Path BUILT = Path.of(System.getProperty("replistore.program"));
+
+  @TempDir Path directory;
+
+  private record Result(int status, String output) {}
+
+  private static ProcessBuilder program(Path file, String... arguments) {
+    ProcessBuilder program = new ProcessBuilder(file.toString()).redirectErrorStream(true);
+    program.command().addAll(List.of(arguments));
+    program.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    program.environment().remove("JAVA_OPTS");
+    return program;
+  }
+
+  private static Result run(ProcessBuilder program) throws IOException, InterruptedException {
+    Process process = program.start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new Result(process.waitFor(), output);
+  }
+
+  @Test
+  void start_copiedElsewhereAsEtcd_servesAndEndsOnASignal() throws Exception {
+    Path folder = Files.createDirectory(directory.resolve("my programs"));
+    Path etcd = Files.copy(BUILT, folder.resolve("etcd"), COPY_ATTRIBUTES);
+
+    try (ServerProcess server = ServerProcess.start(program(etcd), directory, "http")) {
+      String endpoints = "--endpoints=127.0.0.1:" + server.clientPort();
+      run(program(etcd, "ctl", endpoints, "put", "k", "two  words, * and $HOME"));
+
+      assertThat(run(program(etcd, "ctl", endpoints, "get", "k")))
+          .isEqualTo(new Result(0, "k\ntwo  words, * and $HOME\n"));
+      assertThat(server.stop()).isZero();
+    }
+  }
+
+  @Test
+  void start_withOptionsOfTheUser_theyOverruleItsOwn() throws Exception {
+    ProcessBuilder program = program(BUILT, "--version");
+    program.environment().put("JAVA_OPTS", "-XX:MaxInlineLevel=9  -XX:+PrintCommandLineFlags");
+
+    assertThat(run(program).output())
+        .contains("-XX:FreqInlineSize=", "-XX:MaxInlineLevel=9", "etcd Version: 3.6");
+  }
+
+  @Test
+  void start_noJava_saysWhatToDo() throws Exception {
+    ProcessBuilder program = program(BUILT, "--version");
+    program.environment().put("JAVA_HOME", directory.toString());
+
+    Result result = run(program);
+
+    assertThat(result.status()).isEqualTo(1);
+    assertThat(result.output()).contains(directory + "/bin/java", "JAVA_HOME");
+  }
+}
