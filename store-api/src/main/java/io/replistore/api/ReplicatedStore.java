@@ -88,9 +88,9 @@ public interface ReplicatedStore extends AutoCloseable {
    * #async()}. For a server that has threads of its own. A store that cannot do this returns {@link
    * #async()}.
    *
-   * <p>If {@code executor} runs a task in place, that is on a thread which the whole member depends
-   * on, such as the one that applies changes. What depends on the future must then be short, and
-   * never wait, least of all for this store.
+   * <p>{@code executor} is called on threads that the whole member depends on, such as the one that
+   * applies changes, so it must not block. If it runs a task in place, what depends on the future
+   * must be short, and never wait, least of all for this store.
    */
   default AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");

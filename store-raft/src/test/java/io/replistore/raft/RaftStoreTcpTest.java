@@ -6,16 +6,21 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +48,31 @@ class RaftStoreTcpTest {
 
       assertThat(store.kv().get("k").utf8()).isEqualTo("1");
       assertThat(store.kv().put("k", "2").revision().value()).isEqualTo(3);
+    }
+  }
+
+  /** The thread of the network handles the short ones itself, and leaves the others to pools. */
+  @Test
+  void put_shortAndLongAtAllMembersAtOnce_eachIsMadeOnceAndHasItsOwnAnswer() {
+    try (TcpCluster cluster = TcpCluster.open(root, 3)) {
+      Map<String, CompletableFuture<PutResult>> puts = new HashMap<>();
+      for (int i = 0; i < 90; i++) {
+        ReplicatedStore store = cluster.all().get(i % 3);
+        puts.put("k" + i, store.async().kv().put("k" + i, "v".repeat(i % 4 == 0 ? 150_000 : 1)));
+        if (i % 5 == 0) {
+          puts.get("k" + i).join();
+        }
+      }
+
+      for (ReplicatedStore store : cluster.all()) {
+        puts.forEach(
+            (key, put) -> {
+              Revision revision = put.join().revision();
+              KeyValue stored = store.kv().get(key).find().orElseThrow();
+              assertThat(stored.modRevision()).isEqualTo(revision);
+              assertThat(stored.version()).isEqualTo(1);
+            });
+      }
     }
   }
 

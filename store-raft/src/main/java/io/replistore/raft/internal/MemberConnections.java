@@ -85,7 +85,7 @@ final class MemberConnections implements AutoCloseable {
     Optional<Executor> network = peers.ownThread();
     if (network.isPresent()) {
       incoming.handleAtOnceBy(node::handleAtOnce);
-      node.proposeOn(network.get());
+      node.appendAtOnceBy(network.get());
       direct = node;
     }
     incoming.connect(node.service());

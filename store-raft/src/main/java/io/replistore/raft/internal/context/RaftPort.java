@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Access to the Raft node of this member for proposals and reads. No call blocks. */
 public interface RaftPort {
   /**
-   * Hands an entry to the log, if this member leads in {@code term}. Exactly one call of {@code
-   * listener} follows, on any thread.
+   * Hands an entry to the log, if this member leads in {@code term}. {@code listener} is told
+   * exactly once what has become of it, on any thread.
    *
    * @param entry one command, or several as {@code CommandCodec#join} puts them together
    */
@@ -59,7 +59,8 @@ public interface RaftPort {
     void onApplied(List<Outcome> outcomes);
 
     /**
-     * The same on the apply thread, if it is less work than to wake another one.
+     * The same on the apply thread, if it is less work than to wake another one. Must neither block
+     * nor throw.
      *
      * @return false if nothing was done, so that {@link #onApplied} has to follow
      */

@@ -38,6 +38,9 @@ class ReportingLogStorage extends RocksDBLogStorage {
    */
   private volatile @Nullable LogEntry newest;
 
+  /** Who sends the newest entry asks for the term of the one before, and must not wait for it. */
+  private volatile @Nullable LogEntry beforeNewest;
+
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
     super(uri, options);
     this.directory = Path.of(uri);
@@ -75,6 +78,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   @Override
   public boolean truncateSuffix(long lastIndexKept) {
     newest = null;
+    beforeNewest = null;
     Lock open = part("readLock", Lock.class);
     open.lock();
     try (WriteBatch batch = new WriteBatch()) {
@@ -94,10 +98,8 @@ class ReportingLogStorage extends RocksDBLogStorage {
 
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
-    LogEntry last = newest;
-    if (last != null && last.getId().getIndex() < firstIndexKept) {
-      newest = null;
-    }
+    newest = unlessBefore(firstIndexKept, newest);
+    beforeNewest = unlessBefore(firstIndexKept, beforeNewest);
     boolean isCut = super.truncatePrefix(firstIndexKept);
     if (!isCut) {
       listener.onFailure(whyNotWritten());
@@ -105,9 +107,16 @@ class ReportingLogStorage extends RocksDBLogStorage {
     return isCut;
   }
 
+  private static @Nullable LogEntry unlessBefore(long index, @Nullable LogEntry entry) {
+    return entry == null || entry.getId().getIndex() < index ? null : entry;
+  }
+
   @Override
   public LogEntry getEntry(long index) {
     LogEntry last = newest;
+    if (last == null || last.getId().getIndex() != index) {
+      last = beforeNewest;
+    }
     return last != null && last.getId().getIndex() == index ? last : super.getEntry(index);
   }
 
@@ -140,6 +149,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     if (appended < entries.size()) {
       listener.onFailure(whyNotWritten());
     } else if (appended > 0) {
+      beforeNewest = appended == 1 ? newest : new AppendedEntry(entries.get(appended - 2));
       newest = new AppendedEntry(entries.get(appended - 1));
       listener.onSynced(System.nanoTime() - began);
     }

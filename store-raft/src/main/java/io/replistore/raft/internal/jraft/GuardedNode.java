@@ -7,7 +7,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -32,9 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A node of the Raft implementation with stricter rules for votes and linearizable reads. */
@@ -44,12 +40,6 @@ public final class GuardedNode extends NodeImpl {
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
   private volatile Runnable onSnapshotInstalled = () -> {};
-
-  /** Held by those who hand over tasks; {@link #refuseTasks} waits for them. */
-  private final ReadWriteLock tasks = new ReentrantReadWriteLock();
-
-  /** Guarded by tasks. */
-  private boolean isRefusingTasks;
 
   /**
    * Makes it.
@@ -90,19 +80,6 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Must be called before the node is shut down. Afterwards the Raft implementation forgets that it
-   * was, and fails if somebody who has been about to hand over a task does it only then.
-   */
-  void refuseTasks() {
-    tasks.writeLock().lock();
-    try {
-      isRefusingTasks = true;
-    } finally {
-      tasks.writeLock().unlock();
-    }
-  }
-
-  /**
    * Has this node give way. The apply thread does not wait for that: it is the one that then gets a
    * task, and may have no room for it before it goes on.
    */
@@ -126,53 +103,6 @@ public final class GuardedNode extends NodeImpl {
       } catch (OutOfMemoryError e) {
         LockSupport.parkNanos(FailStop.PAUSE_NANOS);
       }
-    }
-  }
-
-  @Override
-  public void apply(Task task) {
-    handOver(task, this::enqueue);
-  }
-
-  /** As {@link #apply}, but appends and sends it on this thread if nothing is to be waited for. */
-  void applyAtOnce(Task task) {
-    try {
-      handOver(task, this::appendOrEnqueue);
-    } catch (RuntimeException | Error e) {
-      FailStop.stop(this, e);
-    }
-  }
-
-  private void appendOrEnqueue(Task task) {
-    if (!DirectAppend.tryAppend(this, writeLock, task)) {
-      enqueue(task);
-    }
-  }
-
-  private void enqueue(Task task) {
-    try {
-      super.apply(task);
-    } catch (IllegalStateException e) {
-      // The node is shutting down, and has called the closure.
-    }
-  }
-
-  private void handOver(Task task, Consumer<Task> way) {
-    if (!isTaken(task, way)) {
-      task.getDone().run(new Status(RaftError.ENODESHUTDOWN, "Node is shutting down."));
-    }
-  }
-
-  private boolean isTaken(Task task, Consumer<Task> way) {
-    tasks.readLock().lock();
-    try {
-      if (isRefusingTasks) {
-        return false;
-      }
-      way.accept(task);
-      return true;
-    } finally {
-      tasks.readLock().unlock();
     }
   }
 

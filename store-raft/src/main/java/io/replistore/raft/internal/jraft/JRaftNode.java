@@ -5,7 +5,6 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.threads.Tasks;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -46,11 +45,11 @@ public final class JRaftNode implements AutoCloseable {
   private static final long JOIN_SECONDS_MAX = 30;
 
   private final GuardedNode node;
+  private final NodeInbox inbox;
   private final Members members;
   private final FixedThreadsExecutorGroup appendExecutors;
   private final RaftTimers timers;
   private volatile @Nullable NodeParts parts;
-  private volatile @Nullable Executor network;
 
   /**
    * What a node works with.
@@ -75,6 +74,7 @@ public final class JRaftNode implements AutoCloseable {
       FixedThreadsExecutorGroup appendExecutors,
       RaftTimers timers) {
     this.node = node;
+    this.inbox = new NodeInbox(node);
     this.members = members;
     this.appendExecutors = appendExecutors;
     this.timers = timers;
@@ -210,17 +210,14 @@ public final class JRaftNode implements AutoCloseable {
     return node.isLeader(false);
   }
 
-  /** Has proposals appended and sent on {@code network}, the thread that writes to connections. */
-  public void proposeOn(Executor network) {
-    this.network = network;
+  /** See {@link NodeInbox#appendAtOnceBy}. */
+  public void appendAtOnceBy(Executor network) {
+    inbox.appendAtOnceBy(network);
   }
 
-  /** Hands {@code task} to the log, after all that came before. Never blocks. */
+  /** See {@link NodeInbox#add}. */
   void propose(Task task) {
-    Executor sender = network;
-    if (sender == null || !Tasks.isTaken(sender, () -> node.applyAtOnce(task))) {
-      node.apply(task);
-    }
+    inbox.add(task);
   }
 
   /** See {@link GuardedNode#handleAtOnce}. */
@@ -303,7 +300,7 @@ public final class JRaftNode implements AutoCloseable {
     // The node ends these threads, but does not wait for them.
     Object callbacks = Internals.read(Internals.read(node, "rpcService"), "rpcExecutor");
     CountDownLatch ended = new CountDownLatch(1);
-    node.refuseTasks();
+    inbox.close();
     node.shutdown(status -> ended.countDown());
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(JOIN_SECONDS_MAX);
     boolean interrupted = false;

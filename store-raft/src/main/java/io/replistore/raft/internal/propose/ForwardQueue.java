@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -143,16 +144,19 @@ final class ForwardQueue {
                     distance.onAnswer(batch.get(0).leader, sentAt);
                     trip.expect(batch.size());
                   }
-                  Runnable end = trip.endIfAlone() ? () -> {} : untold(trip)::end;
-                  CompletableFuture<?> unusedToo =
-                      told(batch, answer, error).whenComplete((none, failure) -> end.run());
+                  end(trip, () -> told(batch, answer, error));
                 });
   }
 
-  private Untold untold(Batcher.Trip trip) {
+  /** Has {@code tell} tell the callers, and ends {@code trip} when they know. */
+  private void end(Batcher.Trip trip, Supplier<CompletableFuture<?>> tell) {
+    if (trip.endIfAlone()) {
+      CompletableFuture<?> unused = tell.get();
+      return;
+    }
     Untold one = new Untold(trip);
     untold.add(one);
-    return one;
+    CompletableFuture<?> unused = tell.get().whenComplete((none, failure) -> one.end());
   }
 
   /** Each command has a deadline of its own here; the leader gets the last of them. */

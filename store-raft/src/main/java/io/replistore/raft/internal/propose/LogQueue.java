@@ -110,9 +110,13 @@ final class LogQueue {
       tell(listener -> listener.onApplied(next.next()));
     }
 
+    /**
+     * Only to a caller of this member. The answer to another one has to be encoded, however long it
+     * is, and what follows a command of the member itself may wait for the node.
+     */
     @Override
     public boolean onAppliedAtOnce(List<Outcome> outcomes) {
-      boolean isAlone = trip.endIfAlone();
+      boolean isAlone = callers == 1 && trip.endIfAlone();
       if (isAlone) {
         tellListeners(listener -> listener.onApplied(outcomes.get(0)));
       }

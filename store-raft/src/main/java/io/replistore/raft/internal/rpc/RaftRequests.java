@@ -5,6 +5,7 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.founding.PeerFoundings;
+import io.replistore.raft.internal.jraft.AppendAtOnce;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.transport.RequestHandler;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -27,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class RaftRequests implements RequestHandler {
   /** The largest piece of a file that is read at once, whatever is asked for. */
   private static final int FILE_BYTES_MAX = 4 << 20;
-
-  /** Longer messages are not read on the thread of the network. */
-  static final int AT_ONCE_BYTES_MAX = 64 << 10;
 
   private final String group;
   private final Members members;
@@ -110,7 +108,7 @@ public final class RaftRequests implements RequestHandler {
     // A founding that is not certain may have to be written down as well.
     if (running == null
         || runner == null
-        || body.length > AT_ONCE_BYTES_MAX
+        || body.length > AppendAtOnce.BYTES_MAX
         || !founding.own().isCertain()) {
       return false;
     }
@@ -118,13 +116,15 @@ public final class RaftRequests implements RequestHandler {
       answer(type, body, reply);
       return true;
     }
-    if (type != MessageType.APPEND && type != MessageType.READ_INDEX) {
-      return false;
-    }
-    MessageType known = MessageType.of(type).orElseThrow();
+    return (type == MessageType.APPEND || type == MessageType.READ_INDEX)
+        && handleAtOnce(runner, running, MessageType.of(type).orElseThrow(), body, reply);
+  }
+
+  private boolean handleAtOnce(
+      AtOnce runner, RaftServerService running, MessageType type, byte[] body, Reply reply) {
     try {
-      Message request = known.parseRequest(body);
-      return runner.run(termOf(request), () -> handleUnlessClosing(running, request, known, reply));
+      Message request = type.parseRequest(body);
+      return runner.run(termOf(request), () -> handleUnlessClosing(running, request, type, reply));
     } catch (InvalidProtocolBufferException e) {
       return false; // refused when it is handled
     }

@@ -6,6 +6,7 @@ import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.founding.PeerFoundings;
+import io.replistore.raft.internal.jraft.AppendAtOnce;
 import io.replistore.raft.internal.transport.CallFailedException;
 import io.replistore.raft.internal.transport.CallListener;
 import io.replistore.raft.internal.transport.Peers;
@@ -128,7 +129,7 @@ public final class RpcCalls implements LeaderCalls {
     private boolean isReadAtOnce(byte[] answer) {
       Peers connected = peers;
       return question.kind().isQuick()
-          && answer.length <= RaftRequests.AT_ONCE_BYTES_MAX
+          && answer.length <= AppendAtOnce.BYTES_MAX
           && connected != null
           && connected.ownThread().isPresent()
           && others.guard().own().isCertain();

@@ -89,10 +89,7 @@ public final class RpcCodec {
       };
     }
 
-    /**
-     * Whether it waits for nobody to take such a question, or its answer, so that the thread of the
-     * network may do it.
-     */
+    /** Whether the thread of the network may take such a question and its answer: none waits. */
     public boolean isQuick() {
       return this == PROPOSE || this == PROPOSE_ALL || this == KEEP_ALIVE;
     }

@@ -183,12 +183,30 @@ class ReportingLogStorageTest {
     storage.shutdown();
   }
 
+  /** The thread of the network asks for its term when it sends the newest one. */
+  @Test
+  void getEntry_theOneBeforeTheNewest_isNotReadFromDisk() {
+    ReportingLogStorage storage = open(root.resolve("live"));
+    storage.appendEntries(List.of(entry(1)));
+    storage.appendEntries(List.of(entry(2)));
+
+    assertThat(storage.getEntry(1)).isSameAs(storage.getEntry(1));
+
+    storage.truncateSuffix(0);
+    assertThat(storage.getEntry(1)).isNull();
+    storage.appendEntries(List.of(entry(1), entry(2), entry(3)));
+    assertThat(storage.getEntry(2)).isSameAs(storage.getEntry(2));
+    storage.truncatePrefix(3);
+    assertThat(storage.getEntry(2)).isNull();
+    storage.shutdown();
+  }
+
   /** The Raft implementation does that when it removes the end of the log. */
   @Test
   void getEntry_theNewestWhoseIdWasChanged_isStillTheSame() {
     ReportingLogStorage storage = open(root.resolve("live"));
-    LogEntry last = entry(2);
-    storage.appendEntries(List.of(entry(1), last));
+    LogEntry last = entry(3);
+    storage.appendEntries(List.of(entry(1), entry(2), last));
 
     last.getId().setIndex(1);
 

@@ -7,19 +7,13 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.read.LeaderLease;
-import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
-import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import java.lang.reflect.Field;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -58,17 +52,5 @@ class GuardedNodeTest {
 
     assertThat(leader.handlePreVoteRequest(request))
         .isEqualTo(RequestVoteResponse.newBuilder().setTerm(5).setGranted(false).build());
-  }
-
-  /** One that was never started has no queue for tasks, as one that has ended. */
-  @Test
-  void apply_nodeHasEnded_saysSo() {
-    GuardedNode node = node();
-    List<Status> told = new ArrayList<>();
-
-    node.refuseTasks();
-    node.apply(new Task(ByteBuffer.allocate(1), told::add));
-
-    assertThat(told).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
   }
 }

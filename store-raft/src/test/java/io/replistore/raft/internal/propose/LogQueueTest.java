@@ -33,7 +33,7 @@ class LogQueueTest {
 
     @Override
     public boolean isForCaller() {
-      return true;
+      return !name.equals("forwarded");
     }
 
     @Override
@@ -98,10 +98,9 @@ class LogQueueTest {
     assertThat(told).containsExactly("first");
   }
 
-  /** What follows such a command may change the members, and wait for the node. */
   @Test
-  void onAppliedAtOnce_commandOfTheMemberItself_leavesItToAnotherThread() {
-    log.addAlone(COMMAND, 1, new Noting("own", told));
+  void onAppliedAtOnce_noCallerOfThisMember_leavesItToAnotherThread() {
+    add("forwarded");
 
     assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).isFalse();
     assertThat(told).isEmpty();

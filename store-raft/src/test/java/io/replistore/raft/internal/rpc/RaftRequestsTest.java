@@ -18,6 +18,7 @@ import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.FoundingTag;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.founding.PeerFoundings;
+import io.replistore.raft.internal.jraft.AppendAtOnce;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.RequestHandler.Reply;
@@ -368,7 +369,7 @@ class RaftRequestsTest {
     assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> isAnsweredAtOnce(kind, 1)))
         .containsExactlyInAnyOrder(
             RpcCodec.Kind.PROPOSE, RpcCodec.Kind.PROPOSE_ALL, RpcCodec.Kind.KEEP_ALIVE);
-    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, RaftRequests.AT_ONCE_BYTES_MAX)).isFalse();
+    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, AppendAtOnce.BYTES_MAX)).isFalse();
   }
 
   private boolean isAnsweredAtOnce(RpcCodec.Kind kind, int payloadBytes) {

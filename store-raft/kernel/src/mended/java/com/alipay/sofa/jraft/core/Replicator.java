@@ -1008,7 +1008,7 @@ public class Replicator implements ThreadId.OnError {
      * {@link #wake}.
      */
     public static boolean takeOverWaking(final ThreadId id) {
-        final Replicator r = id.isLocked() ? null : (Replicator) id.lock();
+        final Replicator r = (Replicator) id.lock();
         if (r == null) {
             return false;
         }
@@ -1021,14 +1021,10 @@ public class Replicator implements ThreadId.OnError {
     }
 
     /**
-     * Mended: see {@link #takeOverWaking}. Sends what is new, on this thread unless another one is just sending.
+     * Mended: see {@link #takeOverWaking}. Sends what is new.
      */
     public static void wake(final ThreadId id) {
-        if (id.isLocked()) {
-            RpcUtils.runInThread(() -> continueSending(id, 0));
-        } else {
-            continueSending(id, 0);
-        }
+        continueSending(id, 0);
     }
 
     static boolean continueSending(final ThreadId id, final int errCode) {

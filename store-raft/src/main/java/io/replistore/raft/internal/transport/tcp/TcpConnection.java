@@ -7,6 +7,7 @@ import io.replistore.raft.shaded.netty.buffer.Unpooled;
 import io.replistore.raft.shaded.netty.channel.Channel;
 import java.nio.ByteBuffer;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Sends frames into a channel, no more than may wait in it. */
@@ -25,6 +26,9 @@ final class TcpConnection implements Connection {
   private final TcpLimits limits;
   private final AtomicLong unsent = new AtomicLong();
 
+  /** How many frames the thread of the network has been given, and not written yet. */
+  private final AtomicInteger handedOver = new AtomicInteger();
+
   TcpConnection(Channel channel, TcpLimits limits) {
     this.channel = channel;
     this.limits = limits;
@@ -42,8 +46,25 @@ final class TcpConnection implements Connection {
             .put(frame.head())
             .array();
     ByteBuf bytes = Unpooled.wrappedBuffer(head, frame.body());
-    Pipelines.send(channel, bytes, done -> unsent.addAndGet(-length));
+    inTurn(() -> Pipelines.send(channel, bytes, done -> unsent.addAndGet(-length)));
     return true;
+  }
+
+  /**
+   * Netty would let its own thread overtake what others have sent before. A member refuses entries
+   * that come too early, and all of them would be sent again.
+   */
+  private void inTurn(Runnable write) {
+    if (channel.eventLoop().inEventLoop() && handedOver.get() == 0) {
+      write.run();
+      return;
+    }
+    handedOver.incrementAndGet();
+    onLoop(
+        () -> {
+          handedOver.decrementAndGet();
+          write.run();
+        });
   }
 
   private boolean take(int length) {

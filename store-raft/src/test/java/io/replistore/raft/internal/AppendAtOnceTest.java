@@ -10,6 +10,7 @@ import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.kv.PutResult;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.jraft.AppendAtOnce;
 import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
@@ -26,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which thread of a leader on a real network appends to its log. */
-class DirectAppendTest {
+class AppendAtOnceTest {
   private static final String NETWORK = "replistore-a-network";
-  private static final String LONG = "v".repeat(200_000);
+  private static final String LONG = "v".repeat(3 * AppendAtOnce.BYTES_MAX);
 
   @TempDir Path directory;
 
@@ -40,7 +41,7 @@ class DirectAppendTest {
   void open() {
     RaftStoreConfig config =
         RaftStoreConfig.builder()
-            .clusterName("direct-append")
+            .clusterName("append-at-once")
             .self("a", "127.0.0.1:" + LoopbackPorts.free(1).get(0))
             .requestTimeout(Duration.ofMinutes(1))
             .dataDirectory(directory)
@@ -61,7 +62,7 @@ class DirectAppendTest {
 
   /** Not each of them, as timers take the lock of the node now and then. */
   @Test
-  void put_short_isAppendedByTheThreadThatSendsIt() {
+  void put_short_isAppendedByTheThreadOfTheNetwork() {
     await()
         .untilAsserted(
             () -> {

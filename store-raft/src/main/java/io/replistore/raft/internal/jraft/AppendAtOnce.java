@@ -1,0 +1,92 @@
+package io.replistore.raft.internal.jraft;
+
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
+import io.replistore.raft.shaded.disruptor.RingBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * Appends a proposal to the log of a leader and sends it to the others, all on the present thread.
+ * The Raft implementation has one thread that appends, which wakes another one for each member.
+ */
+public final class AppendAtOnce {
+  /**
+   * The longest entry or message that the thread of the network works on. Others take more time to
+   * be copied than threads take to wake up.
+   */
+  public static final int BYTES_MAX = 64 << 10;
+
+  private AppendAtOnce() {}
+
+  /**
+   * Appends and sends {@code task}, unless that would wait for somebody, or overtake a task in the
+   * queue of {@code node}.
+   *
+   * @return whether the node has got the task, so that its closure will be called
+   */
+  static boolean attempt(GuardedNode node, Task task) {
+    if (task.getData().remaining() > BYTES_MAX
+        || hasQueuedTasks(node)
+        || !(Internals.read(node, "writeLock") instanceof Lock lock && lock.tryLock())) {
+      return false;
+    }
+    List<ThreadId> waiting = List.of();
+    try {
+      waiting = takeOverWaking(node);
+      NodeTasks.execute(node, task);
+    } catch (RuntimeException | Error e) {
+      // Before anybody else gets the lock: the entry may have been counted, and be in no log.
+      FailStop.stop(node, e);
+    } finally {
+      lock.unlock();
+    }
+    waiting.forEach(AppendAtOnce::wake);
+    return true;
+  }
+
+  private static boolean hasQueuedTasks(GuardedNode node) {
+    return !(Internals.read(node, "applyQueue") instanceof RingBuffer<?> queue
+        && queue.hasAvailableCapacity(queue.getBufferSize()));
+  }
+
+  /** The replicators that have sent all there is, and that the log does not wake any more. */
+  private static List<ThreadId> takeOverWaking(GuardedNode node) {
+    List<ThreadId> waiting = new ArrayList<>();
+    for (ThreadId replicator : node.replicators()) {
+      boolean unused =
+          runIfFree(
+              replicator,
+              () -> {
+                if (Replicator.takeOverWaking(replicator)) {
+                  waiting.add(replicator);
+                }
+              });
+    }
+    return waiting;
+  }
+
+  private static void wake(ThreadId replicator) {
+    Runnable send = () -> Replicator.wake(replicator);
+    if (!runIfFree(replicator, send)) {
+      Future<?> unused = RpcUtils.runInThread(send);
+    }
+  }
+
+  /** Whoever has {@code replicator} may be reading old entries from the disk. */
+  private static boolean runIfFree(ThreadId replicator, Runnable work) {
+    if (!(Internals.read(replicator, "lock") instanceof Lock lock && lock.tryLock())) {
+      return false;
+    }
+    try {
+      work.run();
+      return true;
+    } finally {
+      replicator.unlock(); // bears that a failure has unlocked it already
+    }
+  }
+}

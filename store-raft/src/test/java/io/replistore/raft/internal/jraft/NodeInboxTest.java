@@ -1,0 +1,38 @@
+package io.replistore.raft.internal.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A node that was never started has no queue for tasks, as one that has ended. */
+class NodeInboxTest {
+  private final NodeInbox inbox = new NodeInbox(GuardedNodeTest.node());
+  private final List<Status> told = new ArrayList<>();
+  private final Task task = new Task(ByteBuffer.allocate(1), told::add);
+
+  @Test
+  void add_nodeHasEnded_saysSo() {
+    inbox.close();
+    inbox.add(task);
+
+    assertThat(told).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
+  }
+
+  @Test
+  void add_nodeEndsBeforeTheNetworkComesToIt_saysSo() {
+    List<Runnable> network = new ArrayList<>();
+    inbox.appendAtOnceBy(network::add);
+    inbox.add(task);
+
+    inbox.close();
+    network.forEach(Runnable::run);
+
+    assertThat(told).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
+  }
+}
