@@ -15,7 +15,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.threads.ElasticPool;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
@@ -34,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an application may do wrong is told to it, and does no harm to the store. */
 class RaftStoreMisuseTest {
   /** How long a close takes at least that waits for itself. */
-  private static final Duration WAIT_FOR_ITSELF = ElasticPool.CLOSE_WAIT;
+  private static final Duration WAIT_FOR_ITSELF = Duration.ofSeconds(5);
 
   @TempDir Path root;
 

@@ -58,7 +58,7 @@ final class LastCalls {
           break;
         }
         if (nanosLeft <= 0) {
-          log.warn("closed while a watch listener is running: its end is not waited for");
+          log.warn("closing goes on while a watch listener is still running");
           break;
         }
         // Wait for a limited time only, because a dispatcher that was shut down may have dropped

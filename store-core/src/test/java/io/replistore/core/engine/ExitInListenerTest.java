@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.threads.ElasticPool;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,8 @@ class ExitInListenerTest {
     String closeMillis = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
 
     assertThat(process.waitFor()).isEqualTo(3);
-    assertThat(Long.parseLong(closeMillis)).isLessThan(ElasticPool.CLOSE_WAIT.toMillis());
+    // So long a close takes at least that waits for that listener.
+    assertThat(Long.parseLong(closeMillis)).isLessThan(5_000);
   }
 
   private static Process start() throws IOException {
