@@ -1,9 +1,9 @@
 #!/bin/sh
 # The beginning of the program store-server. The rest of it is the runnable jar, which cannot give
-# options to its own JVM.
+# options to its own JVM. Those in the last line have the JVM done with compiling much sooner.
 #
 #   JAVA_HOME  where Java is; otherwise it is looked for on the path
-#   JAVA_OPTS  further options of the JVM, separated by blanks; they overrule those below
+#   JAVA_OPTS  further options of the JVM, separated by blanks; they overrule ours
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then

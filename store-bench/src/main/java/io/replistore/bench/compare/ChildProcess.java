@@ -40,12 +40,12 @@ final class ChildProcess implements AutoCloseable {
         true);
   }
 
-  /** How to start a class with the JVM, options and classes of this process, and {@code more}. */
-  static List<String> javaCommand(List<String> more, Class<?> main, List<String> args) {
+  /** How to start a class with the JVM, options and classes of this process, and further ones. */
+  static List<String> javaCommand(List<String> jvmOptions, Class<?> main, List<String> args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(more);
+    command.addAll(jvmOptions);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(args);
     return command;

@@ -41,7 +41,9 @@ final class EtcdServers implements AutoCloseable {
             Stream.concat(Stream.of(binary().orElseThrow().toString()), flags.stream()).toList());
   }
 
-  /** Starts members of Replistore in the same way, with the options that its program has. */
+  /**
+   * Starts members of Replistore in the same way, with the options that the build names for them.
+   */
   static EtcdServers replistore(Place place, int size) throws IOException {
     List<String> options =
         Arrays.stream(System.getProperty("server.jvm.args", "").split(" ", -1))

@@ -2,6 +2,7 @@ package io.replistore.server;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /** The cipher suites of TLS 1.2 that the program speaks. Those of 1.3 cannot be chosen in etcd. */
@@ -47,6 +48,7 @@ final class CipherSuites {
   static List<String> unwanted(Flags flags) {
     List<String> wanted =
         flags.list(FLAG, "").stream()
+            .map(name -> name.toUpperCase(Locale.ROOT))
             .map(name -> name.replaceFirst("_POLY1305$", "_POLY1305_SHA256")) // an older name
             .toList();
     if (wanted.isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,6 +50,7 @@ final class ConfigFile {
 
   private final String file;
   private final Map<String, String> values = new HashMap<>();
+  private final Map<String, Integer> lines = new HashMap<>();
   private String prefix = "";
   private boolean inGroup;
 
@@ -61,8 +63,7 @@ final class ConfigFile {
     this.file = file;
   }
 
-  /** The flags that {@code file} sets. */
-  static Map<String, String> read(String file) {
+  static ConfigFile read(String file) {
     List<String> lines;
     try {
       // Editors on Windows put a mark before the first line, which is no part of it.
@@ -81,7 +82,21 @@ final class ConfigFile {
       }
       config.take(line, number);
     }
-    return config.values;
+    return config;
+  }
+
+  /** The flags that it sets. */
+  Map<String, String> values() {
+    return values;
+  }
+
+  /** The file and the line that sets {@code flag}, if one does. */
+  Optional<String> placeOf(String flag) {
+    return Optional.ofNullable(lines.get(flag)).map(this::place);
+  }
+
+  private String place(int number) {
+    return file + ", line " + number;
   }
 
   private void take(String line, int number) {
@@ -135,13 +150,14 @@ final class ConfigFile {
   private void put(String name, String value, int number) {
     last = name;
     isInList = false;
+    lines.put(name, number);
     if (values.putIfAbsent(name, value) != null) {
       throw wrong(number, "sets " + name + " for the second time");
     }
   }
 
   private String value(String text, int number) {
-    if (EMPTY.contains(text)) {
+    if (EMPTY.contains(text.toLowerCase(Locale.ROOT))) {
       return "";
     }
     if (text.startsWith("[") && text.endsWith("]")) {
@@ -182,6 +198,6 @@ final class ConfigFile {
   }
 
   private UsageException wrong(int number, String what) {
-    return new UsageException(file + ", line " + number + ": the line " + what);
+    return new UsageException(place(number) + ": the line " + what);
   }
 }

@@ -1,6 +1,7 @@
 package io.replistore.server;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ final class Durations {
     if (text.equals("0")) {
       return Duration.ZERO;
     }
-    Matcher part = PART.matcher(text);
+    Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
     double nanos = 0;
     int end = 0;
     while (part.find() && part.start() == end) {

@@ -1,26 +1,40 @@
 package io.replistore.server;
 
+import io.replistore.api.error.InvalidConfigException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What was asked for: names and values, wherever they came from. */
 final class Flags {
   private static final String FILE = "config-file";
   private static final String VARIABLE = "ETCD_";
 
-  /** What switches are set to, in capitals or not; Go takes the short forms too. */
-  private static final Set<String> ON = Set.of("true", "t", "1");
+  /** What switches are set to; Go takes the short forms too, and YAML the last ones. */
+  private static final Set<String> ON = Set.of("true", "t", "1", "yes", "on");
 
-  private static final Set<String> OFF = Set.of("false", "f", "0");
+  private static final Set<String> OFF = Set.of("false", "f", "0", "no", "off");
+
+  /** How messages name a flag. */
+  private static final Pattern NAMED = Pattern.compile("--([\\w-]+)");
 
   private final Map<String, String> values;
 
-  private Flags(Map<String, String> values) {
+  /** Null if they do not come from one. */
+  private final @Nullable ConfigFile file;
+
+  private Flags(Map<String, String> values, @Nullable ConfigFile file) {
     this.values = values;
+    this.file = file;
   }
 
   /**
@@ -37,12 +51,47 @@ final class Flags {
           }
         });
     values.putAll(parse(arguments));
-    String file = values.getOrDefault(FILE, "");
-    Flags flags = new Flags(file.isEmpty() ? values : ConfigFile.read(file));
+    String path = values.getOrDefault(FILE, "");
+    ConfigFile file = path.isEmpty() ? null : ConfigFile.read(path);
+    Flags flags = new Flags(file == null ? values : file.values(), file);
     // Other programs have variables with the same beginning, such as the version of an image.
-    KnownFlags.check(file.isEmpty() ? parse(arguments).keySet() : flags.values.keySet());
-    KnownFlags.check(flags);
-    return flags;
+    Set<String> meant = file == null ? parse(arguments).keySet() : flags.names();
+    return flags.use(
+        () -> {
+          KnownFlags.check(meant);
+          KnownFlags.check(flags);
+          return flags;
+        });
+  }
+
+  /** What {@code reader} makes of them. If it refuses one from a file, the line is named too. */
+  <T> T use(Supplier<T> reader) {
+    try {
+      return reader.get();
+    } catch (UsageException e) {
+      Matcher named = NAMED.matcher(String.valueOf(e.getMessage()));
+      throw located(e, named.results().map(found -> found.group(1)));
+    } catch (InvalidConfigException e) {
+      // The store has its own names for options, so only the value tells which one it is.
+      List<String> alike =
+          names().stream().filter(name -> text(name, "").contains(e.value())).toList();
+      throw located(e, alike.stream().filter(name -> alike.size() == 1 || is(name, e.value())));
+    }
+  }
+
+  private boolean is(String name, String value) {
+    return has(name) && text(name, "").equals(value);
+  }
+
+  /** {@code refusal}, with the line of the first of {@code suspects} that the file sets. */
+  private RuntimeException located(RuntimeException refusal, Stream<String> suspects) {
+    Optional<String> place =
+        file == null
+            ? Optional.empty()
+            : suspects.map(file::placeOf).flatMap(Optional::stream).findFirst();
+    return place.isEmpty()
+        ? refusal
+        : new UsageException(place.get() + ": " + refusal.getMessage());
   }
 
   private static Map<String, String> parse(List<String> arguments) {
@@ -80,6 +129,11 @@ final class Flags {
     return has(name) ? values.getOrDefault(name, "").trim() : otherwise;
   }
 
+  /** A value whose capitals mean nothing, without them. */
+  String word(String name, String otherwise) {
+    return text(name, otherwise).toLowerCase(Locale.ROOT);
+  }
+
   /** Values between commas. */
   List<String> list(String name, String otherwise) {
     String text = text(name, otherwise);
@@ -87,7 +141,7 @@ final class Flags {
   }
 
   boolean isOn(String name) {
-    String text = text(name, "false").toLowerCase(Locale.ROOT);
+    String text = word(name, "false");
     if (!ON.contains(text) && !OFF.contains(text)) {
       throw invalid(name, text, "true or false");
     }

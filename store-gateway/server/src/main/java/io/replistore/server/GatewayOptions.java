@@ -53,7 +53,7 @@ final class GatewayOptions {
         .map(name -> Durations.parse(name, flags.text(name, "0")))
         .filter(interval -> !interval.isZero())
         .forEach(builder::progressInterval);
-    if (flags.text("initial-advertise-peer-urls", "").startsWith("https")) {
+    if (flags.word("initial-advertise-peer-urls", "").startsWith("https")) {
       builder.peersUseTls();
     }
     if (flags.isOn("console")) {
@@ -87,7 +87,7 @@ final class GatewayOptions {
 
   /** Clients never look into a token, so all are of our own kind, whichever was asked for. */
   private Duration tokenLifetime(Duration normal) {
-    String kind = flags.text("auth-token", "simple");
+    String kind = flags.word("auth-token", "simple");
     if (!kind.equals("simple") && !kind.startsWith("jwt,")) {
       throw Flags.invalid("auth-token", kind, "simple or jwt,...");
     }

@@ -20,7 +20,7 @@ final class LogLevel {
   /** Sets it, if it was asked for, unless there is a logger already: the first one reads it. */
   static void set(Flags flags) {
     if (flags.has("log-level")) {
-      String given = flags.text("log-level", "");
+      String given = flags.word("log-level", "");
       String level = NAMES.get(given);
       if (level == null) {
         throw Flags.invalid("log-level", given, "debug, info, warn, error, panic or fatal");

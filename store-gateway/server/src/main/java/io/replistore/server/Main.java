@@ -17,6 +17,7 @@ public final class Main {
       Flags, variables (ETCD_*) and the configuration file are those of etcd 3.6.
       With --console, a browser can look at the store: http://127.0.0.1:2379/console/
       store-server ctl --help tells of the client.
+      The runnable jar takes the same: java -jar store-server.jar --name a
       """;
 
   private Main() {}
@@ -47,13 +48,17 @@ public final class Main {
     Signals.endWell();
     Ending ending = Ending.watch(Ending.CLOSE_MAX);
     Flags flags = Flags.of(words, System.getenv());
-    LogLevel.set(flags);
-    StoreServer server = StoreServer.open(flags);
+    StoreServer server = flags.use(() -> open(flags));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(server), "shutdown"));
     Thread ready = new Thread(server::awaitReady, "ready");
     ready.setDaemon(true); // A member that was removed waits for a leader for ever.
     ready.start();
     ending.await(() -> server.store().status().failure(), Removal.watch(server.store().cluster()));
+  }
+
+  private static StoreServer open(Flags flags) {
+    LogLevel.set(flags);
+    return StoreServer.open(flags);
   }
 
   private static void close(StoreServer server) {

@@ -145,7 +145,7 @@ final class MemberOptions {
 
   private AutoCompaction autoCompaction() {
     String retention = flags.text(RETENTION, "0");
-    String mode = flags.text("auto-compaction-mode", "periodic");
+    String mode = flags.word("auto-compaction-mode", "periodic");
     Duration time =
         Durations.parse(RETENTION, retention.matches("[0-9]+") ? retention + "h" : retention);
     if (time.isZero()) {
@@ -189,7 +189,7 @@ final class MemberOptions {
               + own
               + ", as in --initial-advertise-peer-urls");
     }
-    String state = flags.text("initial-cluster-state", "new");
+    String state = flags.word("initial-cluster-state", "new");
     switch (state) {
       case "new" -> builder.peers(texts(members));
       case "existing" -> {

@@ -3,6 +3,8 @@ package io.replistore.server;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -11,6 +13,7 @@ import java.util.regex.Pattern;
  */
 final class Urls {
   private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+|\\[[^]]+]):\\d{1,5}");
+  private static final Pattern SCHEME = Pattern.compile("^[A-Za-z]+:");
 
   private Urls() {}
 
@@ -21,9 +24,9 @@ final class Urls {
 
   static URI parse(String flag, String text) {
     try {
-      URI url = new URI(text);
+      URI url = new URI(SCHEME.matcher(text).replaceFirst(Urls::inLowerCase));
       boolean isPlain = url.getRawPath() == null || url.getRawPath().matches("/?");
-      if (List.of("http", "https").contains(url.getScheme())
+      if (List.of("http", "https").contains(String.valueOf(url.getScheme()))
           && url.getRawAuthority() != null
           && ADDRESS.matcher(url.getRawAuthority()).matches()
           && isPlain) {
@@ -33,6 +36,10 @@ final class Urls {
       // Refused like the others.
     }
     throw Flags.invalid(flag, text, "URLs such as http://127.0.0.1:2379");
+  }
+
+  private static String inLowerCase(MatchResult scheme) {
+    return scheme.group().toLowerCase(Locale.ROOT);
   }
 
   /** Host and port. */

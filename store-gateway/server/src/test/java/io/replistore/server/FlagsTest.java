@@ -154,7 +154,56 @@ class FlagsTest {
     assertThatThrownBy(() -> file("name: a\n\tdata-dir: b\n")).hasMessageContaining("line 2");
     assertThatThrownBy(() -> file("name: a\nname: b\n")).hasMessageContaining("second time");
     assertThatThrownBy(() -> file("name: 'a\n")).hasMessageContaining("not closed");
-    assertThatThrownBy(() -> file("nmae: a\n")).hasMessage("there is no flag --nmae");
+    assertThatThrownBy(() -> file("name: a\nnmae: a\n"))
+        .hasMessageEndingWith("etcd.conf.yml, line 2: there is no flag --nmae");
+  }
+
+  @Test
+  void file_valueThatCannotBeUsed_namesTheLineAndTheCause() {
+    Map<String, String> causes =
+        Map.of(
+            "max-txn-ops: many", "--max-txn-ops must be a number",
+            "heartbeat-interval: 900", "five times --heartbeat-interval",
+            "listen-peer-urls: localhost", "must be URLs",
+            "force-new-cluster: Yes", "is not supported",
+            "name: a b", "a b");
+    causes.forEach(
+        (line, cause) ->
+            assertThatThrownBy(
+                    () -> {
+                      Flags flags = file("# mine\ndata-dir: d\n" + line);
+                      flags.use(() -> new MemberOptions(flags).builder().build());
+                    })
+                .isInstanceOf(UsageException.class)
+                .hasMessageContainingAll("etcd.conf.yml, line 3: ", cause));
+  }
+
+  @Test
+  void file_valuesInOtherLetterCase_meanTheSame() throws IOException {
+    Flags flags =
+        file(
+            """
+            name: Anna
+            initial-advertise-peer-urls: HTTP://localhost:2380
+            initial-cluster: Anna=Http://localhost:2380
+            initial-cluster-state: New
+            auto-compaction-mode: PERIODIC
+            auto-compaction-retention: 90M
+            auth-token: Simple
+            cipher-suites: [tls_ecdhe_rsa_with_aes_128_gcm_sha256]
+            cors: NULL
+            console: On
+            """);
+
+    RaftStoreConfig member = new MemberOptions(flags).builder().build();
+    assertThat(member.self().name()).isEqualTo("Anna");
+    assertThat(member.autoCompaction()).isEqualTo(AutoCompaction.keepFor(Duration.ofMinutes(90)));
+    GatewayConfig clients = new GatewayOptions(flags).config();
+    assertThat(clients.hasConsole()).isTrue();
+    assertThat(clients.origins()).isEmpty();
+    assertThat(CipherSuites.unwanted(flags))
+        .isNotEmpty()
+        .doesNotContain("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
   }
 
   @Test

@@ -15,7 +15,7 @@ class LogLevelTest {
 
   @Test
   void error_saysNothingLess() throws Exception {
-    String[] flags = {"--log-level=error", "--max-wals=5", "--initial-cluster-state=none"};
+    String[] flags = {"--log-level=ERROR", "--max-wals=5", "--initial-cluster-state=none"};
     try (ServerProcess server = ServerProcess.start(directory, "http", flags)) {
       assertThat(server.output())
           .contains("--initial-cluster-state must be")

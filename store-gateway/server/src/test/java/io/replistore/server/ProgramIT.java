@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The program as the build leaves it: a script and the jar in one file. */
 @DisabledOnOs(OS.WINDOWS)
 class ProgramIT {
-  private static final Path BUILT = Path.of(System.getProperty("replistore.program"));
+  private static final Path BUILT = Path.of("target", "store-server").toAbsolutePath();
 
   @TempDir Path directory;
 
@@ -43,8 +43,8 @@ class ProgramIT {
 
     try (ServerProcess server = ServerProcess.start(program(etcd), directory, "http")) {
       String endpoints = "--endpoints=127.0.0.1:" + server.clientPort();
-      run(program(etcd, "ctl", endpoints, "put", "k", "two  words, * and $HOME"));
-
+      assertThat(run(program(etcd, "ctl", endpoints, "put", "k", "two  words, * and $HOME")))
+          .isEqualTo(new Result(0, "OK\n"));
       assertThat(run(program(etcd, "ctl", endpoints, "get", "k")))
           .isEqualTo(new Result(0, "k\ntwo  words, * and $HOME\n"));
       assertThat(server.stop()).isZero();
@@ -58,6 +58,14 @@ class ProgramIT {
 
     assertThat(run(program).output())
         .contains("-XX:FreqInlineSize=", "-XX:MaxInlineLevel=9", "etcd Version: 3.6");
+  }
+
+  @Test
+  void start_noJavaHome_takesJavaFromThePath() throws Exception {
+    ProcessBuilder program = program(BUILT, "--version");
+    program.environment().put("PATH", program.environment().remove("JAVA_HOME") + "/bin");
+
+    assertThat(run(program).output()).contains("etcd Version: 3.6");
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.replistore.core.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,7 +44,7 @@ final class ServerProcess implements AutoCloseable {
     String peer = "http://127.0.0.1:" + ports.get(0);
     String client = scheme + "://127.0.0.1:" + ports.get(1);
     Path output = directory.resolve("output");
-    List<String> command = new ArrayList<>(program.command());
+    List<String> command = program.command();
     command.add("--name=a");
     command.add("--data-dir=" + directory.resolve("data"));
     command.add("--listen-peer-urls=" + peer);
@@ -54,8 +53,7 @@ final class ServerProcess implements AutoCloseable {
     command.add("--listen-client-urls=" + client);
     command.add("--advertise-client-urls=" + client);
     Stream.of(flags).forEach(command::add);
-    Process process =
-        program.command(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    Process process = program.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     ServerProcess started = new ServerProcess(process, output, ports.get(1));
     await().until(() -> started.output().contains("ready to serve") || !process.isAlive());
     return started;
