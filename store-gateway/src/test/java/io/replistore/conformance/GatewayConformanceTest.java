@@ -10,24 +10,55 @@ import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.netty.NettyChannelBuilder;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * A client of the gateway sees what one of etcd saw, to the text of each error. One recording of
- * each kind is replayed, and all with {@code -Dtest.recordings=all}.
+ * A client of the gateway sees what one of etcd saw, to the text of each error; where it does not,
+ * that is counted. One recording of each kind is replayed, and all with {@code
+ * -Dtest.recordings=all}.
  */
 class GatewayConformanceTest {
+  /** Of the 2,300 steps in the first recording of each kind. */
+  private static final Map<WireOutcome, Long> OF_SOME =
+      Map.of(
+          WireOutcome.SAME, 2291L,
+          WireOutcome.SORT_ORDER_REFUSED, 3L,
+          WireOutcome.OVERLAP_REFUSED, 2L,
+          WireOutcome.OVERLAP_REFUSED_AND_MADE_UP_FOR, 3L,
+          WireOutcome.OTHER_TRACE_OF_OVERLAP, 1L);
+
+  /** Of all 45,091 steps. */
+  private static final Map<WireOutcome, Long> OF_ALL =
+      Map.of(
+          WireOutcome.SAME, 44_995L,
+          WireOutcome.OTHER_FAULT, 17L,
+          WireOutcome.SORT_ORDER_REFUSED, 46L,
+          WireOutcome.OVERLAP_REFUSED, 12L,
+          WireOutcome.OVERLAP_REFUSED_AND_MADE_UP_FOR, 17L,
+          WireOutcome.OTHER_TRACE_OF_OVERLAP, 4L);
+
   @TestFactory
   Stream<DynamicTest> replay_overTheWire_answersAsEtcd() {
     boolean all = System.getProperty("replistore.recordings", "some").equals("all");
-    return Transcript.names().stream()
-        .filter(name -> all || name.matches(".*-1"))
-        .map(name -> dynamicTest(name, () -> replay(name)));
+    Map<WireOutcome, Long> counts = new EnumMap<>(WireOutcome.class);
+    Consumer<WireOutcome> count = outcome -> counts.merge(outcome, 1L, Long::sum);
+    return Stream.concat(
+        Transcript.names().stream()
+            .filter(name -> all || name.matches(".*-1"))
+            .map(name -> dynamicTest(name, () -> replay(name).forEach(count))),
+        Stream.of(
+            dynamicTest(
+                "no step is left out, and no more of them differ",
+                () -> assertThat(counts).isEqualTo(all ? OF_ALL : OF_SOME))));
   }
 
-  private static void replay(String name) {
+  private static List<WireOutcome> replay(String name) {
     Transcript transcript = Transcript.load(name);
     // Some leases last for 2 s; with a clock that stands still none ends by itself.
     try (ReplicatedStore store =
@@ -37,7 +68,7 @@ class GatewayConformanceTest {
       ManagedChannel channel =
           NettyChannelBuilder.forAddress(gateway.addresses().get(0)).usePlaintext().build();
       try {
-        assertThat(new WireReplayer(transcript, channel, store).replay()).isPositive();
+        return new WireReplayer(transcript, channel, store).replay();
       } finally {
         channel.shutdownNow();
       }

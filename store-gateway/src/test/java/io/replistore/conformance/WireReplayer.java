@@ -21,6 +21,7 @@ import io.replistore.gateway.shaded.etcd.LeasePb.LeaseStatus;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseTimeToLiveRequest;
 import io.replistore.gateway.shaded.etcd.WatchGrpc;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
+import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
@@ -28,11 +29,14 @@ import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import io.replistore.gateway.translate.Failures;
 import io.replistore.gateway.translate.Refusal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Sends the requests of a transcript over the wire, and compares answers, codes and texts. */
 final class WireReplayer {
@@ -42,6 +46,7 @@ final class WireReplayer {
   private final Transcript transcript;
   private final ReplicatedStore store;
   private final Map<Long, WireWatch> watches = new TreeMap<>();
+  private final Map<Long, Set<ByteString>> keysChangedTwice = new HashMap<>();
   private long revision = 1;
   private long compactRevision = -1;
 
@@ -54,22 +59,14 @@ final class WireReplayer {
     this.leases = LeaseGrpc.newBlockingStub(channel);
   }
 
-  /** Replays all steps; returns how many were compared. */
-  int replay() {
-    for (int i = 0; i < transcript.steps().size(); i++) {
-      Step step = transcript.steps().get(i);
-      Optional<String> difference = difference(step);
-      if (difference.isPresent()) {
-        throw new Divergence(transcript, i, difference.get());
-      }
-      if (step.hangsOn(EtcdError.OVERLAP_ACCEPTED)
-          && step.result().path("rev").asLong() > revision) {
-        // What etcd has changed there, a store refuses: the rest begins elsewhere.
-        return i;
-      }
+  /** Replays all steps; returns the outcome of each. */
+  List<WireOutcome> replay() {
+    List<WireOutcome> outcomes = new ArrayList<>();
+    for (Step step : transcript.steps()) {
+      outcomes.add(outcome(step));
       note(step);
     }
-    return transcript.steps().size();
+    return outcomes;
   }
 
   private void note(Step step) {
@@ -79,20 +76,88 @@ final class WireReplayer {
     }
   }
 
-  private Optional<String> difference(Step step) {
-    String refusal = refusal(step);
+  private WireOutcome outcome(Step step) {
     ObjectNode answer;
     try {
       answer = answer(step.op());
     } catch (StatusRuntimeException e) {
-      String actual = text(e.getStatus());
-      return actual.equals(refusal) || areBothTrue(step, refusal, actual)
-          ? Optional.empty()
-          : Optional.of("expected " + refusal + ", but was " + actual);
+      return ofRefusal(step, text(e.getStatus()));
     }
-    return refusal.isEmpty()
-        ? AnswerComparison.difference(step, answer).map(text -> text + "\nanswer: " + answer)
-        : Optional.of("expected " + refusal + ", but was " + answer);
+    if (!refusal(step).isEmpty()) {
+      throw divergence(step, "expected " + refusal(step) + ", but was " + answer);
+    }
+    return ofAnswer(step, answer);
+  }
+
+  private WireOutcome ofAnswer(Step step, ObjectNode answer) {
+    // Without its marks: unlike a store, the gateway applies a limit before it sorts, as etcd does.
+    Step unmarked = new Step(step.line(), step.json().deepCopy().without("quirks"));
+    Optional<String> difference = AnswerComparison.difference(unmarked, answer);
+    if (difference.isEmpty()) {
+      return WireOutcome.SAME;
+    }
+    if (withoutOverlaps(step.result()).equals(withoutOverlaps(answer))) {
+      return WireOutcome.OTHER_TRACE_OF_OVERLAP;
+    }
+    throw divergence(step, difference.get() + "\nanswer: " + answer);
+  }
+
+  /** Leaves out what tells that a key was changed twice in one revision, which no store can do. */
+  private JsonNode withoutOverlaps(JsonNode answer) {
+    JsonNode copy = answer.deepCopy();
+    for (JsonNode entry : copy.path("kvs")) {
+      if (isChangedTwice(entry)) {
+        ((ObjectNode) entry).remove(List.of("create", "version"));
+      }
+    }
+    for (JsonNode watcher : copy.path("watchers")) {
+      watcher.path("batches").forEach(batch -> remove(batch.path("events"), this::isChangedTwice));
+      remove(watcher.path("batches"), batch -> batch.path("events").isEmpty());
+    }
+    remove(copy.path("watchers"), one -> one.path("batches").isEmpty() && !one.has("canceled"));
+    return copy;
+  }
+
+  private boolean isChangedTwice(JsonNode entry) {
+    return keysChangedTwice
+        .getOrDefault(entry.path("mod").asLong(), Set.of())
+        .contains(WireRequests.bytes(entry.path("key")));
+  }
+
+  private static void remove(JsonNode list, Predicate<JsonNode> unwanted) {
+    if (list instanceof ArrayNode elements) {
+      elements.removeIf(unwanted);
+    }
+  }
+
+  private WireOutcome ofRefusal(Step step, String actual) {
+    String refusal = refusal(step);
+    if (!actual.equals(refusal)) {
+      if (areBothTrue(step, refusal, actual)) {
+        return WireOutcome.OTHER_FAULT;
+      }
+      throw divergence(step, "expected " + refusal + ", but was " + actual);
+    }
+    if (step.hangsOn(EtcdError.OVERLAP_ACCEPTED)) {
+      return step.result().path("rev").asLong() > revision
+          ? makeUpFor(step)
+          : WireOutcome.OVERLAP_REFUSED;
+    }
+    return step.hangsOn("3.17") ? WireOutcome.SORT_ORDER_REFUSED : WireOutcome.SAME;
+  }
+
+  private WireOutcome makeUpFor(Step step) {
+    WireStandIn standIn = new WireStandIn(step);
+    long made = keyValues.txn(standIn.request()).getHeader().getRevision();
+    if (made != step.result().path("rev").asLong()) {
+      throw divergence(step, "what stands in for it has led to revision " + made);
+    }
+    keysChangedTwice.put(made, standIn.keysChangedTwice());
+    return WireOutcome.OVERLAP_REFUSED_AND_MADE_UP_FOR;
+  }
+
+  private Divergence divergence(Step step, String what) {
+    return new Divergence(transcript, transcript.steps().indexOf(step), what);
   }
 
   /**

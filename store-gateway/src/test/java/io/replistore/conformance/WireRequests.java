@@ -66,7 +66,7 @@ final class WireRequests {
     return request.build();
   }
 
-  private static RequestOp op(JsonNode op) {
+  static RequestOp op(JsonNode op) {
     RequestOp.Builder request = RequestOp.newBuilder();
     return switch (op.path("type").asText()) {
       case "put" -> request.setRequestPut(put(op)).build();
