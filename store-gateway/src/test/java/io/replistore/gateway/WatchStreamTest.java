@@ -20,6 +20,7 @@ import io.replistore.gateway.shaded.etcd.WatchPb.WatchProgressRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,26 @@ class WatchStreamTest {
               answer ->
                   assertThat(answer.getEvents(0).getKv().getKey().toStringUtf8())
                       .isEqualTo("k" + answer.getWatchId()));
+    }
+  }
+
+  @Test
+  void progressNotify_otherKeysChange_isToldAgainAndAgain_onlyWhoAsked() {
+    try (Served served = Served.open(options -> options.progressInterval(Duration.ofMillis(100)))) {
+      Received<WatchRequest, WatchResponse> client = new Received<>(ALL);
+      StreamObserver<WatchRequest> stream = WatchGrpc.newStub(served.channel()).watch(client);
+      stream.onNext(watch("k"));
+      stream.onNext(
+          watch(WatchCreateRequest.newBuilder().setKey(Served.bytes("k")).setProgressNotify(true)));
+      client.await(answer -> answer.getWatchId() == 1);
+
+      for (int i = 0; i < 2; i++) {
+        long revision = served.store().kv().put("other", "1").revision().value();
+        client.await(answer -> answer.getHeader().getRevision() == revision);
+      }
+      assertThat(client.answers().stream().filter(answer -> !answer.getCreated()))
+          .hasSizeGreaterThan(1)
+          .allMatch(answer -> answer.getWatchId() == 1 && answer.getEventsCount() == 0);
     }
   }
 

@@ -39,6 +39,10 @@ public final class LeaderAbsence implements AutoCloseable {
   }
 
   private synchronized void onLeader(Optional<MemberId> leader) {
+    if (leader.isEmpty() && due != null && !due.isDone()) {
+      // Another term without a leader: elections that fail must not put the end off.
+      return;
+    }
     if (due != null) {
       due.cancel(false);
       due = null;
