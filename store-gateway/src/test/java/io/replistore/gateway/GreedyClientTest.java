@@ -20,6 +20,7 @@ import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.time.Duration;
@@ -35,6 +36,8 @@ import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A client that wants too much harms nobody else. With {@code -Dtest.recordings=all} it opens
@@ -43,6 +46,9 @@ import org.junit.jupiter.api.Test;
 class GreedyClientTest {
   private static final int STREAMS =
       System.getProperty("replistore.recordings", "some").equals("all") ? 20_000 : 1000;
+  private static final String PUT = "POST /v3/kv/put HTTP/1.1\r\n";
+  private static final String LENGTH = "Content-Length: " + (100 << 20);
+  private static final String TOO_LARGE = "\"message\":\"etcdserver: request is too large\"";
 
   private static Received<WatchRequest, WatchResponse> watch(ManagedChannel channel) {
     Received<WatchRequest, WatchResponse> client = new Received<>(10);
@@ -107,6 +113,58 @@ class GreedyClientTest {
           large.toBuilder().setValue(ByteString.copyFrom(new byte[1_700_000])).build();
       assertThatThrownBy(() -> KVGrpc.newBlockingStub(served.channel()).put(tooLarge))
           .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void hundredMebibytesOfJson_refused_othersAreServedMeanwhile_connectionGoesOn(boolean isChunked)
+      throws Exception {
+    String mebibyte = "A".repeat(1 << 20);
+    byte[] part = (isChunked ? "100000\r\n" + mebibyte + "\r\n" : mebibyte).getBytes(US_ASCII);
+    try (Served served = Served.open();
+        Socket greedy = new Socket("127.0.0.1", served.url("").getPort())) {
+      send(greedy, PUT + (isChunked ? "Transfer-Encoding: chunked" : LENGTH) + "\r\n\r\n");
+      for (int i = 0; i < 100; i++) {
+        greedy.getOutputStream().write(part);
+        if (i % 25 == 0) {
+          assertThat(served.post("/v3/kv/put", "{\"key\":\"aw==\"}").statusCode()).isEqualTo(200);
+        }
+      }
+      send(greedy, isChunked ? "0\r\n\r\n" : "");
+      send(greedy, "GET /version HTTP/1.1\r\nConnection: close\r\n\r\n");
+      assertThat(new String(greedy.getInputStream().readAllBytes(), US_ASCII))
+          .startsWith("HTTP/1.1 413 ")
+          .containsSubsequence(TOO_LARGE, "HTTP/1.1 200 ", "etcdserver");
+    }
+  }
+
+  /** So does curl. */
+  @Test
+  void hundredMebibytesOfJson_clientAsksFirst_refusedBeforeItSends() throws Exception {
+    try (Served served = Served.open();
+        Socket greedy = new Socket("127.0.0.1", served.url("").getPort())) {
+      send(greedy, PUT + LENGTH + "\r\nExpect: 100-continue\r\n\r\n");
+      assertThat(new String(greedy.getInputStream().readAllBytes(), US_ASCII))
+          .startsWith("HTTP/1.1 413 ")
+          .contains(TOO_LARGE);
+    }
+  }
+
+  private static void send(Socket client, String text) throws IOException {
+    client.getOutputStream().write(text.getBytes(US_ASCII));
+  }
+
+  @Test
+  void connections_oneTooMany_isClosed_untilAnotherGoes() throws Exception {
+    GatewayLimits limits = GatewayLimits.DEFAULT.withConnectionsMax(1);
+    try (Served served = Served.open(options -> options.limits(limits))) {
+      served.put("k", "first");
+      assertThatThrownBy(() -> served.get("/version")).isInstanceOf(IOException.class);
+      served.put("k", "still there");
+
+      served.channel().shutdownNow();
+      await().ignoreExceptions().until(() -> served.get("/version").statusCode() == 200);
     }
   }
 

@@ -3,7 +3,6 @@ package io.replistore.gateway.http;
 import io.replistore.gateway.service.Callers;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpDecoderConfig;
-import io.replistore.gateway.shaded.netty.handler.codec.http.HttpObjectAggregator;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpServerCodec;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ public final class HttpCalls {
           new HttpDecoderConfig()
               .setMaxInitialLineLength(HEAD_BYTES_MAX)
               .setMaxHeaderSize(HEAD_BYTES_MAX)),
-      new HttpObjectAggregator((int) Math.min(Integer.MAX_VALUE, requestBytesMax * 3L / 2)),
+      new WholeRequests((int) Math.min(Integer.MAX_VALUE, requestBytesMax * 3L / 2)),
       new HttpConnection(
           takesCalls ? json : null,
           takesCalls ? pages : pages.forMonitoring(),

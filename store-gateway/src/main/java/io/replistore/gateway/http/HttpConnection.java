@@ -11,6 +11,7 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMethod;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpResponseStatus;
 import io.replistore.gateway.shaded.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.replistore.gateway.shaded.netty.handler.codec.http.TooLongHttpLineException;
+import io.replistore.gateway.translate.Refusal;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -78,6 +79,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
       exchange.answer(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
     } else if (!browsers.admits(request.headers(), isEncrypted || json == null)) {
       exchange.fail(Status.PERMISSION_DENIED.withDescription("this host or origin is not allowed"));
+    } else if (request instanceof WholeRequests.TooLarge) {
+      exchange.answer(413, "application/json", ErrorText.of(Refusal.TOO_LARGE.status()));
     } else if (request.method().equals(HttpMethod.OPTIONS)) {
       exchange.answer(200, "text/plain", "");
     } else if (json != null && path.startsWith("/v3")) {
