@@ -10,6 +10,7 @@ import io.replistore.gateway.shaded.etcd.ClusterPb.MemberPromoteRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc.MaintenanceBlockingStub;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmMember;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.MoveLeaderRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
@@ -35,6 +36,9 @@ final class MemberCommands {
   /** Tells of each endpoint; returns whether all of them answer. */
   boolean endpoints() {
     String what = words.word(1, "health or status");
+    if (!what.equals("health") && !what.equals("status")) {
+      throw new CtlException("there is no such command for endpoints; see --help");
+    }
     boolean isHealthy = true;
     for (String address : Endpoint.addresses(words)) {
       try (Endpoint endpoint = Endpoint.open(address, words)) {
@@ -76,19 +80,20 @@ final class MemberCommands {
   void run(String command, Endpoint endpoint) {
     switch (command) {
       case "member" -> members(endpoint);
-      case "alarm" ->
-          maintenance(endpoint)
-              .alarm(AlarmRequest.getDefaultInstance())
-              .getAlarmsList()
-              .forEach(
-                  alarm ->
-                      out.println(
-                          "memberID:"
-                              + Long.toUnsignedString(alarm.getMemberID())
-                              + " alarm:"
-                              + alarm.getAlarm()));
+      case "alarm" -> alarms(endpoint);
       case "move-leader" -> moveLeader(endpoint);
       default -> snapshot(endpoint);
+    }
+  }
+
+  private void alarms(Endpoint endpoint) {
+    if (!words.word(1, "list").equals("list")) {
+      throw new CtlException("alarms can only be listed: they end by themselves");
+    }
+    for (AlarmMember alarm :
+        maintenance(endpoint).alarm(AlarmRequest.getDefaultInstance()).getAlarmsList()) {
+      out.println(
+          "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm());
     }
   }
 
