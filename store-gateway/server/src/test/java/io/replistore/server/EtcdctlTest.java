@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.core.LoopbackPorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,11 +49,15 @@ class EtcdctlTest {
   }
 
   private static String run(String targets, String... words) throws Exception {
+    return cluster.run(Map.of("ETCDCTL_API", "3"), command(targets, words));
+  }
+
+  private static List<String> command(String targets, String... words) {
     List<String> command = new ArrayList<>(List.of("etcdctl", "--endpoints=" + targets));
     command.add("--command-timeout=60s");
     command.add("--dial-timeout=60s"); // also for the password
     command.addAll(List.of(words));
-    return cluster.run(Map.of("ETCDCTL_API", "3"), command);
+    return command;
   }
 
   @Test
@@ -113,8 +118,46 @@ class EtcdctlTest {
   }
 
   @Test
-  void locksAndElections() throws Exception {
+  void lock_isFree_commandRuns() throws Exception {
     assertThat(etcdctl("lock", "l", "echo", "held")).contains("held");
+  }
+
+  @Test
+  void elect_leaderResigns_theNextOneLeads_observerSeesBoth() throws Exception {
+    try (Running observer = new Running(0, "elect", "--listen", "e");
+        Running first = new Running(1, "elect", "e", "anna")) {
+      await().until(first::printed, text -> text.contains("anna"));
+      await().until(observer::printed, text -> text.contains("anna"));
+      try (Running second = new Running(2, "elect", "e", "bert")) {
+        await().until(() -> etcdctl("get", "--prefix", "e/").contains("bert"));
+        assertThat(second.printed()).doesNotContain("bert");
+
+        first.process.destroy(); // On this signal it resigns.
+        await().until(second::printed, text -> text.contains("bert"));
+        await().until(observer::printed, text -> text.contains("bert"));
+      }
+    }
+  }
+
+  /** A command at one member that goes on until it is ended. */
+  private static final class Running implements AutoCloseable {
+    private final Path output = Files.createTempFile(directory, "out", ".txt");
+    private final Process process;
+
+    Running(int member, String... words) throws IOException {
+      ProcessBuilder builder = new ProcessBuilder(command(cluster.endpoints().get(member), words));
+      builder.environment().put("ETCDCTL_API", "3");
+      process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    }
+
+    String printed() throws IOException {
+      return Files.readString(output);
+    }
+
+    @Override
+    public void close() {
+      process.destroyForcibly().onExit().join();
+    }
   }
 
   @Test

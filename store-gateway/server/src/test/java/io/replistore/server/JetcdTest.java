@@ -2,16 +2,23 @@ package io.replistore.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Election;
 import io.etcd.jetcd.KV;
+import io.etcd.jetcd.Lease;
+import io.etcd.jetcd.Lock;
 import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.election.NoLeaderException;
+import io.etcd.jetcd.election.NotLeaderException;
 import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import java.nio.file.Path;
@@ -75,6 +82,73 @@ class JetcdTest {
     assertThat(first.getKvs()).hasSize(1);
     assertThat(first.getCount()).isEqualTo(2);
     assertThat(first.isMore()).isTrue();
+  }
+
+  private static long lease() throws Exception {
+    return client.getLeaseClient().grant(600).get().getID();
+  }
+
+  private static long count(String prefix) throws Exception {
+    GetOption below = GetOption.builder().isPrefix(true).build();
+    return client.getKVClient().get(bytes(prefix), below).get().getCount();
+  }
+
+  @Test
+  void lease_keptAliveAndRevoked_takesItsKeyAlong() throws Exception {
+    Lease leases = client.getLeaseClient();
+    long lease = lease();
+    PutOption leased = PutOption.builder().withLeaseId(lease).build();
+    client.getKVClient().put(bytes("leased"), bytes("a"), leased).get();
+    assertThat(leases.keepAliveOnce(lease).get().getTTL()).isEqualTo(600);
+    var left = leases.timeToLive(lease, LeaseOption.builder().withAttachedKeys().build()).get();
+    assertThat(left.getGrantedTTL()).isEqualTo(600);
+    assertThat(left.getKeys()).containsExactly(bytes("leased"));
+
+    leases.revoke(lease).get();
+    assertThat(count("leased")).isZero();
+    assertThat(leases.timeToLive(lease, LeaseOption.DEFAULT).get().getTTL()).isEqualTo(-1);
+  }
+
+  @Test
+  void lock_held_nextOneWaits_untilUnlockOrTheEndOfTheLease() throws Exception {
+    Lock locks = client.getLockClient();
+    ByteSequence first = locks.lock(bytes("lock"), lease()).get().getKey();
+    long lease = lease();
+    var second = locks.lock(bytes("lock"), lease);
+    await().until(() -> count("lock/") == 2);
+    var third = locks.lock(bytes("lock"), lease());
+    await().until(() -> count("lock/") == 3);
+    assertThat(second).isNotDone();
+
+    locks.unlock(first).get();
+    assertThat(second.get().getKey()).isEqualTo(bytes("lock/" + Long.toHexString(lease)));
+    assertThat(third).isNotDone();
+
+    client.getLeaseClient().revoke(lease).get();
+    locks.unlock(third.get().getKey()).get();
+    assertThat(count("lock/")).isZero();
+  }
+
+  @Test
+  void election_leaderResigns_theNextOneLeads_theFormerCannotProclaim() throws Exception {
+    Election elections = client.getElectionClient();
+    ByteSequence name = bytes("election");
+    var first = elections.campaign(name, lease(), bytes("anna")).get().getLeader();
+    var second = elections.campaign(name, lease(), bytes("bert"));
+    await().until(() -> count("election/") == 2);
+    elections.proclaim(first, bytes("still anna")).get();
+    assertThat(elections.leader(name).get().getKv().getValue()).isEqualTo(bytes("still anna"));
+    assertThat(second).isNotDone();
+
+    elections.resign(first).get();
+    var next = second.get().getLeader();
+    assertThat(elections.leader(name).get().getKv().getValue()).isEqualTo(bytes("bert"));
+    assertThatThrownBy(() -> elections.proclaim(first, bytes("late")).get())
+        .hasCauseInstanceOf(NotLeaderException.class);
+
+    elections.resign(next).get();
+    assertThatThrownBy(() -> elections.leader(name).get())
+        .hasCauseInstanceOf(NoLeaderException.class);
   }
 
   @Test
