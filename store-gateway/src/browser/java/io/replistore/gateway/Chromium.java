@@ -35,7 +35,9 @@ record Chromium(ChromeDriver driver) implements AutoCloseable {
   enum Screen {
     WIDE(1280, 900, "light"),
     DARK(1280, 900, "dark"),
-    PHONE(390, 844, "light");
+    PHONE(390, 844, "light"),
+    WALL(1920, 1080, "light"),
+    LARGE_WALL(3840, 2160, "dark");
 
     private final int width;
     private final int height;
@@ -100,6 +102,11 @@ record Chromium(ChromeDriver driver) implements AutoCloseable {
         driver.executeScript(
             "return document.querySelector(arguments[0])?.innerText ?? ''", selector);
     return String.valueOf(text);
+  }
+
+  /** What {@code expression} comes to in the page. */
+  double number(String expression) {
+    return ((Number) driver.executeScript("return " + expression)).doubleValue();
   }
 
   /** Saves what is to be seen. */

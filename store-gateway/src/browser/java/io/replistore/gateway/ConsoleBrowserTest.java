@@ -1,11 +1,19 @@
 package io.replistore.gateway;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.lease.Lease;
+import io.replistore.core.BackupFolder;
 import io.replistore.gateway.Chromium.Screen;
+import io.replistore.gateway.console.Figures;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
+import io.replistore.raft.testing.TestCluster;
+import io.replistore.raft.testing.TestMember;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.By;
@@ -27,6 +36,7 @@ import org.openqa.selenium.logging.LogType;
 class ConsoleBrowserTest {
   private static final String IMAGE = "<img src=x onerror=window.ran=1>";
   private static final String SCRIPT = IMAGE + "<script>window.ran=1</script>";
+  private static final String LOOK = "document.dispatchEvent(new Event('visibilitychange'))";
 
   private static Chromium browser;
 
@@ -113,6 +123,11 @@ class ConsoleBrowserTest {
         .findElement(By.cssSelector(".tree [aria-selected]"))
         .sendKeys(Keys.ARROW_DOWN, Keys.ENTER);
     awaitText(".entry h1", "251");
+    go("#/keys/jobs/15"); // only the beginning of a name
+    awaitText(".tree [tabindex='0']", "150");
+    String top = "document.querySelector(\"%s\").getBoundingClientRect().top";
+    assertThat(browser.number(top.formatted(".tree [tabindex='0']") + "-" + top.formatted(".tree")))
+        .isBetween(-1.0, 1.0);
   }
 
   @Test
@@ -174,7 +189,7 @@ class ConsoleBrowserTest {
     Lease lease = served.store().leases().grant(Duration.ofMinutes(5));
     served.store().kv().put("live/a", "10.0.0.1", o -> o.lease(lease.id()));
     served.put("config/payment", "{\"retries\":3,\"currencies\":[\"EUR\",\"USD\"]}");
-    for (Screen screen : Screen.values()) {
+    for (Screen screen : List.of(Screen.WIDE, Screen.DARK, Screen.PHONE)) {
       browser.use(screen);
       show("#/", ".headline", "All is well", screen);
       show("#/keys/config/payment", ".entry pre", "\"retries\": 3", screen);
@@ -187,6 +202,90 @@ class ConsoleBrowserTest {
                   .executeScript("return document.documentElement.scrollWidth - innerWidth");
       assertThat(tooWide).isNotPositive();
     }
+  }
+
+  @Test
+  void overview_onAWall_fillsItWithLargeText() throws Exception {
+    go("#/");
+    awaitText(".headline", "All is well");
+    for (Screen screen : List.of(Screen.LARGE_WALL, Screen.WALL)) {
+      browser.use(screen);
+      assertFillsWall();
+    }
+  }
+
+  private static void assertFillsWall() {
+    String box = "document.querySelector('.overview').getBoundingClientRect()";
+    assertThat(browser.number(box + ".width / innerWidth")).isBetween(0.95, 1.0);
+    assertThat(browser.number(box + ".bottom / innerHeight")).isBetween(0.95, 1.0);
+    assertThat(heightOfText(".headline h1")).isGreaterThan(1.0 / 25);
+    assertThat(heightOfText(".chart strong")).isGreaterThan(1.0 / 30);
+    assertThat(heightOfText(".facts small")).isGreaterThan(1.0 / 65);
+  }
+
+  /** As a part of that of the screen. */
+  private static double heightOfText(String selector) {
+    return browser.number(
+        "parseFloat(getComputedStyle(document.querySelector('%s')).fontSize) / innerHeight"
+            .formatted(selector));
+  }
+
+  @Test
+  void overview_membersStop_namesThem_andKeepsTheLastBackup(@TempDir Path folder) throws Exception {
+    try (TestCluster cluster = TestCluster.open()) {
+      cluster.members().forEach(member -> scheduleBackups(member.store(), folder));
+      TestMember asked = cluster.followers().get(0);
+      GatewayConfig config = GatewayConfig.builder().listen("127.0.0.1:0").console().build();
+      try (EtcdGateway gateway = EtcdGateway.open(asked.store(), config)) {
+        browser.use(Screen.WALL);
+        browser.driver().get("http://127.0.0.1:" + gateway.addresses().get(0).getPort());
+        awaitLook(cluster, ".headline.good", "All 3 members are well");
+        awaitLook(cluster, ".facts dd", " ago");
+
+        List<TestMember> others = cluster.members().stream().filter(not(asked::equals)).toList();
+        TestMember first = others.get(others.get(0).equals(cluster.leader()) ? 1 : 0);
+        first.stop();
+        awaitLook(cluster, ".headline.poor", "answer");
+        awaitLook(cluster, "tr:has(.state.bad)", first.name() + "\tNo answer\t–\t–");
+        browser.picture("overview-wall");
+
+        others.stream().filter(TestMember::isUp).forEach(TestMember::stop);
+        awaitLook(cluster, ".headline.bad", "2 voting members must reach each other");
+        awaitLook(cluster, ".facts dd.poor", " ago");
+        assertFillsWall();
+      }
+    }
+  }
+
+  private static void scheduleBackups(ReplicatedStore store, Path folder) {
+    // Often, so that one that takes the lead on a busy machine soon notices.
+    store
+        .maintenance()
+        .scheduleBackups(new BackupFolder(folder), o -> o.every(Duration.ofSeconds(10)));
+  }
+
+  /** Has the members and the page do at once what they do every five seconds. */
+  private static void awaitLook(TestCluster cluster, String selector, String text) {
+    await()
+        .pollInterval(Duration.ofMillis(100)) // Each look has the whole screen drawn.
+        .until(
+            () -> {
+              cluster.members().stream()
+                  .filter(TestMember::isUp)
+                  .forEach(member -> new Figures().sample(member.store()));
+              browser.driver().executeScript(LOOK);
+              return browser.text(selector);
+            },
+            shown -> shown.contains(text));
+  }
+
+  @Test
+  void overview_backupFails_saysWhy(@TempDir Path folder) throws Exception {
+    scheduleBackups(served.store(), Files.createFile(folder.resolve("no-folder")));
+    await().until(() -> served.get("/console/state").body().contains("NO_BACKUP"));
+    go("#/");
+    awaitText(".headline.poor", "The last backup has failed");
+    awaitText(".facts dd.poor", "no-folder");
   }
 
   private void show(String hash, String selector, String text, Screen screen) throws Exception {

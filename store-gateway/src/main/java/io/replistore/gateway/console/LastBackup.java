@@ -3,6 +3,7 @@ package io.replistore.gateway.console;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Cluster;
+import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,9 @@ final class LastBackup {
     if (!backups.isEmpty() && backups.get(0).isInCharge() && backups.get(0).newest().isPresent()) {
       try {
         store.cluster().setAttribute(ATTRIBUTE, backups.get(0).newest().get().toString());
-      } catch (NotPermittedException e) {
-        // The gateway serves a part of the store, and may not speak for the member.
+      } catch (NotPermittedException | InvalidArgumentException e) {
+        // The gateway serves a part of the store, and may not speak for the member; or the
+        // application has taken all attributes. The figures must go on all the same.
       }
     }
   }

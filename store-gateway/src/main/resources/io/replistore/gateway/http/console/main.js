@@ -26,7 +26,7 @@ function route() {
     main.replaceChildren(open.element);
   }
   for (const tab of document.querySelectorAll("nav a")) {
-    tab.toggleAttribute("aria-current", views[tab.dataset.view] === open);
+    tab.ariaCurrent = views[tab.dataset.view] === open ? "page" : null;
   }
   open.show?.(key, revision);
 }

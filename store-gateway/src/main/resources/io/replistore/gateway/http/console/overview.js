@@ -16,6 +16,10 @@ const CONDITIONS = {
   unreachable: "No answer",
 };
 
+/** What a member said before it fell silent may be over. */
+const alarms = state =>
+  new Set(state.members.filter(member => member.condition !== "unreachable").flatMap(member => member.alarms));
+
 /** What somebody should look at, in a sentence each; the worst comes first. */
 export function problems(state) {
   const found = [];
@@ -27,8 +31,7 @@ export function problems(state) {
       found.push(`${member.name} ${predicate(member)}`);
     }
   }
-  const alarms = new Set(state.members.flatMap(member => member.alarms));
-  return [...found, ...[...alarms].map(alarm => ALARMS[alarm] ?? alarm)];
+  return [...found, ...[...alarms(state)].map(alarm => ALARMS[alarm] ?? alarm)];
 }
 
 function predicate(member) {
@@ -65,6 +68,8 @@ function row(member, state) {
   const role = isLeader ? "leader" : member.voter ? undefined : "learner";
   const isWell = member.condition === "healthy";
   const level = isWell ? "good" : ["lagging", "stalled"].includes(member.condition) ? "poor" : "bad";
+  // What a silent member last told this one may be from the day on which both were opened.
+  const { diskBytes, revision } = member.condition === "unreachable" ? {} : member;
   return el(
     "tr",
     {},
@@ -76,9 +81,9 @@ function row(member, state) {
       member.name === state.self && el("span", { class: "badge" }, "this one"),
     ),
     el("td", { class: `state ${level}` }, CONDITIONS[member.condition] ?? member.condition),
-    el("td", { class: "number" }, member.diskBytes === undefined ? "–" : size(member.diskBytes)),
-    el("td", { class: "number wide" }, member.revision === undefined ? "–" : number(member.revision)),
-    el("td", { class: "wide" }, el("code", {}, member.address || "in this process")),
+    el("td", { class: "number" }, diskBytes === undefined ? "–" : size(diskBytes)),
+    el("td", { class: "number wide" }, revision === undefined ? "–" : number(revision)),
+    el("td", { class: "address wide", title: member.address }, el("code", {}, member.address || "in this process")),
   );
 }
 
@@ -104,23 +109,28 @@ function members(state) {
 
 const ago = time => `${duration((Date.now() - Date.parse(time)) / 1000)} ago`;
 
-function backup(state) {
-  const [status] = state.backups;
-  if (!status) {
-    return state.lastSnapshot
-      ? [ago(state.lastSnapshot), "fetched by a client, from this member"]
-      : ["None", "neither scheduled, nor fetched by a client from this member"];
-  }
-  if (!status.isInCharge && state.leader) {
-    const time = state.backupAtLeader;
-    return time ? [ago(time), `made by ${state.leader}, as it leads`] : [`At ${state.leader}`, "which makes them, as it leads"];
-  }
-  const newest = status.newest && ago(status.newest);
-  const note = status.lastFailure ? `Failed since: ${status.lastFailure}` : `${number(status.made)} made by this member`;
-  return [newest ?? "None yet", note, status.isLate || status.lastFailure];
+/** The later of `known` and what `state` tells; the leader that told may be gone by the next look. */
+function newestBackup(known, state) {
+  const times = [known, state.backupAtLeader, state.backups[0]?.newest].filter(Boolean);
+  return times.sort((a, b) => Date.parse(b) - Date.parse(a))[0];
 }
 
-function facts({ store, ...state }) {
+function backup(state, newest) {
+  const [status] = state.backups;
+  if (status?.isInCharge) {
+    const note = status.lastFailure ? `Failed since: ${status.lastFailure}` : `${number(status.made)} made by this member`;
+    return [status.newest ? ago(status.newest) : "None yet", note, status.isLate || status.lastFailure];
+  }
+  if (status || newest) {
+    const note = state.leader ? `${state.leader} makes them, as it leads` : "none is made without a leader";
+    return [newest ? ago(newest) : "Not known", note, !state.leader || alarms(state).has("NO_BACKUP")];
+  }
+  return state.lastSnapshot
+    ? [ago(state.lastSnapshot), "fetched by a client, from this member"]
+    : ["None", "neither scheduled, nor fetched by a client from this member"];
+}
+
+function facts({ store, ...state }, newest) {
   const share = (store.bytes / store.quotaBytes) * 100;
   const fact = (name, value, note, isPoor) =>
     el("div", {}, el("dt", {}, name), el("dd", { class: isPoor ? "poor" : undefined }, value, note && el("small", {}, note)));
@@ -131,7 +141,7 @@ function facts({ store, ...state }) {
     el(
       "dl",
       { class: "facts" },
-      fact("Last backup", ...backup(state)),
+      fact("Last backup", ...backup(state, newest)),
       fact(
         "Quota",
         store.quotaBytes === 0 ? "None" : size(store.quotaBytes),
@@ -156,10 +166,11 @@ export function overview() {
     ["99 % of changes within", millis, sample => sample.changeMillis || null],
     ["99 % of log syncs within", millis, sample => sample.syncMillis || null],
   ].map(([title, format, value]) => ({ ...chart(title, format), value }));
-  const top = el("div", {}, el("p", { class: "empty" }, "Asking the members …"));
+  const top = el("div", { class: "top" }, el("p", { class: "empty" }, "Asking the members …"));
   const title = el("h2");
   const grid = el("section", { hidden: true }, title, el("div", { class: "charts" }, charts.map(each => each.element)));
   const bottom = el("div");
+  let newest;
 
   return {
     element: el("div", { class: "overview" }, top, grid, bottom),
@@ -171,7 +182,8 @@ export function overview() {
       for (const each of charts) {
         each.update(state.figures.map(each.value), state.everySeconds);
       }
-      bottom.replaceChildren(facts(state));
+      newest = newestBackup(newest, state);
+      bottom.replaceChildren(facts(state, newest));
     },
   };
 }

@@ -147,6 +147,16 @@ export function tree(onFailure) {
       selected.anchor.setAttribute("aria-selected", "true");
       selected.anchor.scrollIntoView({ block: "nearest" });
       focusable(selected.anchor);
+    } else if (branch && root === asked) {
+      showFirst(branch.rows().find(each => each.node > key)?.anchor);
+    }
+  }
+
+  /** Who knows only the beginning of a name sees the names that follow it. */
+  function showFirst(anchor) {
+    if (anchor) {
+      element.scrollTop += anchor.getBoundingClientRect().top - element.getBoundingClientRect().top;
+      focusable(anchor);
     }
   }
 

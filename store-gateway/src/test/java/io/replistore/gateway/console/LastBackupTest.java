@@ -1,0 +1,71 @@
+package io.replistore.gateway.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.backup.ScheduledBackups;
+import io.replistore.core.BackupFolder;
+import io.replistore.core.InMemoryStore;
+import io.replistore.raft.testing.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LastBackupTest {
+  @TempDir Path folder;
+
+  /** Often, so that one that takes the lead on a busy machine soon notices. */
+  private ScheduledBackups schedule(ReplicatedStore store) {
+    return store
+        .maintenance()
+        .scheduleBackups(new BackupFolder(folder), o -> o.every(Duration.ofSeconds(10)));
+  }
+
+  private void awaitBackup(ReplicatedStore store) {
+    ScheduledBackups backups = schedule(store);
+    await().until(() -> backups.status().newest().isPresent());
+  }
+
+  @Test
+  void atLeader_afterABackup_isKnownAtAFollower() {
+    try (TestCluster cluster = TestCluster.open()) {
+      assertThat(LastBackup.atLeader(cluster.followers().get(0).store().cluster())).isNull();
+      cluster.members().forEach(member -> schedule(member.store()));
+      await()
+          .untilAsserted(
+              () -> {
+                ReplicatedStore leader = cluster.leader().store();
+                new Figures().sample(leader);
+                String told = LastBackup.atLeader(cluster.followers().get(0).store().cluster());
+                assertThat(leader.monitoring().scheduledBackups().get(0).newest())
+                    .map(Instant::toString)
+                    .get()
+                    .isEqualTo(told);
+              });
+    }
+  }
+
+  @Test
+  void publish_viewOfTheStore_tellsNothing() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      awaitBackup(store);
+      LastBackup.publish(store.readOnly());
+      assertThat(store.cluster().attributes(store.cluster().self())).isEmpty();
+    }
+  }
+
+  @Test
+  void publish_allAttributesTaken_figuresGoOn() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      IntStream.range(0, 16).forEach(i -> store.cluster().setAttribute("a" + i, ""));
+      awaitBackup(store);
+      Figures figures = new Figures();
+      figures.sample(store);
+      assertThat(figures.all()).hasSize(1);
+    }
+  }
+}
