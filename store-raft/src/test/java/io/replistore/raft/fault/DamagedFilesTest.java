@@ -201,13 +201,7 @@ class DamagedFilesTest {
     empty.stop();
     empty.loseDisk();
     TestMember damaged = cluster.leader();
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () -> {
-              putMany(damaged, 40);
-              return damaged.store().metrics().snapshots().made() > 1;
-            });
+    awaitFreshSnapshot(damaged, 30);
     Damage.flipBitOf(VALUE, part(damaged, "snapshot"));
 
     ReplicatedStore back = empty.restart();
@@ -215,6 +209,26 @@ class DamagedFilesTest {
 
     assertThat(back.kv().get(KEY).value()).isEqualTo(Bytes.of(VALUE));
     assertThat(cluster.leader()).isNotEqualTo(damaged);
+  }
+
+  /**
+   * Until {@code leader} has cut its log, and no further snapshot is under way or soon due. That
+   * one would share the damaged file, and the leader would stop when it has checked it.
+   */
+  private void awaitFreshSnapshot(TestMember leader, int snapshotEntries) {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              var metrics = leader.store().metrics();
+              int since = (int) (metrics.appliedIndex() - metrics.snapshots().lastIndex());
+              if (metrics.snapshots().made() > 1 && since < snapshotEntries / 3) {
+                return true;
+              }
+              // A few more, as entries that Raft writes for itself do not count.
+              putMany(leader, snapshotEntries + 3 - since);
+              return false;
+            });
   }
 
   @Test
