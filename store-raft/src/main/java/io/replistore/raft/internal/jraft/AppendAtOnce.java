@@ -5,7 +5,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
@@ -37,7 +36,7 @@ public final class AppendAtOnce {
     }
     List<ThreadId> waiting = List.of();
     try {
-      waiting = takeOverWaking(node);
+      waiting = node.replicators().stream().filter(AppendAtOnce::takeOverWaking).toList();
       NodeTasks.execute(node, task);
     } catch (RuntimeException | Error e) {
       // Before anybody else gets the lock: the entry may have been counted, and be in no log.
@@ -54,39 +53,28 @@ public final class AppendAtOnce {
         && queue.hasAvailableCapacity(queue.getBufferSize()));
   }
 
-  /** The replicators that have sent all there is, and that the log does not wake any more. */
-  private static List<ThreadId> takeOverWaking(GuardedNode node) {
-    List<ThreadId> waiting = new ArrayList<>();
-    for (ThreadId replicator : node.replicators()) {
-      boolean unused =
-          runIfFree(
-              replicator,
-              () -> {
-                if (Replicator.takeOverWaking(replicator)) {
-                  waiting.add(replicator);
-                }
-              });
-    }
-    return waiting;
-  }
-
-  private static void wake(ThreadId replicator) {
-    Runnable send = () -> Replicator.wake(replicator);
-    if (!runIfFree(replicator, send)) {
-      Future<?> unused = RpcUtils.runInThread(send);
-    }
-  }
-
-  /** Whoever has {@code replicator} may be reading old entries from the disk. */
-  private static boolean runIfFree(ThreadId replicator, Runnable work) {
-    if (!(Internals.read(replicator, "lock") instanceof Lock lock && lock.tryLock())) {
+  /** Whether {@code replicator} has sent all there is, and the log does not wake it any more. */
+  private static boolean takeOverWaking(ThreadId replicator) {
+    if (!tryLock(replicator)) {
       return false;
     }
     try {
-      work.run();
-      return true;
+      return Replicator.takeOverWaking(replicator);
     } finally {
-      replicator.unlock(); // bears that a failure has unlocked it already
+      replicator.unlock();
     }
+  }
+
+  private static void wake(ThreadId replicator) {
+    if (tryLock(replicator)) {
+      Replicator.wakeAndUnlock(replicator);
+    } else {
+      Future<?> unused = RpcUtils.runInThread(() -> Replicator.wake(replicator));
+    }
+  }
+
+  /** Does not wait: whoever has {@code replicator} may be reading old entries from the disk. */
+  private static boolean tryLock(ThreadId replicator) {
+    return Internals.read(replicator, "lock") instanceof Lock lock && lock.tryLock();
   }
 }

@@ -1005,7 +1005,7 @@ public class Replicator implements ThreadId.OnError {
     /**
      * Mended: the log wakes a replicator on a thread of a pool, which takes longer than to send a short entry. If this
      * returns true, the replicator has sent all there is, and the log does not wake it any more: the caller must call
-     * {@link #wake}.
+     * {@link #wake} or {@link #wakeAndUnlock}. The caller holds the lock of {@code id}.
      */
     public static boolean takeOverWaking(final ThreadId id) {
         final Replicator r = (Replicator) id.lock();
@@ -1021,10 +1021,29 @@ public class Replicator implements ThreadId.OnError {
     }
 
     /**
-     * Mended: see {@link #takeOverWaking}. Sends what is new.
+     * Mended: see {@link #takeOverWaking}. Waits for the lock of {@code id}, and sends what is new.
      */
     public static void wake(final ThreadId id) {
         continueSending(id, 0);
+    }
+
+    /**
+     * Mended: the same for a caller who holds the lock. It is given up here, as some failures go on to lock the node.
+     */
+    public static void wakeAndUnlock(final ThreadId id) {
+        final Replicator r = (Replicator) id.lock();
+        // Leaves it locked once, or not at all if it was destroyed.
+        id.unlock();
+        if (r == null) {
+            return;
+        }
+        try {
+            r.waitId = -1;
+            r.sendEntries();
+        } catch (final RuntimeException | Error e) {
+            r.release(id, e);
+            throw e;
+        }
     }
 
     static boolean continueSending(final ThreadId id, final int errCode) {
