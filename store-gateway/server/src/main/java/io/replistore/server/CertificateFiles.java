@@ -19,12 +19,12 @@ final class CertificateFiles {
    * @param others {@code client} or {@code peer}: how the flags begin that say who may connect
    */
   static TlsConfig of(Flags flags, String prefix, Path authorities, String others) {
-    Path certificate = Path.of(flags.text(prefix + "cert-file", ""));
-    Path key = Path.of(flags.text(prefix + "key-file", ""));
+    Path certificate = flags.file(prefix + "cert-file");
+    Path key = flags.file(prefix + "key-file");
     String revoked = others + REVOKED;
     TlsConfig files =
         flags.has(revoked)
-            ? TlsConfig.pemFiles(certificate, key, authorities, Path.of(flags.text(revoked, "")))
+            ? TlsConfig.pemFiles(certificate, key, authorities, flags.file(revoked))
             : TlsConfig.pemFiles(certificate, key, authorities);
     return CertificateNames.of(flags, others + ALLOWED).map(files::trustOnly).orElse(files);
   }

@@ -69,9 +69,12 @@ final class ConfigFile {
       // Editors on Windows put a mark before the first line, which is no part of it.
       lines = Files.readString(Path.of(file), UTF_8).replaceFirst("^\uFEFF", "").lines().toList();
     } catch (CharacterCodingException e) {
-      throw new UsageException(file + " is not in UTF-8; save it in that encoding");
+      throw notUtf8(file);
     } catch (IOException | RuntimeException e) {
       throw new UsageException("the configuration file cannot be read: " + e);
+    }
+    if (lines.stream().anyMatch(line -> line.indexOf(0) >= 0)) {
+      throw notUtf8(file); // UTF-16 without a mark
     }
     ConfigFile config = new ConfigFile(file);
     for (int i = 0; i < lines.size(); i++) {
@@ -83,6 +86,10 @@ final class ConfigFile {
       config.take(line, number);
     }
     return config;
+  }
+
+  private static UsageException notUtf8(String file) {
+    return new UsageException(file + " is not in UTF-8; save it in that encoding");
   }
 
   /** The flags that it sets. */
@@ -123,6 +130,9 @@ final class ConfigFile {
     String name = unquoted(parts.group("name")).toLowerCase(Locale.ROOT);
     String value = parts.group("value") == null ? "" : parts.group("value").strip();
     if (!isIndented && GROUPS.containsKey(name)) {
+      if (!value.isEmpty() && !EMPTY.contains(value.toLowerCase(Locale.ROOT))) {
+        throw wrong(number, "has a value; write those of the group below it, indented, one a line");
+      }
       inGroup = true;
       prefix = GROUPS.getOrDefault(name, "");
       return;
@@ -178,7 +188,13 @@ final class ConfigFile {
         text.length() >= 2
             && (text.charAt(0) == '"' || text.charAt(0) == '\'')
             && text.charAt(text.length() - 1) == text.charAt(0);
-    return isQuoted ? text.substring(1, text.length() - 1) : text;
+    if (!isQuoted) {
+      return text;
+    }
+    String inner = text.substring(1, text.length() - 1);
+    return text.charAt(0) == '"'
+        ? inner.replaceAll("\\\\([\\\\\"])", "$1")
+        : inner.replace("''", "'");
   }
 
   /** A comment begins with a hash at the beginning or after a space, but not in quotes. */
@@ -186,7 +202,9 @@ final class ConfigFile {
     char quote = 0;
     for (int i = 0; i < line.length(); i++) {
       char c = line.charAt(i);
-      if (quote != 0) {
+      if ((quote == '"' && c == '\\') || (quote == '\'' && line.startsWith("''", i))) {
+        i++; // what follows ends no quotation
+      } else if (quote != 0) {
         quote = c == quote ? 0 : quote;
       } else if ((c == '"' || c == '\'') && i > 0 && " :[".indexOf(line.charAt(i - 1)) >= 0) {
         quote = c;

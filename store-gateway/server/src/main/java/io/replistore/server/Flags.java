@@ -1,6 +1,9 @@
 package io.replistore.server;
 
-import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.StoreException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +24,6 @@ final class Flags {
   private static final Set<String> ON = Set.of("true", "t", "1", "yes", "on");
 
   private static final Set<String> OFF = Set.of("false", "f", "0", "no", "off");
-
-  /** How messages name a flag. */
-  private static final Pattern NAMED = Pattern.compile("--([\\w-]+)");
 
   private final Map<String, String> values;
 
@@ -68,30 +66,14 @@ final class Flags {
   <T> T use(Supplier<T> reader) {
     try {
       return reader.get();
-    } catch (UsageException e) {
-      Matcher named = NAMED.matcher(String.valueOf(e.getMessage()));
-      throw located(e, named.results().map(found -> found.group(1)));
-    } catch (InvalidConfigException e) {
-      // The store has its own names for options, so only the value tells which one it is.
-      List<String> alike =
-          names().stream().filter(name -> text(name, "").contains(e.value())).toList();
-      throw located(e, alike.stream().filter(name -> alike.size() == 1 || is(name, e.value())));
+    } catch (UsageException | StoreException e) {
+      Optional<String> place = Suspects.of(e, this).flatMap(this::placeOf).findFirst();
+      throw place.isEmpty() ? e : new UsageException(place.get() + ": " + e.getMessage());
     }
   }
 
-  private boolean is(String name, String value) {
-    return has(name) && text(name, "").equals(value);
-  }
-
-  /** {@code refusal}, with the line of the first of {@code suspects} that the file sets. */
-  private RuntimeException located(RuntimeException refusal, Stream<String> suspects) {
-    Optional<String> place =
-        file == null
-            ? Optional.empty()
-            : suspects.map(file::placeOf).flatMap(Optional::stream).findFirst();
-    return place.isEmpty()
-        ? refusal
-        : new UsageException(place.get() + ": " + refusal.getMessage());
+  private Stream<String> placeOf(String name) {
+    return file == null ? Stream.empty() : file.placeOf(name).stream();
   }
 
   private static Map<String, String> parse(List<String> arguments) {
@@ -132,6 +114,24 @@ final class Flags {
   /** A value whose capitals mean nothing, without them. */
   String word(String name, String otherwise) {
     return text(name, otherwise).toLowerCase(Locale.ROOT);
+  }
+
+  Path path(String name, String otherwise) {
+    String text = text(name, otherwise);
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw invalid(name, text, "a path (for letters beyond ASCII, set LANG=C.UTF-8)");
+    }
+  }
+
+  /** One that is there, so that a mistake is found before a cluster is founded. */
+  Path file(String name) {
+    Path path = path(name, "");
+    if (!Files.isReadable(path) || Files.isDirectory(path)) {
+      throw invalid(name, path.toString(), "a file that can be read");
+    }
+    return path;
   }
 
   /** Values between commas. */

@@ -96,7 +96,7 @@ final class GatewayOptions {
             .filter(option -> option.startsWith("ttl="))
             .map(option -> Durations.parse("auth-token", option.substring("ttl=".length())))
             .findFirst()
-            .orElse(Duration.ofSeconds(flags.number("auth-token-ttl", 0)));
+            .orElse(Duration.ofSeconds(flags.number("auth-token-ttl", 0, 0, Integer.MAX_VALUE)));
     return wanted.isZero() ? normal : wanted;
   }
 
@@ -137,9 +137,8 @@ final class GatewayOptions {
     if (!flags.has("key-file")) {
       throw new UsageException("--cert-file needs --key-file");
     }
-    String own = flags.text("cert-file", "");
     // Without authorities, clients are not asked for certificates, but the reader wants some.
-    Path authorities = Path.of(needsCertificate ? flags.text("trusted-ca-file", own) : own);
+    Path authorities = flags.file(flags.has("trusted-ca-file") ? "trusted-ca-file" : "cert-file");
     TlsConfig files = CertificateFiles.of(flags, "", authorities, "client");
     builder.tls(new GatewayTls(files::sslContext, needsCertificate));
     return true;

@@ -80,6 +80,9 @@ final class MemberOptions {
             .limits(limits())
             .autoCompaction(autoCompaction());
     long entries = flags.number("snapshot-count", 0);
+    if (entries < 0) {
+      throw Flags.invalid("snapshot-count", Long.toString(entries), "at least 0");
+    }
     if (entries != 0) {
       builder.snapshotEntries(entries);
     }
@@ -98,7 +101,7 @@ final class MemberOptions {
   }
 
   private Path dataDirectory() {
-    Path directory = Path.of(flags.text("data-dir", name + ".etcd"));
+    Path directory = flags.path("data-dir", name + ".etcd");
     if (Files.exists(directory.resolve("member/snap"))
         || Files.exists(directory.resolve("member/wal"))) {
       throw new UsageException(
@@ -228,7 +231,7 @@ final class MemberOptions {
         throw new UsageException("members at https:// need --" + flag + ", or --peer-auto-tls");
       }
     }
-    Path authorities = Path.of(flags.text("peer-trusted-ca-file", ""));
+    Path authorities = flags.file("peer-trusted-ca-file");
     builder.tls(CertificateFiles.of(flags, "peer-", authorities, "peer"));
   }
 }

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 final class Urls {
   private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+|\\[[^]]+]):\\d{1,5}");
+  private static final int PORT_MAX = 65_535;
   private static final Pattern SCHEME = Pattern.compile("^[A-Za-z]+:");
 
   private Urls() {}
@@ -29,13 +30,15 @@ final class Urls {
       if (List.of("http", "https").contains(String.valueOf(url.getScheme()))
           && url.getRawAuthority() != null
           && ADDRESS.matcher(url.getRawAuthority()).matches()
+          && port(url) <= PORT_MAX
           && isPlain) {
         return url;
       }
     } catch (URISyntaxException e) {
       // Refused like the others.
     }
-    throw Flags.invalid(flag, text, "URLs such as http://127.0.0.1:2379");
+    throw Flags.invalid(
+        flag, text, "URLs such as http://127.0.0.1:2379, with ports up to " + PORT_MAX);
   }
 
   private static String inLowerCase(MatchResult scheme) {

@@ -1,8 +1,13 @@
 package io.replistore.server;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.replistore.api.error.AddressInUseException;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.gateway.GatewayAuth;
 import io.replistore.gateway.GatewayConfig;
@@ -166,6 +171,8 @@ class FlagsTest {
             "heartbeat-interval: 900", "five times --heartbeat-interval",
             "listen-peer-urls: localhost", "must be URLs",
             "force-new-cluster: Yes", "is not supported",
+            "listen-peer-urls: http://localhost:99999", "ports up to 65535",
+            "snapshot-count: -1", "--snapshot-count must be at least 0",
             "name: a b", "a b");
     causes.forEach(
         (line, cause) ->
@@ -176,6 +183,68 @@ class FlagsTest {
                     })
                 .isInstanceOf(UsageException.class)
                 .hasMessageContainingAll("etcd.conf.yml, line 3: ", cause));
+  }
+
+  @Test
+  void file_certificateIsMissing_isToldBeforeAnythingIsOpened() throws IOException {
+    Flags flags = file("client-transport-security:\n  key-file: no.key\n  cert-file: no.pem\n");
+
+    assertThatThrownBy(() -> flags.use(new GatewayOptions(flags)::config))
+        .hasMessageEndingWith(
+            "line 3: --cert-file must be a file that can be read, but is \"no.pem\"");
+  }
+
+  @Test
+  void file_theStoreRefusesAValue_namesItsLineAndNoOther() throws IOException {
+    Flags flags =
+        file(
+            """
+            name: a
+            data-dir: a
+            listen-client-urls: http://127.0.0.1:2379
+            listen-peer-urls: http://127.0.0.1:237
+            listen-metrics-urls: http://127.0.0.1:9,http://127.0.0.1:2381
+            """);
+
+    assertThat(told(flags, new InvalidConfigException("dataDirectory", "a", "is a file")))
+        .contains("line 2: ");
+    assertThat(told(flags, new AddressInUseException("127.0.0.1:2379"))).contains("line 3: ");
+    assertThat(told(flags, new AddressInUseException("127.0.0.1:2381"))).contains("line 5: ");
+    assertThat(told(flags, new AddressInUseException("127.0.0.1:1"))).doesNotContain("line");
+  }
+
+  private static String told(Flags flags, RuntimeException refusal) {
+    return catchThrowable(
+            () ->
+                flags.use(
+                    () -> {
+                      throw refusal;
+                    }))
+        .getMessage();
+  }
+
+  /** It would otherwise serve clients without the TLS that was asked for. */
+  @Test
+  void file_groupInOneLine_isRefused() throws IOException {
+    assertThatThrownBy(() -> file("client-transport-security: {cert-file: c.pem}\n"))
+        .hasMessageContainingAll("line 1", "below it");
+    assertThat(file("client-transport-security: {}\n").names()).isEmpty();
+  }
+
+  @Test
+  void file_quotationMarksWithinQuotes_areRead() throws IOException {
+    Flags flags =
+        file("name: 'Anna''s #1' # hers\ndata-dir: \"C:\\\\a \\\" #\"\nwal-dir: '' # no\n");
+
+    assertThat(flags.text("name", "")).isEqualTo("Anna's #1");
+    assertThat(flags.text("data-dir", "")).isEqualTo("C:\\a \" #");
+    assertThat(flags.has("wal-dir")).isFalse();
+  }
+
+  @Test
+  void file_inUtf16WithoutAMark_saysSo() {
+    assertThatThrownBy(() -> file(new String("name: a".getBytes(UTF_16LE), UTF_8)))
+        .hasMessageContaining("not in UTF-8");
   }
 
   @Test
