@@ -114,7 +114,7 @@
     <!-- What store-server runs with, as a program and in benchmarks. The optimizing compiler then
          copies only small methods into their callers, and at most eight levels deep.
          Otherwise it compiles the long chains of calls in Netty and gRPC again for each link, and
-         takes three times as long. -->
+         takes more than twice as long. -->
     <server.jvm.args>-XX:FreqInlineSize=70 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</server.jvm.args>
 
     <!-- `exec:java` on the command line runs on every module of the reactor and wants a main class
