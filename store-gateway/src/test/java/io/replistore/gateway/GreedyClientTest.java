@@ -18,6 +18,7 @@ import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
+import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -50,7 +51,8 @@ class GreedyClientTest {
   private static final String LENGTH = "Content-Length: " + (100 << 20);
   private static final String TOO_LARGE = "\"message\":\"etcdserver: request is too large\"";
 
-  private static Received<WatchRequest, WatchResponse> watch(ManagedChannel channel) {
+  /** Begins to watch the key "k". */
+  static Received<WatchRequest, WatchResponse> watch(Channel channel) {
     Received<WatchRequest, WatchResponse> client = new Received<>(10);
     WatchGrpc.newStub(channel)
         .watch(client)

@@ -16,8 +16,6 @@ import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.MoveLeaderRequest;
-import io.replistore.gateway.shaded.etcd.WatchGrpc;
-import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.grpc.Channel;
@@ -58,13 +56,7 @@ class LeaderTest {
   }
 
   private static Received<WatchRequest, WatchResponse> watch(Channel channel) {
-    Received<WatchRequest, WatchResponse> client = new Received<>(10);
-    WatchGrpc.newStub(channel)
-        .watch(client)
-        .onNext(
-            WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Served.bytes("k")))
-                .build());
+    Received<WatchRequest, WatchResponse> client = GreedyClientTest.watch(channel);
     await().until(() -> client.end().isDone() || !client.answers().isEmpty());
     return client;
   }

@@ -1,13 +1,9 @@
 package io.replistore.raft.internal.transport.tcp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.raft.internal.transport.CallFailedException;
-import io.replistore.raft.internal.transport.CallListener;
 import io.replistore.raft.internal.transport.Peers;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,22 +40,6 @@ class TcpConnectionTest {
   }
 
   private void send(Peers from, String text) {
-    CallListener listener =
-        new CallListener() {
-          @Override
-          public void onAnswer(int type, byte[] body) {
-            answers.add(new String(body, UTF_8));
-          }
-
-          @Override
-          public void onFailure(CallFailedException failure) {
-            answers.add(failure.getMessage());
-          }
-        };
-    try {
-      from.call(there, 1, text.getBytes(UTF_8), Duration.ofMinutes(1), listener);
-    } catch (CallFailedException e) {
-      listener.onFailure(e);
-    }
+    CompletableFuture<Void> unused = TcpEnds.send(from, there, text).thenAccept(answers::add);
   }
 }

@@ -63,6 +63,11 @@ final class TcpEnds implements AutoCloseable {
 
   /** The answer, or what the failure says. */
   static String call(Peers from, String address, String text) {
+    return send(from, address, text).join();
+  }
+
+  /** The same without waiting for it. */
+  static CompletableFuture<String> send(Peers from, String address, String text) {
     CompletableFuture<String> end = new CompletableFuture<>();
     CallListener listener =
         new CallListener() {
@@ -79,9 +84,9 @@ final class TcpEnds implements AutoCloseable {
     try {
       from.call(address, 1, text.getBytes(UTF_8), Duration.ofSeconds(30), listener);
     } catch (CallFailedException e) {
-      return String.valueOf(e.getMessage());
+      listener.onFailure(e);
     }
-    return end.join();
+    return end;
   }
 
   /** Waits until something that holds {@code text} was said about a refusal. */
