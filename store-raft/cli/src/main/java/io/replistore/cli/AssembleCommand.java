@@ -13,19 +13,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes one backup of what scheduled backups have kept. */
+/** Combines scheduled full and incremental backups into one backup. */
 @Command(
     name = "assemble",
     description = {
-      "Makes one backup of what scheduled backups have kept: of the newest revision, or of any"
-          + " moment if they keep the changes too."
+      "Builds one backup from a folder of scheduled backups.",
+      "By default it contains the latest state. With incremental backups, it can contain the"
+          + " state at an earlier time or revision."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class AssembleCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FOLDER", description = "Where the backups are.")
+  @Parameters(index = "0", paramLabel = "FOLDER", description = "The folder of scheduled backups.")
   private Path folder;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "Where to write the backup.")
+  @Parameters(index = "1", paramLabel = "FILE", description = "The backup file to write.")
   private Path file;
 
   @Option(
@@ -43,18 +44,15 @@ final class AssembleCommand implements Callable<Integer> {
     this.out = out;
   }
 
-  /** What to restore. */
+  /** The point in time to restore. */
   private static final class Moment {
     @Option(
         names = "--time",
         paramLabel = "TIME",
-        description = "The cluster as it was then, such as 2026-12-21T13:10:00Z.")
+        description = "Use the state at this time, such as 2026-12-21T13:10:00Z.")
     private @Nullable Instant time;
 
-    @Option(
-        names = "--revision",
-        paramLabel = "N",
-        description = "The cluster as it was at this revision.")
+    @Option(names = "--revision", paramLabel = "N", description = "Use the state at this revision.")
     private long revision;
   }
 

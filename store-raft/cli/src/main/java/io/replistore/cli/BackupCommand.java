@@ -7,30 +7,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a backup of a member that is closed. */
+/** Backs up the data directory of a stopped member. */
 @Command(
     name = "backup",
     description = {
-      "Makes a backup of a member that is closed.",
-      "It has all that this member ever got. What only other members have is not in it, so take"
-          + " the one with the highest term and entry, which 'inspect' tells. While a cluster runs,"
-          + " the application makes backups."
+      "Backs up the data directory of a stopped member.",
+      "The backup contains everything that this member received, so choose the member with"
+          + " the highest term and index (see 'inspect'). To back up a running cluster, use the"
+          + " Java API or 'etcdctl snapshot save'."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class BackupCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "DIRECTORY",
-      description = "The data directory of the member. It stays as it is.")
+      description = "The member's data directory. It is not modified.")
   private Path directory;
 
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "Where to write the backup. One that is there is replaced by a whole one.")
+      description = "The backup file to write. An existing file is replaced atomically.")
   private Path file;
 
-  @Option(names = "--present-only", description = "Leave earlier versions of keys out.")
+  @Option(names = "--present-only", description = "Omit the history of keys.")
   private boolean presentOnly;
 
   private final Output out;

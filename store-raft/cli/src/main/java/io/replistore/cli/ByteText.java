@@ -12,16 +12,16 @@ import java.util.function.IntPredicate;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Keys and values as people see and type them. Text stays as it is. What is no text, or what a
- * terminal could take for a command, becomes {@code \n}, {@code \t} or {@code \xff}, and a
- * backslash becomes two. So what is shown is one line, and can be typed to find the same key.
+ * Escapes keys and values for a terminal. Printable text is unchanged. Invalid UTF-8 and control
+ * characters become {@code \n}, {@code \t} or {@code \xff}, and a backslash is doubled. The result
+ * is one line, and parses back to the same bytes.
  */
 final class ByteText {
   private static final HexFormat HEX = HexFormat.of();
 
   private ByteText() {}
 
-  /** Shows {@code bytes}. */
+  /** Escapes {@code bytes}. */
   static String of(Bytes bytes) {
     StringBuilder shown = new StringBuilder(bytes.length());
     ByteBuffer in = bytes.asReadOnlyBuffer();
@@ -38,7 +38,7 @@ final class ByteText {
     return shown.toString();
   }
 
-  /** Shows a message, which may name files and keys. Its lines stay lines. */
+  /** Escapes a message that may contain file names and keys, preserving line breaks. */
   static String ofMessage(String message) {
     StringBuilder shown = new StringBuilder(message.length());
     show(message, c -> c == '\n' || c == '\\' || isShown(c), shown);
@@ -57,7 +57,7 @@ final class ByteText {
             });
   }
 
-  /** Whether {@code c} is a sign on the screen, and does nothing to those beside it. */
+  /** Whether {@code c} is printable and does not affect neighbouring characters. */
   private static boolean isShown(int c) {
     return switch (Character.getType(c)) {
       case Character.CONTROL,
@@ -91,9 +91,9 @@ final class ByteText {
   }
 
   /**
-   * The bytes that {@link #of} shows as {@code text}.
+   * The inverse of {@link #of}.
    *
-   * @throws TypeConversionException if a backslash in it means nothing
+   * @throws TypeConversionException if {@code text} has an invalid escape sequence
    */
   static Bytes parse(String text) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(text.length());
@@ -107,7 +107,7 @@ final class ByteText {
     return Bytes.of(bytes.toByteArray());
   }
 
-  /** Adds what is meant at {@code backslash}, and returns where the text goes on. */
+  /** Decodes the escape sequence at {@code backslash}, and returns the index after it. */
   private static int unescape(String text, int backslash, ByteArrayOutputStream bytes) {
     int next = backslash + 1;
     switch (next < text.length() ? text.charAt(next) : ' ') {

@@ -17,29 +17,29 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description = {
-      "Compares two backups at their revisions.",
-      "A line begins with - for what is only in the first one, + for what is only in the second"
-          + " one, and ~ for a key that was put again with the same value, or got another lease.",
-      "The exit status is 1 if there is a difference."
+      "Compares two backups.",
+      "Lines begin with - for an entry only in BEFORE, + for one only in AFTER, and ~ for a"
+          + " key that has the same value but was rewritten or attached to another lease.",
+      "The exit status is 1 if the backups differ."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class DiffCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "BEFORE", description = "A backup.")
+  @Parameters(index = "0", paramLabel = "BEFORE", description = "The first backup.")
   private Path before;
 
-  @Parameters(index = "1", paramLabel = "AFTER", description = "The one to compare it with.")
+  @Parameters(index = "1", paramLabel = "AFTER", description = "The second backup.")
   private Path after;
 
   @Option(
       names = "--prefix",
       paramLabel = "TEXT",
-      description = "Compare only the keys that begin with this.")
+      description = "Compare only the keys with this prefix.")
   private Bytes prefix = Bytes.empty();
 
-  @Option(names = "--values", description = "Compare only the values: no lines with ~.")
+  @Option(names = "--values", description = "Compare only values (omit the ~ lines).")
   private boolean valuesOnly;
 
-  @Option(names = "--json", description = "Print one line of JSON for each key.")
+  @Option(names = "--json", description = "Print one line of JSON per key.")
   private boolean asJson;
 
   private final Output out;

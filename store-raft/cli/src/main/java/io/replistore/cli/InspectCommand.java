@@ -21,37 +21,35 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows what is in a backup. */
+/** Shows the contents of a backup, or the state of a data directory. */
 @Command(
     name = "inspect",
     description = {
-      "Shows what is in a backup: of itself, one key, or many. Of the data directory of a member"
-          + " that is closed, it tells how far that has come.",
-      "A line has the key, a tab and the value. What is no text, or could command a terminal, is"
-          + " shown as \\xff, \\n or \\t, and a backslash as \\\\. Type keys in the same way.",
+      "Shows the contents of a backup, or the state of a data directory.",
+      "For a backup, prints its header, one key or a list of keys. For the data directory of"
+          + " a stopped member, prints its last log entry and the membership.",
+      "Each line has the key, a tab and the value. Non-printable bytes are escaped as \\xff,"
+          + " \\n or \\t, and a backslash as \\\\. Keys in arguments use the same escapes.",
       "The exit status is 1 if KEY does not exist."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class InspectCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or a directory.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "A backup or a data directory.")
   private Path file;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "KEY",
-      description = "Show this key; without it, what the backup says of itself.")
+      description = "The key to show. Default: the backup's header.")
   private @Nullable Bytes key;
 
   @ArgGroup private @Nullable Listed listed;
 
-  @Option(
-      names = "--revision",
-      paramLabel = "N",
-      description = "Show keys as they were at this revision.")
+  @Option(names = "--revision", paramLabel = "N", description = "Read keys at this revision.")
   private @Nullable Long revision;
 
-  @Option(names = "--limit", paramLabel = "N", description = "Show at most so many keys.")
+  @Option(names = "--limit", paramLabel = "N", description = "List at most N keys.")
   private long limit = Long.MAX_VALUE;
 
   @ArgGroup private Form form = new Form();
@@ -64,35 +62,36 @@ final class InspectCommand implements Callable<Integer> {
     this.errors = errors;
   }
 
-  /** Which keys, if it is not one. */
+  /** The keys to list. */
   private static final class Listed {
     @Option(
         names = "--prefix",
         paramLabel = "TEXT",
-        description = "List the keys that begin with this.")
+        description = "List the keys with this prefix.")
     private Bytes prefix = Bytes.empty();
 
     @Option(names = "--all", description = "List all keys.")
-    @SuppressWarnings("unused") // That the group is there says it.
+    @SuppressWarnings("unused") // Implied by the presence of the group.
     private boolean all;
   }
 
-  /** How they are shown. */
+  /** The output format. */
   private static final class Form {
-    @Option(names = "--json", description = "Print JSON, with revisions and leases.")
+    @Option(names = "--json", description = "Print JSON, including revisions and leases.")
     private boolean json;
 
-    @Option(names = "--keys-only", description = "Leave the values out.")
+    @Option(names = "--keys-only", description = "Omit the values.")
     private boolean keysOnly;
 
-    @Option(names = "--raw", description = "Print just the values, byte by byte.")
+    @Option(names = "--raw", description = "Print only the values, as raw bytes.")
     private boolean raw;
   }
 
   @Override
   public Integer call() {
     if (key != null && listed != null) {
-      throw new InvalidArgumentException("KEY", key.toString(), "cannot go with a list");
+      throw new InvalidArgumentException(
+          "KEY", key.toString(), "cannot be combined with --prefix or --all");
     }
     if (Files.isDirectory(file)) {
       return inspectDirectory();
@@ -113,7 +112,7 @@ final class InspectCommand implements Callable<Integer> {
   private int inspectDirectory() {
     if (key != null || listed != null) {
       throw new InvalidArgumentException(
-          "FILE", file.toString(), "is a directory: make a backup of it to see its keys");
+          "FILE", file.toString(), "is a directory; run 'backup' on it to see its keys");
     }
     Remains remains = RaftRecovery.inspect(file);
     if (form.json) {
@@ -121,9 +120,9 @@ final class InspectCommand implements Callable<Integer> {
       return Replistore.DONE;
     }
     row("cluster", remains.cluster());
-    row("founding", remains.founding().orElse("none"));
+    row("cluster ID", remains.founding().orElse("none"));
     row("member", remains.member());
-    row("last entry", remains.lastIndex() + ", of term " + remains.lastTerm().value());
+    row("last entry", "index " + remains.lastIndex() + ", term " + remains.lastTerm().value());
     row("revision", remains.revision().value());
     remains
         .members()
@@ -168,7 +167,7 @@ final class InspectCommand implements Callable<Integer> {
       return;
     }
     row("cluster", header.cluster());
-    row("founding", header.founding().orElse("none"));
+    row("cluster ID", header.founding().orElse("none"));
     row("written by", header.member() + ", release " + header.release());
     row("created", header.createdAt());
     row("revision", header.revision().value());

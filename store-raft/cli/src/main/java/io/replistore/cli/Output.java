@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Where results go, as UTF-8 whatever the charset of the platform is. */
+/** Writes results as UTF-8, regardless of the platform's charset. */
 final class Output {
   private final OutputStream out;
   private boolean isBroken;
@@ -31,7 +31,7 @@ final class Output {
     line(Json.MAPPER.writeValueAsString(value));
   }
 
-  /** Writes {@code bytes} as they are. */
+  /** Writes {@code bytes} unescaped. */
   void raw(Bytes bytes) {
     write(UnsafeBytes.array(bytes));
   }
@@ -44,7 +44,7 @@ final class Output {
     }
   }
 
-  /** Hands on all that was written; does nothing if that has failed before. */
+  /** Flushes the buffer, unless an earlier write has failed. */
   void flush() {
     try {
       if (!isBroken) {
@@ -60,21 +60,21 @@ final class Output {
     return new NotWrittenException(cause);
   }
 
-  /** The output is full, or nobody reads it any more. */
+  /** The disk is full, or the pipe is closed. */
   static final class NotWrittenException extends UncheckedIOException {
     private static final long serialVersionUID = 1L;
 
     NotWrittenException(IOException cause) {
-      super("the output cannot be written: " + StoreException.describe(cause), cause);
+      super("cannot write the output: " + StoreException.describe(cause), cause);
     }
   }
 
-  /** Made when it is needed, since that takes longer than most commands. */
+  /** Initialized lazily, because creating the mapper takes longer than most commands. */
   private static final class Json {
     static final JsonMapper MAPPER =
         JsonMapper.builder()
             .findAndAddModules()
-            // What a terminal could take for a command is not ASCII, or is escaped anyway.
+            // Jackson escapes ASCII control characters; this covers the other ones.
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .build();
   }

@@ -14,29 +14,29 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Founds a new cluster from the last member that is left. */
+/** Bootstraps a new cluster from a surviving member after quorum loss. */
 @Command(
     name = "recover",
     description = {
-      "The last resort, if a majority of the members has lost its data for good: founds a new"
-          + " cluster from what is left.",
-      "What only the lost members had is gone, even if it was acknowledged. Of several members,"
-          + " take the one with the highest term and entry, which 'inspect' tells.",
-      "It asks the other members first, and refuses if a majority has its data. So tell it how they"
-          + " talk to each other."
+      "Recovers from quorum loss: creates a new cluster from one surviving member.",
+      "This is a last resort for when a majority has permanently lost its data. Writes that"
+          + " only the lost members had are lost, even if they were acknowledged. If several"
+          + " members survive, choose the one with the highest term and index (see 'inspect').",
+      "The command first contacts the other members, in plaintext or with TLS, and fails if"
+          + " a majority still has its data."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RecoverCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
-      paramLabel = "LEFT",
-      description = "The data directory of a member that is closed. It stays as it is.")
-  private Path left;
+      paramLabel = "SOURCE",
+      description = "The data directory of the stopped survivor. It is not modified.")
+  private Path source;
 
   @Parameters(
       index = "1",
       paramLabel = "DIRECTORY",
-      description = "A new, empty directory, which the application opens then.")
+      description = "The empty data directory to start the member with afterwards.")
   private Path directory;
 
   @ArgGroup(multiplicity = "1")
@@ -48,10 +48,10 @@ final class RecoverCommand implements Callable<Integer> {
     this.out = out;
   }
 
-  /** How members talk to each other. */
+  /** How to connect to the other members. */
   private static final class Connection {
-    @Option(names = "--plaintext", description = "The members use no TLS.")
-    @SuppressWarnings("unused") // So it is if there are no files.
+    @Option(names = "--plaintext", description = "Connect without TLS.")
+    @SuppressWarnings("unused") // Implied by the absence of TLS files.
     private boolean plaintext;
 
     @ArgGroup(exclusive = false)
@@ -59,33 +59,39 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   /** PEM files. */
-  @SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+  @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
   private static final class Files {
     @Option(
         names = "--certificate",
         paramLabel = "FILE",
         required = true,
-        description = "The certificate of the member, as in its configuration.")
+        description = "The member's certificate (PEM).")
     private Path certificate;
 
-    @Option(names = "--key", paramLabel = "FILE", required = true, description = "Its private key.")
+    @Option(
+        names = "--key",
+        paramLabel = "FILE",
+        required = true,
+        description = "Its private key (PEM).")
     private Path key;
 
     @Option(
         names = "--authorities",
         paramLabel = "FILE",
         required = true,
-        description = "The certificates of the authorities.")
+        description = "The CA certificates (PEM).")
     private Path authorities;
   }
 
   @Override
   public Integer call() {
-    Remains remains = RaftRecovery.inspect(left);
-    RaftRecovery.foundAnew(config(remains), left);
+    Remains remains = RaftRecovery.inspect(source);
+    RaftRecovery.foundAnew(config(remains), source);
     out.line(
-        "founded " + remains.cluster() + " anew, as of revision " + remains.revision().value());
-    out.line("Open " + remains.member() + " with " + directory + ", then the others with nothing.");
+        "recovered cluster " + remains.cluster() + " at revision " + remains.revision().value());
+    out.line(
+        "Start %s on %s, then the other members with empty data directories."
+            .formatted(remains.member(), directory));
     return Replistore.DONE;
   }
 
@@ -98,16 +104,16 @@ final class RecoverCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new InvalidArgumentException(
-                        "LEFT",
-                        left.toString(),
-                        "must be of a member, and "
+                        "SOURCE",
+                        source.toString(),
+                        "must belong to a current member, but "
                             + remains.member()
                             + " was removed from the cluster"));
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName(remains.cluster())
             .self(remains.member().name(), address)
-            // It asks the others, and they answer on the same connection.
+            // Responses arrive on outgoing connections, so no reachable port is needed.
             .bindHost("127.0.0.1")
             .dataDirectory(directory);
     Files tls = connection.tls;

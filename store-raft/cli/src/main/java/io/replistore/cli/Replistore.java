@@ -22,47 +22,47 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The program {@code replistore}. */
+/** The entry point of the {@code replistore} CLI. */
 @Command(
     name = "replistore",
-    description = "Looks after backups and the data of stores that are closed.",
+    description = "Manages backups and the data directories of stopped members.",
     synopsisSubcommandLabel = "COMMAND",
     versionProvider = Replistore.Release.class,
     footer = {
       "",
-      "Exit status: 0 if it was done, 1 if the answer is no, 2 if it could not be done.",
-      "'replistore COMMAND --help' tells more of a command."
+      "Exit status: 0 on success, 1 for a negative result, 2 on error.",
+      "Run 'replistore COMMAND --help' for details on a command."
     })
-@SuppressWarnings("unused") // picocli acts on the options.
+@SuppressWarnings("unused") // picocli reads the options.
 public final class Replistore {
-  /** What was asked for was done. */
+  /** The command succeeded. */
   static final int DONE = 0;
 
-  /** The answer is no: the backup is damaged, the two differ, or the key is not there. */
+  /** A negative result: the backup is corrupt, the backups differ, or the key does not exist. */
   static final int NO = 1;
 
-  /** It could not be done. */
+  /** The command failed. */
   static final int FAILED = 2;
 
-  /** What Java makes of arguments that it cannot decode. */
+  /** The JVM substitutes this for bytes in an argument that it cannot decode. */
   private static final char UNREADABLE = '\ufffd';
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Show this text.")
+      description = "Show this help.")
   private boolean wantsHelp;
 
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
-      description = "Show which release this is.")
+      description = "Show the version.")
   private boolean wantsVersion;
 
   private Replistore() {}
 
-  /** Runs the command in {@code arguments}, and ends the process. */
+  /** Runs the command in {@code arguments}, and exits. */
   public static void main(String[] arguments) {
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     OutputStream errors = new FileOutputStream(FileDescriptor.err);
@@ -74,7 +74,7 @@ public final class Replistore {
     Output out = new Output(to);
     PrintWriter errors = new PrintWriter(errorsTo, true, UTF_8);
     if (Arrays.stream(arguments).anyMatch(one -> one.indexOf(UNREADABLE) >= 0)) {
-      errors.println(message("this locale has no signs beyond ASCII: set LC_ALL=C.UTF-8"));
+      errors.println(message("cannot decode an argument in this locale; set LC_ALL=C.UTF-8"));
       return FAILED;
     }
     try {
@@ -99,7 +99,7 @@ public final class Replistore {
         .setOut(new PrintWriter(to, true, UTF_8))
         .setErr(errors)
         .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
-        // A key may begin with any sign.
+        // A key may begin with @.
         .setExpandAtFiles(false)
         .setParameterExceptionHandler(Replistore::misused)
         .setExecutionExceptionHandler(Replistore::failed);
@@ -127,10 +127,7 @@ public final class Replistore {
     return FAILED;
   }
 
-  /**
-   * Who reads the output may stop at any time, as {@code head} does. Only a file can be full, and
-   * that is worth a message.
-   */
+  /** A closed pipe, as with {@code head}, is not an error. A failed write to a regular file is. */
   private static int notWritten(NotWrittenException failure, PrintWriter errors) {
     Path out = Path.of("/dev/stdout");
     if (Files.exists(out) && !Files.isRegularFile(out)) {
@@ -140,17 +137,17 @@ public final class Replistore {
     return FAILED;
   }
 
-  /** What to say of {@code failure}. */
+  /** The error message for {@code failure}. */
   static String message(Throwable failure) {
     return message(StoreException.describe(failure));
   }
 
-  /** How all messages begin. */
+  /** Escapes {@code text} and prefixes it with the program name. */
   static String message(String text) {
     return "replistore: " + ByteText.ofMessage(text);
   }
 
-  /** The release, as the jar has it. */
+  /** Reads the version from the jar's manifest. */
   static final class Release implements IVersionProvider {
     @Override
     public String[] getVersion() {

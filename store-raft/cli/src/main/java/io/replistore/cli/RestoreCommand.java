@@ -21,12 +21,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restores a backup into the empty data directory of a member that founds a new cluster.",
-      "Do this for every founder, with the same backup and options, and open them then. If it"
-          + " fails, do it once more: a directory that is half restored is never opened.",
-      "Leases begin anew, and what members held does not come back, such as locks."
+      "Restores a backup into the empty data directory of a member of a new cluster.",
+      "Run this for every initial member, with the same backup and options, then start the"
+          + " members. If it fails, run it again: a partially restored directory is never opened.",
+      "Leases restart with their full TTL. Locks, claims and registrations are dropped."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RestoreCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "FILE", description = "The backup.")
   private Path file;
@@ -34,14 +34,14 @@ final class RestoreCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "DIRECTORY",
-      description = "The data directory of the member, which the application opens then.")
+      description = "The empty data directory to start the member with afterwards.")
   private Path directory;
 
   @Option(
       names = "--self",
       paramLabel = "NAME",
       required = true,
-      description = "The name of the member.")
+      description = "The name of this member.")
   private String self;
 
   @Option(
@@ -49,35 +49,34 @@ final class RestoreCommand implements Callable<Integer> {
       paramLabel = "NAME=ADDRESS",
       required = true,
       split = ",",
-      description = "All founders, with this one: as in the configuration of the application.")
+      description = "All initial members, including this one, as in their configuration.")
   private Map<String, String> peers;
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
-      description = "The name of the new cluster; that of the old one by default.")
+      description = "The name of the new cluster. Default: the name in the backup.")
   private @Nullable String cluster;
 
   @Option(
       names = "--revision",
       paramLabel = "N",
-      description = "Restore the store as it was at this revision.")
+      description = "Restore the state at this revision.")
   private @Nullable Long revision;
 
-  @Option(names = "--everything", description = "Bring back what members held, too.")
+  @Option(names = "--everything", description = "Also restore locks, claims and registrations.")
   private boolean everything;
 
   @Option(
       names = "--beyond",
       paramLabel = "N",
-      description =
-          "The newest revision that you know of, if the lost cluster came from a backup itself.")
+      description = "Continue above this revision. Needed if the lost cluster was itself restored.")
   private @Nullable Long beyond;
 
   @Option(
       names = "--limit",
       paramLabel = "NAME=NUMBER",
-      description = "A limit that the application sets, such as quotaBytes=8589934592.")
+      description = "A non-default store limit, such as quotaBytes=8589934592.")
   private Map<String, Long> limits = Map.of();
 
   private final Output out;
@@ -90,14 +89,14 @@ final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     String name = cluster == null ? Backup.open(file).header().cluster() : cluster;
     BackupSummary summary = RaftRecovery.restore(config(name), file, this::options);
-    out.line("restored " + summary.keys() + " keys, for member " + self + " of " + name);
+    out.line("restored " + summary.keys() + " keys for member " + self + " of cluster " + name);
     return Replistore.DONE;
   }
 
   private RaftStoreConfig config(String name) {
     String address = peers.get(self);
     if (address == null) {
-      throw new InvalidArgumentException("--peers", peers.toString(), "must name " + self);
+      throw new InvalidArgumentException("--peers", peers.toString(), "must include " + self);
     }
     return RaftStoreConfig.builder()
         .clusterName(name)
@@ -108,7 +107,7 @@ final class RestoreCommand implements Callable<Integer> {
                 .toArray(String[]::new))
         .dataDirectory(directory)
         .limits(limits())
-        // Nothing is sent.
+        // A restore opens no connections.
         .allowPlaintextOutsideLoopback()
         .build();
   }
@@ -125,7 +124,7 @@ final class RestoreCommand implements Callable<Integer> {
     return builder.build();
   }
 
-  /** Those that data can exceed, and those that have to be as large. */
+  /** Only the limits that restored data can exceed, and those that must be at least as large. */
   private static void set(StoreLimits.Builder builder, String name, long number) {
     switch (name) {
       case "keyBytesMax" -> builder.keyBytesMax(intOf(name, number));
@@ -135,7 +134,11 @@ final class RestoreCommand implements Callable<Integer> {
       case "quotaBytes" -> builder.quotaBytes(number);
       case "leaseTtlMax" -> builder.leaseTtlMax(Duration.ofMillis(number));
       default ->
-          throw new InvalidArgumentException("--limit", name, "is none that data can exceed");
+          throw new InvalidArgumentException(
+              "--limit",
+              name,
+              "must be one of keyBytesMax, valueBytesMax, requestBytesMax, answerBytesMax,"
+                  + " quotaBytes and leaseTtlMax");
     }
   }
 

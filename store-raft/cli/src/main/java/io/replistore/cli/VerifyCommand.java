@@ -12,20 +12,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tells whether backups are as they were written. */
+/** Checks the integrity of backups. */
 @Command(
     name = "verify",
     description = {
-      "Reads all of each backup, and checks that it is as it was written. Also checks files of"
-          + " changes, which scheduled backups write.",
-      "Do that where you keep them. The exit status is 1 if one is damaged."
+      "Checks the integrity of backups.",
+      "Reads each file completely. Also accepts the .changes files of incremental backups.",
+      "The exit status is 1 if a file is corrupt."
     })
-@SuppressWarnings("NullAway.Init") // picocli sets what has annotations.
+@SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class VerifyCommand implements Callable<Integer> {
-  /** How the names of their files end. */
+  /** The file name suffix of incremental backups. */
   private static final String CHANGES = ".changes";
 
-  @Option(names = "--json", description = "Print one line of JSON for each backup that is whole.")
+  @Option(names = "--json", description = "Print one line of JSON per valid backup.")
   private boolean asJson;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "The backups.")
@@ -75,14 +75,14 @@ final class VerifyCommand implements Callable<Integer> {
       out.json(new Verified(file.toString(), summary));
     } else {
       String name = ByteText.ofMessage(file.toString());
-      out.line(name + ": whole, changes up to revision " + summary.revision().value());
+      out.line(name + ": valid, changes up to revision " + summary.revision().value());
     }
   }
 
-  /** Says what is in the whole backup {@code file}. */
+  /** Prints the summary of the valid backup {@code file}. */
   static void print(Path file, BackupSummary summary, Output out) {
     String name = ByteText.ofMessage(file.toString());
     long revision = summary.revision().value();
-    out.line(name + ": whole, " + summary.keys() + " keys at revision " + revision);
+    out.line(name + ": valid, " + summary.keys() + " keys at revision " + revision);
   }
 }

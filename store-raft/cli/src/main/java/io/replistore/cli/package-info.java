@@ -1,7 +1,6 @@
 /**
- * The commands of {@code replistore}, for those who run a store: they work on backups and on the
- * data directories of members that are closed. A class for each command; {@link
- * io.replistore.cli.Replistore} begins.
+ * The {@code replistore} CLI, which works on backups and on the data directories of stopped
+ * members. Each command is one class; {@link io.replistore.cli.Replistore} is the entry point.
  */
 @NullMarked
 package io.replistore.cli;

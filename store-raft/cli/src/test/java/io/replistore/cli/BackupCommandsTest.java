@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands that look at backups. */
+/** The commands that read backups. */
 class BackupCommandsTest {
   @TempDir Path directory;
   private Path monday;
@@ -45,15 +45,15 @@ class BackupCommandsTest {
   }
 
   @Test
-  void verify_wholeBackups_countsTheirKeys() {
+  void verify_validBackups_countsTheirKeys() {
     CommandRun run = CommandRun.of("verify", monday, tuesday);
 
     assertThat(run.out())
         .isEqualTo(
             monday
-                + ": whole, 4 keys at revision 5\n"
+                + ": valid, 4 keys at revision 5\n"
                 + tuesday
-                + ": whole, 4 keys at revision 9\n");
+                + ": valid, 4 keys at revision 9\n");
     assertThat(run.status()).isZero();
     assertThat(CommandRun.of("verify", "--json", monday).out())
         .startsWith("{\"file\":\"" + monday + "\",\"summary\":{\"header\":{\"format\":1,")
@@ -61,7 +61,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void verify_changes_saysWhetherTheyAreWhole() throws IOException {
+  void verify_changes_reportsWhetherTheyAreValid() throws IOException {
     BackupFolder folder = new BackupFolder(directory.resolve("kept"));
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
@@ -75,7 +75,7 @@ class BackupCommandsTest {
     Path changes = directory.resolve("kept").resolve(name);
 
     CommandRun run = CommandRun.of("verify", changes);
-    assertThat(run.out()).isEqualTo(changes + ": whole, changes up to revision 2\n");
+    assertThat(run.out()).isEqualTo(changes + ": valid, changes up to revision 2\n");
     assertThat(run.status()).isZero();
 
     Files.write(changes, Arrays.copyOf(Files.readAllBytes(changes), 100));
@@ -83,7 +83,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void verify_cutBackup_saysNoAndGoesOn() throws IOException {
+  void verify_truncatedBackup_exitsWith1AndContinues() throws IOException {
     byte[] whole = Files.readAllBytes(monday);
     Files.write(monday, Arrays.copyOf(whole, whole.length - 10));
 
@@ -91,18 +91,18 @@ class BackupCommandsTest {
 
     assertThat(run.status()).isEqualTo(1);
     assertThat(run.errors()).startsWith("replistore: the backup " + monday + " is cut off");
-    assertThat(run.out()).startsWith(tuesday + ": whole");
+    assertThat(run.out()).startsWith(tuesday + ": valid");
   }
 
   @Test
-  void inspect_backup_saysWhatItIs() {
+  void inspect_backup_printsTheHeader() {
     assertThat(CommandRun.of("inspect", monday).out())
         .contains("cluster     local\n", "revision    5\n", "history     all\n");
     assertThat(CommandRun.of("inspect", "--json", monday).out()).contains("\"revision\":5,");
   }
 
   @Test
-  void inspect_keys_areShownSoThatTheyCanBeTyped() {
+  void inspect_keys_areEscapedReversibly() {
     assertThat(CommandRun.of("inspect", monday, "--all").out())
         .isEqualTo("/config/name\tGrüße\\n\n/config/rate\t100\n/state\t1\n\\xff\t\\x1b\n");
     assertThat(CommandRun.of("inspect", monday, "\\xff").out()).isEqualTo("\\xff\t\\x1b\n");
@@ -123,7 +123,7 @@ class BackupCommandsTest {
   }
 
   @Test
-  void inspect_unknownKey_saysNo() {
+  void inspect_unknownKey_exitsWith1() {
     assertThat(CommandRun.of("inspect", tuesday, "/config/name"))
         .isEqualTo(new CommandRun(1, "", "replistore: no key /config/name at revision 9\n"));
   }
@@ -146,7 +146,7 @@ class BackupCommandsTest {
         .isEqualTo(new CommandRun(0, "", ""));
   }
 
-  /** None of them prints a stack trace, and each says what to do. */
+  /** A usage error prints a short message, never a stack trace. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -167,7 +167,7 @@ class BackupCommandsTest {
         "verify .",
         "inspect \ufffd",
       })
-  void wrongUse_isToldInOneOrTwoLines(String typed) {
+  void usageError_isReportedInOneOrTwoLines(String typed) {
     Object[] arguments =
         Arrays.stream(typed.split(" "))
             .filter(one -> !one.isEmpty())
@@ -192,7 +192,7 @@ class BackupCommandsTest {
     assertThat(CommandRun.of("--help").out()).contains("  " + command + " ");
   }
 
-  /** As a process of its own, where there is no UTF-8, and nobody reads all of it. */
+  /** In a separate process, with an ASCII locale, a closed pipe and a full file. */
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void output_inShell_isAsTheShellExpects() throws Exception {
@@ -217,7 +217,7 @@ class BackupCommandsTest {
 
     assertThat(run.out()).isEqualTo("/ü/0\n0\n2\n");
     assertThat(run.errors())
-        .startsWith("replistore: the output cannot be written: File too large")
+        .startsWith("replistore: cannot write the output: File too large")
         .hasLineCount(1);
   }
 }

@@ -23,19 +23,19 @@ class ByteTextTest {
     "\u009b2J, \\xc2\\x9b2J",
     "\u202etxt.exe, \\xe2\\x80\\xaetxt.exe",
   })
-  void of_text_hasNothingThatCommandsTerminal(String text, String shown) {
+  void of_text_escapesControlCharacters(String text, String shown) {
     assertThat(ByteText.of(Bytes.utf8(text))).isEqualTo(shown);
     assertThat(ByteText.parse(shown)).isEqualTo(Bytes.utf8(text));
   }
 
   @Test
-  void of_bytesThatAreNoText_showsEach() {
+  void of_invalidUtf8_escapesEachByte() {
     assertThat(ByteText.of(Bytes.of((byte) 0xff, (byte) 0, (byte) 'a', (byte) 0xc3)))
         .isEqualTo("\\xff\\x00a\\xc3");
   }
 
   @Test
-  void parse_whatIsShown_givesTheSameBytes() {
+  void parse_escapedText_givesTheSameBytes() {
     Random random = new Random(11);
     for (int i = 0; i < 2000; i++) {
       byte[] bytes = new byte[random.nextInt(12)];
@@ -48,7 +48,7 @@ class ByteTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a\\", "\\q", "\\x", "\\x1", "\\xg0"})
-  void parse_backslashThatMeansNothing_isRefused(String text) {
+  void parse_invalidEscape_isRejected(String text) {
     assertThatThrownBy(() -> ByteText.parse(text)).isInstanceOf(TypeConversionException.class);
   }
 }

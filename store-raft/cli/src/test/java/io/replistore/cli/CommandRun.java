@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * What came of a command.
+ * The result of a command.
  *
  * @param status the exit status
- * @param out what it has printed
- * @param errors what it has complained about
+ * @param out its standard output
+ * @param errors its standard error
  */
 record CommandRun(int status, String out, String errors) {
   private static final String PROGRAM =
@@ -29,7 +29,7 @@ record CommandRun(int status, String out, String errors) {
     return new CommandRun(status, out.toString(UTF_8), errors.toString(UTF_8));
   }
 
-  /** Runs {@code script} in a shell, which knows {@code replistore}. */
+  /** Runs {@code script} in a shell that defines {@code replistore}. */
   static CommandRun ofShell(Path directory, String script) throws Exception {
     Path out = directory.resolve("stdout");
     Path errors = directory.resolve("stderr");

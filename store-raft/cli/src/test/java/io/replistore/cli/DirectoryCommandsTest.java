@@ -14,9 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands that work on data directories; {@link DocumentedCommandsTest} has them at work. */
+/**
+ * The commands that work on data directories; {@link DocumentedCommandsTest} runs them on a
+ * cluster.
+ */
 class DirectoryCommandsTest {
-  /** Nobody listens there, and nobody is asked. */
+  /** Never contacted. */
   private static final String PEERS = "a=127.0.0.1:1";
 
   @TempDir Path root;
@@ -41,17 +44,17 @@ class DirectoryCommandsTest {
     return CommandRun.of(arguments);
   }
 
-  private void assertRefused(CommandRun run, String why) {
+  private void assertRejected(CommandRun run, String why) {
     assertThat(run.errors()).startsWith("replistore: ").contains(why).doesNotContain("\tat ");
     assertThat(run.status()).isEqualTo(2);
   }
 
   @Test
   void backup_ofRestoredDirectory_hasTheSameValues() {
-    assertThat(restore().out()).isEqualTo("restored 1 keys, for member a of local\n");
+    assertThat(restore().out()).isEqualTo("restored 1 keys for member a of cluster local\n");
     Path again = root.resolve("again");
 
-    assertThat(CommandRun.of("backup", data, again).out()).startsWith(again + ": whole, 1 keys at");
+    assertThat(CommandRun.of("backup", data, again).out()).startsWith(again + ": valid, 1 keys at");
 
     assertThat(CommandRun.of("diff", backup, again).status()).isZero();
     assertThat(CommandRun.of("inspect", data, "--json").out())
@@ -59,43 +62,43 @@ class DirectoryCommandsTest {
   }
 
   @Test
-  void restore_intoData_isRefused() {
+  void restore_intoData_isRejected() {
     restore();
 
-    assertRefused(restore(), "must be empty");
+    assertRejected(restore(), "must be empty");
   }
 
   @Test
-  void restore_limitIsTooSmall_saysWhich() {
-    assertRefused(restore("--limit", "quotaBytes=500"), "quotaBytes");
-    assertRefused(restore("--limit", "watchersMax=5"), "watchersMax");
-    assertRefused(restore("--limit", "valueBytesMax=3000000000"), "valueBytesMax");
+  void restore_limitIsTooSmall_namesTheLimit() {
+    assertRejected(restore("--limit", "quotaBytes=500"), "quotaBytes");
+    assertRejected(restore("--limit", "watchersMax=5"), "watchersMax");
+    assertRejected(restore("--limit", "valueBytesMax=3000000000"), "valueBytesMax");
     assertThat(restore("--limit", "quotaBytes=5000").status()).isZero();
   }
 
   @Test
-  void restore_damagedBackup_canBeRepeatedWithAGoodOne() throws IOException {
+  void restore_damagedBackup_canBeRetriedWithAValidOne() throws IOException {
     byte[] whole = Files.readAllBytes(backup);
     Files.write(backup, java.util.Arrays.copyOf(whole, whole.length - 50));
-    assertRefused(restore(), "is cut off");
+    assertRejected(restore(), "is cut off");
 
     Files.write(backup, whole);
     assertThat(restore().status()).isZero();
   }
 
   @Test
-  void restore_selfIsNoPeer_isRefused() {
-    assertRefused(
-        CommandRun.of("restore", backup, data, "--self", "b", "--peers", PEERS), "must name b");
+  void restore_selfIsNoPeer_isRejected() {
+    assertRejected(
+        CommandRun.of("restore", backup, data, "--self", "b", "--peers", PEERS), "must include b");
     assertThat(data).doesNotExist();
   }
 
   @Test
-  void commands_directoryWithoutOrWithOpenMember_areRefused() throws IOException {
-    assertRefused(
+  void commands_directoryWithoutOrWithOpenMember_areRejected() throws IOException {
+    assertRejected(
         CommandRun.of("inspect", Files.createDirectory(root.resolve("empty"))), "no data");
-    assertRefused(CommandRun.of("inspect", root, "key"), "is a directory");
-    assertRefused(CommandRun.of("recover", root, data), "--plaintext");
+    assertRejected(CommandRun.of("inspect", root, "key"), "is a directory");
+    assertRejected(CommandRun.of("recover", root, data), "--plaintext");
     RaftStoreConfig config =
         RaftStoreConfig.builder()
             .clusterName("one")
@@ -103,14 +106,14 @@ class DirectoryCommandsTest {
             .dataDirectory(data)
             .build();
     try (ReplicatedStore open = RaftStore.open(config)) {
-      assertRefused(CommandRun.of("backup", data, root.resolve("again")), "in use");
+      assertRejected(CommandRun.of("backup", data, root.resolve("again")), "in use");
       assertThat(open.status().failure()).isEmpty();
     }
   }
 
   @Test
-  void assemble_emptyFolder_isRefused() {
-    assertRefused(
+  void assemble_emptyFolder_isRejected() {
+    assertRejected(
         CommandRun.of("assemble", root, root.resolve("again"), "--cluster", "orders"), "orders");
   }
 }

@@ -55,14 +55,14 @@ class KilledCommandsTest {
         .start();
   }
 
-  /** How long a command takes that nobody kills. */
+  /** The duration of an uninterrupted command. */
   private static long nanosOf(Object... arguments) throws Exception {
     long start = System.nanoTime();
     assertThat(start(arguments).waitFor()).isZero();
     return System.nanoTime() - start;
   }
 
-  /** Kills a command at some moment, if it is not over by then. */
+  /** Kills a command at a random time, unless it has finished. */
   private void kill(long nanosMax, Object... arguments) throws Exception {
     Process process = start(arguments);
     process.waitFor((long) (random.nextDouble() * nanosMax), TimeUnit.NANOSECONDS);
@@ -78,7 +78,7 @@ class KilledCommandsTest {
   }
 
   @Test
-  void restore_isKilled_directoryIsWholeOrIsFilledOnceMore() throws Exception {
+  void restore_isKilled_directoryIsCompleteOrCanBeRestoredAgain() throws Exception {
     long nanos = nanosOf(restoreInto(root.resolve("undisturbed")));
     for (int i = 0; i < ROUNDS; i++) {
       Path data = root.resolve("data-" + i);
