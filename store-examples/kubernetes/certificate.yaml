@@ -1,5 +1,5 @@
-# The certificate that the members show each other, from an authority that serves this cluster alone. Needs
-# cert-manager. Any other tool does as well: the secret must have tls.crt, tls.key and ca.crt.
+# The members' certificate for mutual TLS, from a CA dedicated to this cluster. Requires cert-manager.
+# With any other tool, the secret must contain tls.crt, tls.key and ca.crt.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -23,7 +23,7 @@ spec:
   ca:
     secretName: orders-authority
 ---
-# The authority itself.
+# The CA.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

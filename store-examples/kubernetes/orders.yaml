@@ -1,6 +1,6 @@
-# Three pods that vote, with a volume each. Needs Kubernetes 1.30, and the secret of certificate.yaml.
+# Three voters, each with a volume. Requires Kubernetes 1.30 and the secret from certificate.yaml.
 
-# Gives each pod a name of its own.
+# Gives each pod a stable DNS name.
 apiVersion: v1
 kind: Service
 metadata:
@@ -57,7 +57,7 @@ spec:
         part: voter
     spec:
       terminationGracePeriodSeconds: 30
-      topologySpreadConstraints: # a node that is lost should take one voter with it
+      topologySpreadConstraints: # losing a node should cost at most one voter
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
@@ -103,8 +103,8 @@ spec:
               cpu: 500m
               memory: 768Mi
             limits:
-              memory: 768Mi # none for the processor: a leader that has to wait is taken for dead
-          startupProbe: # the member may read a long log first
+              memory: 768Mi # no CPU limit: a throttled leader misses heartbeats and is deposed
+          startupProbe: # the member may have to replay a long log
             httpGet:
               path: /live
               port: http
@@ -124,7 +124,7 @@ spec:
           lifecycle:
             preStop:
               sleep:
-                seconds: 5 # clients still come until all nodes know that this pod ends
+                seconds: 5 # keep serving until all nodes have removed this endpoint
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false

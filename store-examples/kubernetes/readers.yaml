@@ -1,4 +1,4 @@
-# Pods that come and go and keep no disk. Each has all data, and serves reads and writes, but never votes.
+# Diskless learners. Each replicates all data and serves reads and writes, but never votes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -42,7 +42,7 @@ spec:
                   fieldPath: status.podIP
             - name: STORE_SERVICE
               value: orders-store.$(POD_NAMESPACE).svc
-            - name: STORE_VOTERS # whom to join
+            - name: STORE_VOTERS # the members to join
               value: orders-0,orders-1,orders-2
             - name: JDK_JAVA_OPTIONS
               value: -XX:MaxRAMPercentage=50

@@ -1,4 +1,4 @@
-# A pod with Java and the volume of one voter, to bring data back while the StatefulSet is scaled to 0.
+# A pod with Java and the volume of one voter, for disaster recovery while the StatefulSet is scaled to 0.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -29,7 +29,7 @@ spec:
   volumes:
     - name: data
       persistentVolumeClaim:
-        claimName: data-orders-0 # the volume that is left
+        claimName: data-orders-0 # the surviving volume
     - name: certificates
       secret:
         secretName: orders-store

@@ -10,7 +10,7 @@ import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
 
-/** Opens members of a deployment, and founds a new cluster when most of them are lost for good. */
+/** Recovers a cluster from quorum loss, or from a backup. */
 final class RecoveryExample {
   private RecoveryExample() {}
 
@@ -26,10 +26,10 @@ final class RecoveryExample {
         .build();
   }
 
-  /** Goes on with the data of a member that is left. */
-  static ReplicatedStore goOn(RaftStoreConfig config, Path left) {
-    Remains remains = RaftRecovery.foundAnew(config, left); // config names an empty directory
-    System.out.println("goes on after revision " + remains.revision());
+  /** Recovers from the data of a surviving member. */
+  static ReplicatedStore recover(RaftStoreConfig config, Path survivor) {
+    Remains remains = RaftRecovery.foundAnew(config, survivor); // config names an empty directory
+    System.out.println("recovered at revision " + remains.revision());
     return RaftStore.open(config);
   }
 
@@ -40,7 +40,7 @@ final class RecoveryExample {
     }
   }
 
-  /** Goes on with a backup. */
+  /** Recovers from a backup. */
   static ReplicatedStore restore(RaftStoreConfig config, Path backup) {
     RaftRecovery.restore(config, backup);
     return RaftStore.open(config);

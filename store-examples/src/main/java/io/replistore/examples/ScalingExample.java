@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /** Instances come and go, and three of them vote: all open their store with the same lines. */
 public final class ScalingExample {
-  private static final Discovery EVERYBODY =
+  private static final Discovery SEEDS =
       Discovery.of("127.0.0.1:7420", "127.0.0.1:7421", "127.0.0.1:7422", "127.0.0.1:7423");
 
   private ScalingExample() {}
@@ -44,9 +44,9 @@ public final class ScalingExample {
         RaftStoreConfig.builder()
             .clusterName("orders")
             .self("orders-" + number, "127.0.0.1:742" + number)
-            .discover(EVERYBODY) // or a name in the DNS
+            .discover(SEEDS) // or Discovery.dns(...)
             .voters(3) // 1, 3, 5 or 7
-            .patience(Duration.ofSeconds(5)) // by default 15 minutes
+            .patience(Duration.ofSeconds(5)) // the default is 15 minutes
             .dataDirectory(root.resolve("orders-" + number))
             .build());
   }

@@ -26,7 +26,7 @@ class RecoveryExampleTest {
 
   @Test
   @Tag("slow")
-  void restoreAndGoOn_backupIsThereAndWhatIsNotLostStays() {
+  void restoreAndRecover_backupIsThereAndWhatIsNotLostStays() {
     Path backup = root.resolve("backup");
     try (ReplicatedStore store = RaftStore.open(config("old"))) {
       store.kv().put("/config/rate", "100");
@@ -37,7 +37,7 @@ class RecoveryExampleTest {
       assertThat(restored.kv().get("/config/rate").utf8()).isEqualTo("100");
     }
     RaftStoreConfig other = config("new");
-    assertThatThrownBy(() -> RecoveryExample.goOn(other, root.resolve("old")))
+    assertThatThrownBy(() -> RecoveryExample.recover(other, root.resolve("old")))
         .isInstanceOf(MajorityAliveException.class)
         .hasMessageContaining("open this member as it is");
   }

@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Where scheduled backups are kept: a folder, or whatever stores files by their names. {@code
- * BackupFolder} in store-core is the one for folders; docs/OPERATIONS.md shows one for a store of
- * objects.
+ * BackupFolder} in store-core is the one for folders; docs/operations/backup.md shows one for a
+ * store of objects.
  *
  * <p>One thread at a time calls it, which may be blocked. If it throws, the backup has failed, and
  * is tried again later.

@@ -19,8 +19,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Writes the backup that a format leaves to the tests of later versions; docs/COMPATIBILITY.md
- * tells how.
+ * Writes the backup that a format leaves to the tests of later versions;
+ * docs/reference/compatibility.md tells how.
  */
 final class ReleasedBackup {
   private ReleasedBackup() {}

@@ -2,6 +2,7 @@ package io.replistore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.BackupFolder;
@@ -19,13 +20,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster is lost, as docs/OPERATIONS.md tells, and comes back by the commands that stand there.
- * Only the paths and addresses are others.
+ * Runs the shell commands in docs/operations: creates the certificates of a cluster, and recovers
+ * it from quorum loss and from total loss. Only paths and addresses are substituted.
  */
 @DisabledOnOs(OS.WINDOWS)
 class DocumentedCommandsTest {
-  private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
+  private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^ *```sh\\n(.*?)^ *```$");
   private static final String[] NAMES = {"node-a", "node-b", "node-c"};
+  private static final String RECOVERY = "disaster-recovery";
 
   @TempDir Path root;
   private Path backups;
@@ -35,12 +37,12 @@ class DocumentedCommandsTest {
     backups = Files.createDirectory(root.resolve("backup"));
   }
 
-  /** Runs the block with {@code command} in it, on the machine of {@code member}. */
-  private String run(String command, LoopbackCluster cluster, String member) throws Exception {
-    String page = Files.readString(Path.of("../../docs/OPERATIONS.md"));
+  /** Runs the block of {@code page} that contains {@code command}, for {@code member}. */
+  private String run(String page, String command, LoopbackCluster cluster, String member)
+      throws Exception {
     String block =
         SHELL_BLOCK
-            .matcher(page)
+            .matcher(Files.readString(Path.of("../../docs/operations", page + ".md")))
             .results()
             .map(found -> found.group(1))
             .filter(text -> text.contains(command))
@@ -55,7 +57,8 @@ class DocumentedCommandsTest {
                     .replace("/data/orders", cluster.directory(member).toString())
                     .replace("trial=127.0.0.1:7400", "trial=" + cluster.address(member))
                     .replaceAll("node-a=\\S+", cluster.peers())
-                    .replace("--self node-a", "--self " + member));
+                    .replaceAll("(--self|--certificate|--key) node-a", "$1 " + member)
+                    .replaceAll("IP:\\S+", "IP:127.0.0.1"));
     assertThat(run.status()).as("%s", run).isZero();
     return run.out();
   }
@@ -88,28 +91,34 @@ class DocumentedCommandsTest {
   @Tag("slow")
   void commands_afterEachLoss_bringTheDataBack() throws Exception {
     try (LoopbackCluster cluster = new LoopbackCluster(root, NAMES)) {
+      assumeTrue(CommandRun.ofShell(root, "command -v openssl").status() == 0, "needs openssl");
+      run("deploying", "openssl req", cluster, "node-a");
       writeAndBackUp(cluster);
 
-      assertThat(run("orders.backup trial", cluster, "node-a"))
+      assertThat(run("backup", "orders.backup trial", cluster, "node-a"))
           .contains("restored 1 keys", "cluster     orders\n", "member      trial\n");
 
       cluster.closeAll();
       lose(cluster.directory("node-a"));
       lose(cluster.directory("node-b"));
-      cluster.release("node-c"); // the command asks the others in its name
-      assertThat(run("replistore recover", cluster, "node-c")).contains("founded orders anew");
+      cluster.release("node-c"); // the command binds its port
+      assertThat(run(RECOVERY, "replistore recover", cluster, "node-c"))
+          .contains("recovered cluster orders");
       cluster.open(NAMES);
       assertThat(cluster.serving("node-a").kv().get("/config/later").exists()).isTrue();
 
       cluster.closeAll();
+      assertThat(run(RECOVERY, "replistore assemble", cluster, "node-a")).contains("valid, 1 keys");
       for (String name : NAMES) {
         lose(cluster.directory(name));
-        assertThat(run("--self node-a", cluster, name)).contains("restored 1 keys");
+        assertThat(run(RECOVERY, "--self node-a", cluster, name)).contains("restored 1 keys");
       }
       cluster.open(NAMES);
       ReplicatedStore restored = cluster.serving("node-b");
       assertThat(restored.kv().get("/config/rate").utf8()).isEqualTo("100");
-      assertThat(restored.kv().get("/config/later").exists()).as("came later").isFalse();
+      assertThat(restored.kv().get("/config/later").exists())
+          .as("written after the backup")
+          .isFalse();
     }
   }
 }

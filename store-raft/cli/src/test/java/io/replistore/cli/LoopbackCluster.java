@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.TlsConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Members in this JVM, over loopback. While a member is closed, its port is held: a command that
- * asks for it reaches nobody else.
+ * connects to it cannot reach an unrelated process.
  */
 final class LoopbackCluster implements AutoCloseable {
   private final Path root;
@@ -48,7 +49,7 @@ final class LoopbackCluster implements AutoCloseable {
     return "127.0.0.1:" + ports.get(name);
   }
 
-  /** All members, as {@code peers} wants them. */
+  /** All members, in the format of {@code peers}. */
   String peers() {
     return ports.keySet().stream()
         .map(name -> name + "=" + address(name))
@@ -59,7 +60,7 @@ final class LoopbackCluster implements AutoCloseable {
     return root.resolve(name).resolve("orders");
   }
 
-  /** Lets somebody else have the port of a member that is closed. */
+  /** Releases the port of a closed member. */
   void release(String name) throws IOException {
     ServerSocket socket = held.remove(name);
     if (socket != null) {
@@ -67,6 +68,7 @@ final class LoopbackCluster implements AutoCloseable {
     }
   }
 
+  /** Opens these members with TLS, using the files {@code ca.pem} and {@code NAME.pem} in root. */
   void open(String... names) throws IOException {
     for (String name : names) {
       release(name);
@@ -77,6 +79,11 @@ final class LoopbackCluster implements AutoCloseable {
                   .clusterName("orders")
                   .self(name, address(name))
                   .peers(peers().split(","))
+                  .tls(
+                      TlsConfig.pemFiles(
+                          root.resolve(name + ".pem"),
+                          root.resolve(name + ".key.pem"),
+                          root.resolve("ca.pem")))
                   .electionTimeout(Duration.ofSeconds(1))
                   .dataDirectory(directory(name))
                   .build()));

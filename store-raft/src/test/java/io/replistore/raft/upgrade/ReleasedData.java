@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Fills the three members of a cluster on disk, and says what is in it. The main method makes the
  * data that a release leaves to the tests of later ones, so this class compiles and runs with each
- * of them; docs/COMPATIBILITY.md tells how.
+ * of them; docs/reference/compatibility.md tells how.
  */
 public final class ReleasedData {
   static final LeaseId LEASE = LeaseId.of(4711);
