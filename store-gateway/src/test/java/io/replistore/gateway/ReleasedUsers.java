@@ -110,7 +110,8 @@ final class ReleasedUsers {
     Identity identity = new Identity(store.cluster().name(), store.cluster().self());
     try (Subscription unused =
         new MemberNotes(store, identity, Duration.ZERO)
-            .follow(() -> List.of("http://d:2379", "https://d:2479"), new Later(threads, threads))) {
+            .follow(
+                () -> List.of("http://d:2379", "https://d:2479"), new Later(threads, threads))) {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> store.kv().get(OwnKeys.of("member/client-urls/d"), o -> o).exists());

@@ -12,9 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What the flags say of clients: where they come, and who they must be. */
 final class GatewayOptions {
+  private static final Logger log = LoggerFactory.getLogger(GatewayOptions.class);
+
   private static final String CLIENT_URL = "http://localhost:2379";
 
   /** What a request has beside keys and values. */
@@ -60,6 +64,7 @@ final class GatewayOptions {
       builder.console();
     }
     List<URI> metrics = Urls.of(flags, "listen-metrics-urls", "");
+    TlsFlags.checkClients(flags, listen, told, metrics).forEach(log::warn);
     List<URI> encrypted =
         Stream.of(listen, metrics).flatMap(List::stream).filter(Urls::isEncrypted).toList();
     boolean hasTls = addTls(builder, encrypted);

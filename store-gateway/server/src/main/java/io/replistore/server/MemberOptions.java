@@ -67,8 +67,10 @@ final class MemberOptions {
 
   /** What the flags say, before anybody is asked. */
   RaftStoreConfig.Builder builder() {
-    URI own = Urls.of(flags, "initial-advertise-peer-urls", PEER_URL).get(0);
-    URI listen = Urls.of(flags, "listen-peer-urls", PEER_URL).get(0);
+    List<URI> advertised = Urls.of(flags, "initial-advertise-peer-urls", PEER_URL);
+    List<URI> listening = Urls.of(flags, "listen-peer-urls", PEER_URL);
+    URI own = advertised.get(0);
+    URI listen = listening.get(0);
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName(clusterName(flags.text("initial-cluster-token", "etcd-cluster")))
@@ -89,7 +91,10 @@ final class MemberOptions {
     addTls(builder, own);
     // Nobody else is named yet, so this only looks into the data directory.
     boolean wasMember = RaftStore.findClusterName(builder.build()).isPresent();
-    addMembers(builder, own, wasMember);
+    Map<String, URI> cluster = initialCluster(own);
+    TlsFlags.checkPeers(flags, listening, advertised, List.copyOf(cluster.values()), wasMember)
+        .forEach(log::warn);
+    addMembers(builder, own, cluster, wasMember);
     return builder;
   }
 
@@ -169,16 +174,23 @@ final class MemberOptions {
     return AutoCompaction.keepFor(time);
   }
 
-  private void addMembers(RaftStoreConfig.Builder builder, URI own, boolean wasMember) {
-    Map<String, String> members = new LinkedHashMap<>();
+  private Map<String, URI> initialCluster(URI own) {
+    Map<String, URI> members = new LinkedHashMap<>();
     for (String member : flags.list("initial-cluster", name + "=" + own)) {
       String[] parts = member.split("=", 2);
       if (parts.length < 2) {
         throw Flags.invalid("initial-cluster", member, "name=URL, with commas between");
       }
       // A name may come once for each of its URLs; members have one here.
-      members.putIfAbsent(parts[0], Urls.address(Urls.parse("initial-cluster", parts[1])));
+      members.putIfAbsent(parts[0], Urls.parse("initial-cluster", parts[1]));
     }
+    return members;
+  }
+
+  private void addMembers(
+      RaftStoreConfig.Builder builder, URI own, Map<String, URI> cluster, boolean wasMember) {
+    Map<String, String> members = new LinkedHashMap<>();
+    cluster.forEach((member, url) -> members.put(member, Urls.address(url)));
     if (wasMember) {
       // It may have moved since, perhaps to where another one was.
       members.values().remove(Urls.address(own));
