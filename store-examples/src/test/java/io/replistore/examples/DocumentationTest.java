@@ -3,104 +3,139 @@ package io.replistore.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The code in the README, the pages beside it and docs is compiled and run: it stands in the
- * examples, or in the tests of the integrations, word for word. And what these pages link to is
- * there.
+ * Checks every Markdown file of the repository: each Java snippet appears verbatim in a source
+ * file, so it compiles, and each relative link resolves, including its anchor.
  */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
-  private static final Pattern JAVA_BLOCK = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
+  private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *```$");
   private static final Pattern LOCAL_LINK =
-      Pattern.compile("]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
+      Pattern.compile("]\\((?!https?:|mailto:)([^)#]*)(?:#([^)]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
-  static List<Path> pages() throws IOException {
-    List<Path> pages = new ArrayList<>();
-    for (Path folder : List.of(ROOT, ROOT.resolve("docs"))) {
-      try (Stream<Path> files = Files.list(folder)) {
-        files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
-      }
+  private static final List<String> SOURCES = new ArrayList<>();
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    for (Path file : filesEndingWith(".java")) {
+      SOURCES.add(withoutIndentation(Files.readString(file)));
     }
-    return pages;
   }
 
-  @ParameterizedTest
-  @MethodSource("pages")
-  void javaBlocks_standInTheExamples(Path page) throws IOException {
-    List<String> sources = sources();
-    for (String block : javaBlocks(Files.readString(page))) {
-      assertThat(sources)
-          .as("a source file that contains%n%s", block)
-          .anyMatch(source -> source.contains(block));
-    }
+  static List<Path> pages() throws IOException {
+    return filesEndingWith(".md");
   }
 
   @Test
-  void javaBlocks_indentedText_isFoundWithoutIndentation() {
-    assertThat(javaBlocks("a\n```java\n  int i =\n      1;\n```\n```sh\nls\n```\n"))
-        .containsExactly("int i =\n1;\n");
+  void pages_includeSubfoldersAndModules() throws IOException {
+    assertThat(pages())
+        .contains(ROOT.resolve("README.md"), ROOT.resolve("store-raft/kernel/README.md"));
   }
 
   @ParameterizedTest
   @MethodSource("pages")
-  void localLinks_leadSomewhere(Path page) throws IOException {
-    List<MatchResult> links = LOCAL_LINK.matcher(Files.readString(page)).results().toList();
-    for (MatchResult link : links) {
-      Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-      assertThat(target).exists();
-      if (link.group(2) != null) {
-        assertThat(anchors(Files.readString(target))).as("in %s", target).contains(link.group(2));
-      }
-    }
+  void javaBlocks_appearInASourceFile(Path page) throws IOException {
+    assertThat(javaBlocks(Files.readString(page)))
+        .filteredOn(block -> SOURCES.stream().noneMatch(source -> source.contains(block)))
+        .as("snippets of %s that are in no source file", page)
+        .isEmpty();
   }
 
-  /** The names that web pages of repositories give to headings. */
+  @Test
+  void javaBlocks_ignoreIndentationAndOtherLanguages() {
+    String page = "```sh\nls\n```\n1. a\n   ```java\n   int i =\n       1;\n   ```\n";
+    assertThat(javaBlocks(page)).containsExactly("int i =\n1;\n");
+  }
+
+  @ParameterizedTest
+  @MethodSource("pages")
+  void localLinks_resolve(Path page) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (MatchResult link : LOCAL_LINK.matcher(prose(Files.readString(page))).results().toList()) {
+      Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+      String anchor = link.group(2);
+      if (!Files.exists(target)
+          || (anchor != null && !anchors(Files.readString(target)).contains(anchor))) {
+        broken.add(link.group().substring(1));
+      }
+    }
+    assertThat(broken).as("broken links in %s", page).isEmpty();
+  }
+
+  @Test
+  void anchors_ignoreCommentsInCodeBlocks() {
+    assertThat(anchors("## Watch `from()`\n```sh\n# list\n```\n")).containsExactly("watch-from");
+  }
+
+  /** The anchors that GitHub generates for headings. */
   private static List<String> anchors(String markdown) {
     return HEADING
-        .matcher(markdown)
+        .matcher(prose(markdown))
         .results()
         .map(heading -> heading.group(1).toLowerCase(Locale.ROOT))
         .map(text -> text.replaceAll("[^a-z0-9 _-]", "").replace(' ', '-'))
         .toList();
   }
 
+  private static String prose(String markdown) {
+    return CODE_BLOCK.matcher(markdown).replaceAll("");
+  }
+
   private static List<String> javaBlocks(String markdown) {
-    return JAVA_BLOCK
+    return CODE_BLOCK
         .matcher(markdown)
         .results()
-        .map((MatchResult block) -> withoutIndentation(block.group(1)))
+        .filter(block -> block.group(1).equals("java"))
+        .map(block -> withoutIndentation(block.group(2)))
         .toList();
   }
 
-  private static List<String> sources() throws IOException {
-    List<String> sources = new ArrayList<>();
-    for (Path folder :
-        List.of(
-            Path.of("src/main/java"),
-            Path.of("kubernetes/src"),
-            ROOT.resolve("store-gateway/src"),
-            ROOT.resolve("store-integrations"))) {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-          sources.add(withoutIndentation(Files.readString(file)));
-        }
-      }
-    }
-    return sources;
+  /** Never enters build output, which modules that are built in parallel change meanwhile. */
+  private static List<Path> filesEndingWith(String suffix) throws IOException {
+    List<Path> found = new ArrayList<>();
+    Files.walkFileTree(
+        ROOT,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) {
+            return isSkipped(directory) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes unused) {
+            if (file.toString().endsWith(suffix)) {
+              found.add(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return found.stream().sorted().toList();
+  }
+
+  /** Hidden directories belong to tools, such as Git or a Maven cache inside the checkout. */
+  private static boolean isSkipped(Path directory) {
+    String name = directory.getFileName().toString();
+    boolean isHidden = name.startsWith(".") && !directory.equals(ROOT);
+    return isHidden || SKIPPED_DIRECTORIES.contains(name);
   }
 
   private static String withoutIndentation(String text) {
