@@ -12,7 +12,7 @@
   <description>Small programs that show Replistore at work; not published.</description>
 
   <properties>
-    <!-- ./mvnw -q -pl store-examples -am compile exec:java -->
+    <!-- ./mvnw -pl store-examples -am compile exec:java -->
     <exec.skip>false</exec.skip>
     <!-- A thread that outlives the demo must not hold up or fail the build. -->
     <exec.cleanupDaemonThreads>false</exec.cleanupDaemonThreads>
@@ -47,7 +47,7 @@
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- The examples print their own story. -->
+    <!-- The examples print their own output. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

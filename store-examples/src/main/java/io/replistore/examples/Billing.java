@@ -15,7 +15,7 @@ import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** One of three processes, of which one at a time sends the bills. Its number is 0, 1 or 2. */
+/** One of three processes; the elected one sends the bills. The argument is 0, 1 or 2. */
 public class Billing {
   public static void main(String[] args) throws InterruptedException {
     String name = "billing-" + args[0];
@@ -29,11 +29,11 @@ public class Billing {
                     "billing-1=127.0.0.1:7431",
                     "billing-2=127.0.0.1:7432")
                 .dataDirectory(Path.of("data", name))
-                .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1))) // of old values
+                .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
                 .build());
     Runtime.getRuntime().addShutdownHook(new Thread(store::close));
 
-    Candidacy candidacy = store.coordination().election("billing").join(name, new Narrator());
+    Candidacy candidacy = store.coordination().election("billing").join(name, new Announcer());
     while (true) {
       candidacy.leadership().ifPresent(leadership -> sendBill(store, leadership));
       Thread.sleep(1_000);
@@ -44,26 +44,26 @@ public class Billing {
     try {
       GetResult last = store.kv().get("/bills");
       int number = last.exists() ? Integer.parseInt(last.utf8()) + 1 : 1;
-      // Refused if another process leads by now, however long this one has slept.
+      // The guard fails if another process was elected, however long this one was paused.
       TxnResult result =
           store.txn().when(leadership.guard()).then(Op.put("/bills", "" + number)).commit();
       if (result.succeeded()) {
         System.out.println("bill " + number);
       }
     } catch (StoreException e) {
-      System.out.println("no bill this time: " + e.getMessage());
+      System.out.println("billing failed: " + e.getMessage());
     }
   }
 
-  private static class Narrator implements CandidateListener {
+  private static class Announcer implements CandidateListener {
     @Override
     public void onElected(Leadership leadership) {
-      System.out.println("this process sends the bills");
+      System.out.println("elected: this process sends the bills");
     }
 
     @Override
     public void onRevoked(LossReason reason) {
-      System.out.println("another one may send them: " + reason);
+      System.out.println("leadership lost: " + reason);
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * <p>The exit status is 0 only if everything that was told was so. Run it from the root with
  *
  * <pre>{@code
- * ./mvnw -q -pl store-examples -am compile exec:java [-Dexec.args=FOLDER]
+ * ./mvnw -pl store-examples -am compile exec:java [-Dexec.args=FOLDER]
  * }</pre>
  */
 public final class Demo {

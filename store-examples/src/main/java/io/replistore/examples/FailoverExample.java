@@ -3,18 +3,18 @@ package io.replistore.examples;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 
-/** A leader crashes, in a test: what was written is there, and it catches up later. */
+/** Crashes the leader of a test cluster: no write is lost, and the member catches up. */
 public final class FailoverExample {
   private FailoverExample() {}
 
-  /** Prints what the members say. */
+  /** Prints what the members read. */
   public static void main(String[] args) {
-    try (TestCluster cluster = TestCluster.open()) { // three members, in memory, no port
+    try (TestCluster cluster = TestCluster.open()) { // three members, in memory, no ports
       TestMember old = cluster.leader();
       old.store().kv().put("/config/rate", "100");
 
-      old.kill(); // as a crash: nothing is said or saved
-      TestMember next = cluster.leader(); // waits for another one
+      old.kill(); // a crash: no leadership transfer, and unsynced data is lost
+      TestMember next = cluster.leader(); // waits for the failover
       System.out.println("still there: " + next.store().kv().get("/config/rate").utf8());
       next.store().kv().put("/config/rate", "200");
 

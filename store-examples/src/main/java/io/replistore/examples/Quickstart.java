@@ -7,39 +7,33 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.watch.Event;
+import io.replistore.api.watch.WatchListener;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
-/** The store in twenty lines, in memory and with a clock that the program moves. */
-public final class Quickstart {
-  private Quickstart() {}
-
-  /** Prints what happens. */
+/** A put, a watch, a transaction and a lease, on an in-memory store. */
+public class Quickstart {
   public static void main(String[] args) {
-    ManualTicker clock = new ManualTicker();
-    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
-      Revision first = store.kv().put("/config/rate", "100").revision();
-      store.watch().prefix("/", signal -> signal.events().forEach(Quickstart::print));
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      // Put and get. Every write creates a revision.
+      Revision written = store.kv().put("/config/rate", "100").revision();
+      System.out.println("rate: " + store.kv().get("/config/rate").utf8());
 
-      TxnResult changed =
-          store
-              .txn()
-              .when(Compare.modRevision("/config/rate").isEqualTo(first))
-              .then(Op.put("/config/rate", "200"))
-              .orElse(Op.get("/config/rate"))
-              .commit();
-      System.out.println("changed: " + changed.succeeded());
-      System.out.println("was: " + store.kv().get("/config/rate", o -> o.atRevision(first)).utf8());
+      // Transaction: compare-and-swap.
+      Compare unchanged = Compare.modRevision("/config/rate").isEqualTo(written);
+      TxnResult swap = store.txn().when(unchanged).then(Op.put("/config/rate", "200")).commit();
+      System.out.println("swapped: " + swap.succeeded());
 
-      Lease lease = store.leases().grant(Duration.ofSeconds(10));
+      // Lease: the key is deleted when its TTL expires.
+      Lease lease = store.leases().grant(Duration.ofSeconds(2));
       store.kv().put("/live/a", "up", o -> o.lease(lease.id()));
-      clock.advance(Duration.ofSeconds(11)); // no sleep: the key is gone, and the watcher knows
-      System.out.println("alive: " + store.kv().get("/live/a").exists());
-    }
-  }
 
-  private static void print(Event event) {
-    System.out.println(event.type() + " " + event.key() + " " + event.keyValue().value());
+      // Watch: replay from the first write, and wait for that deletion.
+      CompletableFuture<Event> deletion = new CompletableFuture<>();
+      WatchListener listener = signal -> signal.events().forEach(deletion::complete);
+      store.watch().prefix("/live/", o -> o.from(written).withoutPuts(), listener);
+      System.out.println("expired: " + deletion.join().key().utf8());
+    }
   }
 }

@@ -1,4 +1,4 @@
-/** Small programs that show the store at work. Begin with {@code Quickstart}. */
+/** Small example programs. Start with {@code Quickstart}. */
 @NullMarked
 package io.replistore.examples;
 

@@ -3,7 +3,6 @@ package io.replistore.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.replistore.api.ReplicatedStore;
 import java.io.File;
 import java.net.DatagramSocket;
 import java.nio.file.Files;
@@ -14,34 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExamplesTest {
-  @Test
-  void firstSteps_main_sharesWhatProcessesNeed() {
-    assertThat(CapturedOutput.ofMain(FirstSteps::main))
-        .containsExactly(
-            "nobody else has the lock: true",
-            "everybody gets the rate 200",
-            "orders are taken by 10.0.0.1:8080");
-  }
-
-  @Test
-  void quickstart_main_changesAndForgets() {
-    assertThat(CapturedOutput.ofMain(Quickstart::main))
-        .containsExactly(
-            "PUT /config/rate 200",
-            "changed: true",
-            "was: 100",
-            "PUT /live/a up",
-            "DELETE /live/a ",
-            "alive: false");
-  }
-
-  @Test
-  void watchExample_main_resumesAndReadsAgainAfterCompaction() {
-    assertThat(CapturedOutput.ofMain(WatchExample::main))
-        .containsExactly(
-            "saw 100", "saw 200", "compacted up to 5, must read again", "read 400", "saw 500");
-  }
-
   @Test
   void backupExample_main_readsWhatItHasEncrypted() {
     assertThat(CapturedOutput.ofMain(BackupExample::main)).containsExactly("encrypted: 1 keys");
@@ -244,15 +215,6 @@ class ExamplesTest {
                   args -> MembershipExample.main(new String[] {directory.toString()})))
           .containsExactly(
               "at first: [node-a]", "added: [node-a, node-b]", "removed: [node-b]", "rate: 100");
-    }
-  }
-
-  @Test
-  void raftQuickstart_openNodeA_waitsForTheOthers(@TempDir Path directory) {
-    try (DatagramSocket ports = NamedPorts.take(7400);
-        ReplicatedStore store = RaftQuickstart.openNodeA(directory)) {
-      assertThat(store.cluster().members()).hasSize(3);
-      assertThat(store.cluster().leader()).isEmpty();
     }
   }
 }

@@ -18,7 +18,7 @@ public class VisitsApplication {
   }
 }
 
-/** Counts the visitors of all instances together. */
+/** Counts visits across all instances. */
 @RestController
 class Visits {
   private final SharedCounter visits;
@@ -35,6 +35,6 @@ class Visits {
   @Scheduled(fixedDelay = 10_000)
   @OnLeader("report")
   void report() {
-    System.out.println(visits.get().value() + " visits, says the one instance that reports");
+    System.out.println(visits.get().value() + " visits in total");
   }
 }

@@ -1,0 +1,67 @@
+package io.replistore.examples.guide;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.Txn;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.core.InMemoryStore;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+
+/** The snippets of docs/guide/errors.md. */
+public final class ErrorsGuide {
+  private static final int ATTEMPTS_MAX = 5;
+
+  private ErrorsGuide() {}
+
+  /** Submits the same payment twice; it is recorded once. */
+  public static void main(String[] args) throws InterruptedException {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      put(store);
+      System.out.println(pay(store, "7f3a").succeeded());
+      System.out.println(pay(store, "7f3a").succeeded());
+    }
+  }
+
+  private static void put(ReplicatedStore store) {
+    try {
+      store.kv().put("/config/rate", "100", o -> o.timeout(Duration.ofSeconds(30)));
+    } catch (RequestException e) {
+      System.out.println("not applied; fix the request: " + e.getMessage());
+    } catch (UnavailableException e) {
+      System.out.println("not applied; safe to retry: " + e.getMessage());
+    } catch (IndeterminateException e) {
+      System.out.println("possibly applied; retry only if idempotent: " + e.getMessage());
+    }
+  }
+
+  private static TxnResult pay(ReplicatedStore store, String requestId)
+      throws InterruptedException {
+    String marker = "/requests/" + requestId;
+    Txn payment =
+        store
+            .txn()
+            .when(Compare.notExists(marker))
+            .then(Op.put(marker, ""), Op.put("/orders/7/state", "paid"));
+    return retry(payment::commit);
+  }
+
+  /** Retries an idempotent request with exponential backoff and jitter. */
+  public static <T> T retry(Supplier<T> idempotentRequest) throws InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return idempotentRequest.get();
+      } catch (UnavailableException | IndeterminateException e) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
+        Thread.sleep(ThreadLocalRandom.current().nextLong(50L << attempt));
+      }
+    }
+  }
+}

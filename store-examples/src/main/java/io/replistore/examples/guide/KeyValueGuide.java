@@ -1,0 +1,83 @@
+package io.replistore.examples.guide;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.GetResult;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.core.InMemoryStore;
+import java.util.stream.Stream;
+
+/** The snippets of docs/guide/key-value.md. */
+public final class KeyValueGuide {
+  private KeyValueGuide() {}
+
+  /** Runs the snippets in the order of the page. */
+  public static void main(String[] args) {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      putAndGet(store);
+      range(store);
+      paginate(store);
+      delete(store);
+      readLocally(store);
+      scope(store);
+    }
+  }
+
+  private static void putAndGet(ReplicatedStore store) {
+    store.kv().put("/config/rate", "100");
+
+    GetResult rate = store.kv().get("/config/rate");
+    System.out.println(rate.utf8()); // 100
+    System.out.println(store.kv().get("/config/other").exists()); // false
+
+    store.kv().put(Bytes.utf8("/blobs/1"), Bytes.of(new byte[] {1, 2, 3}));
+  }
+
+  private static void range(ReplicatedStore store) {
+    store.kv().put("/users/ann", "admin");
+    store.kv().put("/users/bob", "viewer");
+    store.kv().put("/users/eve", "viewer");
+
+    KeyRange users = KeyRange.prefix("/users/");
+    RangeResult result = store.kv().range(users, o -> o.limit(2));
+    for (KeyValue user : result.keyValues()) {
+      System.out.println(user.keyUtf8()); // /users/ann, /users/bob
+    }
+    System.out.println(result.more()); // true
+    System.out.println(result.count()); // 3
+  }
+
+  private static void paginate(ReplicatedStore store) {
+    Stream<KeyValue> users = store.kv().stream(KeyRange.prefix("/users/"));
+    System.out.println(users.filter(user -> user.valueUtf8().equals("viewer")).count()); // 2
+  }
+
+  private static void delete(ReplicatedStore store) {
+    System.out.println(store.kv().delete("/users/eve").deleted()); // 1
+
+    DeleteResult rest = store.kv().delete(KeyRange.prefix("/users/"), o -> o.withPrevious());
+    System.out.println(rest.deleted()); // 2
+    System.out.println(rest.previous().get(0).valueUtf8()); // admin
+  }
+
+  private static void readLocally(ReplicatedStore store) {
+    Revision written = store.kv().put("/config/rate", "200").revision();
+
+    // On any member: a local read that includes the write above.
+    GetResult rate = store.kv().get("/config/rate", o -> o.serializable().notOlderThan(written));
+    System.out.println(rate.utf8()); // 200
+  }
+
+  private static void scope(ReplicatedStore store) {
+    ReplicatedStore team = store.namespace("/team-a/");
+    team.kv().put("rate", "7");
+    System.out.println(store.kv().get("/team-a/rate").utf8()); // 7
+
+    ReplicatedStore reports = team.readOnly();
+    System.out.println(reports.kv().get("rate").utf8()); // 7
+  }
+}

@@ -1,0 +1,55 @@
+package io.replistore.examples.guide;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+
+/** The snippets of docs/guide/leases.md. */
+public final class LeasesGuide {
+  private LeasesGuide() {}
+
+  /** Runs the snippets with a manual clock, which replaces waiting. */
+  public static void main(String[] args) {
+    ManualTicker clock = new ManualTicker();
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
+      expire(store, clock);
+      renew(store, clock);
+      session(store, clock);
+    }
+  }
+
+  private static void expire(ReplicatedStore store, ManualTicker clock) {
+    Lease lease = store.leases().grant(Duration.ofSeconds(10));
+    store.kv().put("/tokens/ann", "secret", o -> o.lease(lease.id()));
+
+    clock.advance(Duration.ofSeconds(11));
+    System.out.println(store.kv().get("/tokens/ann").exists()); // false
+  }
+
+  private static void renew(ReplicatedStore store, ManualTicker clock) {
+    LeaseId id = store.leases().grant(Duration.ofSeconds(10)).id();
+    store.kv().put("/workers/a", "idle", o -> o.lease(id));
+
+    clock.advance(Duration.ofSeconds(9));
+    store.leases().keepAlive(id);
+    System.out.println(store.leases().timeToLive(id).remaining()); // PT10S
+
+    store.kv().put("/workers/a", "busy", o -> o.keepLease());
+    store.leases().revoke(id);
+    System.out.println(store.kv().get("/workers/a").exists()); // false
+  }
+
+  private static void session(ReplicatedStore store, ManualTicker clock) {
+    try (Session session = store.coordination().openSession(o -> o.ttl(Duration.ofSeconds(5)))) {
+      session.onLost(reason -> System.out.println("session ended: " + reason));
+      store.kv().put("/workers/b", "idle", o -> o.lease(session.lease()));
+
+      clock.advance(Duration.ofMinutes(1));
+      System.out.println(store.kv().get("/workers/b").exists()); // true
+    } // revokes the lease, which deletes the key
+  }
+}
