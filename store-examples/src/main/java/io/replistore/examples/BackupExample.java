@@ -21,11 +21,11 @@ import javax.crypto.CipherOutputStream;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Makes backups, and looks into them. */
+/** Creates backups and inspects them. */
 public final class BackupExample {
   private BackupExample() {}
 
-  /** Makes an encrypted backup, and reads it again. */
+  /** Creates an encrypted backup and reads it back. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create()) {
       store.kv().put("/config/rate", "100");
@@ -37,25 +37,25 @@ public final class BackupExample {
     }
   }
 
-  /** By hand. */
+  /** A manual backup. */
   static void make(ReplicatedStore store) {
     BackupResult backup = store.maintenance().backup(Path.of("/backup/orders"));
     System.out.println(backup.summary().keys() + " keys at revision " + backup.revision());
   }
 
-  /** By whoever leads. */
+  /** Scheduled backups, taken by the leader. */
   static void schedule(ReplicatedStore store) {
     BackupFolder folder = new BackupFolder(Path.of("/backup"));
     store.maintenance().scheduleBackups(folder, o -> o.every(Duration.ofMinutes(15)));
   }
 
-  /** One backup of what a schedule has kept. */
+  /** Assembles a point-in-time backup from scheduled backups. */
   static void assemble() {
     BackupArchive archive = new BackupArchive(new BackupFolder(Path.of("/backup")), "orders");
     archive.assemble(Path.of("before-the-mistake"), Instant.parse("2026-12-21T13:10:00Z"));
   }
 
-  /** Without a store. */
+  /** Reads a backup without opening a store. */
   static void look() {
     Backup backup = Backup.open(Path.of("/backup/orders"));
     backup.verify();
@@ -80,7 +80,7 @@ public final class BackupExample {
     return cipher(Cipher.DECRYPT_MODE);
   }
 
-  /** Keep your key elsewhere, and choose the other value anew for each backup. */
+  /** In production, store the key separately and use a new IV for each backup. */
   private static Cipher cipher(int mode) {
     try {
       Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");

@@ -9,7 +9,7 @@ import io.replistore.raft.testing.TestMember;
 
 /** A configuration that all members of a cluster share. */
 public final class ConfigExample {
-  /** The configuration: what it holds, and what is valid. */
+  /** The configuration and its validation. */
   record Limits(int rate, String mode) {
     Limits {
       if (rate < 1) {
@@ -23,9 +23,9 @@ public final class ConfigExample {
 
   private ConfigExample() {}
 
-  /** Changes the configuration on one member of three, and prints what the others have then. */
+  /** Updates the configuration on one member of three, and prints what another one sees. */
   public static void main(String[] args) {
-    // In production, each process has opened its own member, by RaftStore.
+    // In production, each process opens its own member with RaftStore.
     try (TestCluster cluster = TestCluster.open()) {
       ConfigView<Limits> here = open(cluster.member("a"));
       ConfigView<Limits> there = open(cluster.member("b"));
@@ -42,7 +42,7 @@ public final class ConfigExample {
         System.out.println(e.getMessage());
       }
 
-      // Somebody who does not ask can still put it, but nobody takes it.
+      // A direct put bypasses validation, but every view rejects the value.
       Revision put = cluster.member("c").store().kv().put("/limits/rate", "-1").revision();
       there.await(put).join();
       System.out.println("in force: " + there.value());

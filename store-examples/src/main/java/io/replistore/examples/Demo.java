@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Imports a folder into a cluster of three members in this JVM, uses it, takes its leader away,
- * lets members come and go, and compares every byte at the end.
+ * Imports a directory into a three-member cluster in this JVM, stops the leader during writes,
+ * changes the membership, and finally verifies every byte.
  *
- * <p>The exit status is 0 only if everything that was told was so. Run it from the root with
+ * <p>The exit status is 0 only if all checks passed. Run it from the repository root with
  *
  * <pre>{@code
  * ./mvnw -pl store-examples -am compile exec:java [-Dexec.args=FOLDER]
@@ -21,7 +21,7 @@ public final class Demo {
 
   private Demo() {}
 
-  /** Runs the demo on the folder given, or on the folders {@code conf} and {@code legal} here. */
+  /** Imports the given directory, or by default the JDK's {@code conf} and {@code legal}. */
   public static void main(String[] args) {
     int status = run(System.out, args);
     if (status != 0) {

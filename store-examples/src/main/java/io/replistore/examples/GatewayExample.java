@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Shares its store with a program in another language: that one writes an order, this one answers
- * with a bill.
+ * Shares its store with a Node.js program, which writes an order. This program responds with a
+ * bill.
  */
 public final class GatewayExample {
   private static final String ORDERS = "/orders/";
@@ -33,7 +33,7 @@ public final class GatewayExample {
 
   private static void writeBill(ReplicatedStore store, Event order) {
     String what = order.keyValue().valueUtf8();
-    System.out.println("Java has an order: " + what);
+    System.out.println("Java received an order: " + what);
     String number = order.key().utf8().substring(ORDERS.length());
     store.kv().put("/bills/" + number, what + ", 6 euros");
   }

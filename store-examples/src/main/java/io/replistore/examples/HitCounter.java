@@ -7,7 +7,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import org.jspecify.annotations.Nullable;
 
-/** A piece of an application: counts in the store, together with all its other instances. */
+/** Application code under test: a counter that all instances share. */
 public final class HitCounter {
   private final ReplicatedStore store;
   private final String key;
@@ -18,13 +18,13 @@ public final class HitCounter {
     this.key = key;
   }
 
-  /** Adds one, and returns what it came to. */
+  /** Increments the counter and returns the new value. */
   public long increment() {
     while (true) {
       KeyValue found = store.kv().get(key).keyValue();
       long next = valueOf(found) + 1;
       Revision seen = found == null ? Revision.ZERO : found.modRevision();
-      // Somebody else may have been faster: then it is tried with what they have left.
+      // If another client wrote first, retry with the value that it wrote.
       boolean isDone =
           store
               .txn()
@@ -38,7 +38,7 @@ public final class HitCounter {
     }
   }
 
-  /** What it has come to. */
+  /** The current value. */
   public long value() {
     return valueOf(store.kv().get(key).keyValue());
   }

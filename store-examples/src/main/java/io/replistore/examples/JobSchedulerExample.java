@@ -9,7 +9,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 
-/** Schedulers of which one runs each job; one that was paused meanwhile cannot do harm. */
+/** Runs each job on one scheduler, and fences a scheduler that lost its lock while paused. */
 public final class JobSchedulerExample {
   private JobSchedulerExample() {}
 
@@ -22,7 +22,7 @@ public final class JobSchedulerExample {
     }
   }
 
-  /** Runs the job of {@code day}, unless somebody has. */
+  /** Runs the job of {@code day}, unless it has already run. */
   private static boolean runOnce(ReplicatedStore store, String day, String who) {
     FencedLock lock = store.coordination().lock("jobs/nightly");
     try (HeldLock held = lock.lock(Duration.ofSeconds(5))) {
@@ -37,7 +37,7 @@ public final class JobSchedulerExample {
     HeldLock held = session.lock("jobs/nightly").lock(Duration.ofSeconds(5));
     held.onLost(reason -> System.out.println("a has lost the lock: " + reason));
 
-    store.leases().revoke(session.lease()); // what the cluster does after five seconds
+    store.leases().revoke(session.lease()); // simulates the expiry of the session
     System.out.println("b runs tuesday: " + runOnce(store, "tuesday", "b"));
 
     boolean written =

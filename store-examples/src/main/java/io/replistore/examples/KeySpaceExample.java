@@ -9,11 +9,11 @@ import io.replistore.api.stm.Stm;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 
-/** Keys and values of the application's own types, and transactions over them. */
+/** Typed keys and values, and software transactional memory over them. */
 public final class KeySpaceExample {
   private KeySpaceExample() {}
 
-  /** Prints how money goes from one account to another. */
+  /** Transfers money between two accounts and prints the balances. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       KeySpace<String, Long> accounts =

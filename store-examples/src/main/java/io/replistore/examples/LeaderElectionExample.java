@@ -10,11 +10,11 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.util.Optional;
 
-/** Nodes of an application, of which one leads, and the next one when that one is gone. */
+/** Leader election among application nodes, with a failover. */
 public final class LeaderElectionExample {
   private LeaderElectionExample() {}
 
-  /** Prints who leads, and what comes of it. */
+  /** Prints each change of leader, and which writes succeed. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store
@@ -29,13 +29,13 @@ public final class LeaderElectionExample {
       a.bill("/invoices/1");
 
       Leadership before = a.leadership();
-      store.leases().revoke(a.session.lease()); // what the cluster does when node-a has died
+      store.leases().revoke(a.session.lease()); // simulates a crash of node-a
       b.bill("/invoices/2");
       System.out.println("node-a wakes up, may bill: " + write(store, before, "/invoices/2"));
     }
   }
 
-  /** Writes what only a leader may, if it still is one when that is carried out. */
+  /** A fenced write: it succeeds only if the leadership is still held when it is applied. */
   private static boolean write(ReplicatedStore store, Leadership leadership, String key) {
     return store.txn().when(leadership.guard()).then(Op.put(key, "billed")).commit().succeeded();
   }
@@ -61,7 +61,7 @@ public final class LeaderElectionExample {
 
     @Override
     public void onRevoked(LossReason reason) {
-      System.out.println(name + " stands back: " + reason);
+      System.out.println(name + " lost leadership: " + reason);
     }
 
     Leadership leadership() {

@@ -30,13 +30,13 @@ public final class LeaseExample {
       clock.advance(Duration.ofSeconds(9));
       System.out.println("renewed, held by: " + store.kv().get(LOCK).utf8());
 
-      clock.advance(Duration.ofSeconds(2)); // the first has not renewed for 11 s
+      clock.advance(Duration.ofSeconds(2)); // 11 s after the last renewal
       System.out.println("not renewed, second locks: " + lock(store, "second", second));
       System.out.println("first can renew: " + isAlive(store, first));
     }
   }
 
-  /** Takes the lock if nobody has it: the key exists exactly as long as its holder's lease. */
+  /** Acquires the lock if it is free. The key exists as long as the holder's lease. */
   private static boolean lock(ReplicatedStore store, String name, LeaseId lease) {
     return store
         .txn()

@@ -13,7 +13,7 @@ import java.time.Duration;
 public final class MembershipExample {
   private MembershipExample() {}
 
-  /** Keeps what they have in the directory given, and prints who belongs to the cluster. */
+  /** Stores the data below the given directory, and prints the members after each change. */
   public static void main(String[] args) {
     Path root = Path.of(args[0]);
     try (ReplicatedStore store = openNodeA(root.resolve("a"));

@@ -6,11 +6,11 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 
-/** Hands parts of one store to parts of an application. */
+/** Gives each part of an application its own namespace of one store. */
 public final class NamespaceExample {
   private NamespaceExample() {}
 
-  /** Prints what two teams see of the store that they share, and what they may not do. */
+  /** Prints what two teams see of a shared store, and a write that is rejected. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       ReplicatedStore teamA = store.namespace("/team-a/");
@@ -20,7 +20,7 @@ public final class NamespaceExample {
       System.out.println("team a: " + entries(teamA) + ", team b: " + entries(teamB));
       System.out.println("all: " + entries(store));
 
-      teamB.kv().delete(KeyRange.all()); // all that is theirs
+      teamB.kv().delete(KeyRange.all()); // only the keys of this namespace
       System.out.println("all: " + entries(store));
 
       ReplicatedStore report = teamA.readOnly();

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Queues in which the first to come is not always the first to go. */
+/** A priority queue and a delay queue. */
 public final class QueueOrderExample {
   private QueueOrderExample() {}
 
-  /** Prints what is taken, and when. */
+  /** Prints the order in which items become available. */
   public static void main(String[] args) {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {

@@ -10,11 +10,11 @@ import io.replistore.api.registry.ServiceView;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 
-/** Registers instances of a service, and follows who is there. */
+/** Registers instances of a service and watches the list of instances. */
 public final class RegistryExample {
   private RegistryExample() {}
 
-  /** Prints what a caller sees of a service whose instances come, change and go. */
+  /** Prints what a client sees as instances register, change and deregister. */
   public static void main(String[] args) {
     // With a manual clock, listeners are called before the call that made the change returns.
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
@@ -27,7 +27,7 @@ public final class RegistryExample {
       registry.register(ServiceInstance.of("orders", "10.0.0.2:8080").id("second"));
       registration.update(first.with("zone", "b").metadata());
 
-      // As the cluster does it to a process that was cut off: it comes back by itself.
+      // Simulates lease expiry during a partition. The instance registers again automatically.
       store.leases().revoke(leaseOfFirst(store));
       System.out.println("callable: " + orders.instances().size());
 

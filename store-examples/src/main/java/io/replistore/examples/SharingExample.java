@@ -10,13 +10,13 @@ import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What several may have at once: permits, and a lock to read. */
+/** A semaphore and a read-write lock. */
 public final class SharingExample {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private SharingExample() {}
 
-  /** Prints who gets in. */
+  /** Prints which acquisitions succeed. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       upload(store.coordination().semaphore("uploads", 2));

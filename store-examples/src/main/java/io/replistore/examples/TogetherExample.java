@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Members that wait for each other: an import in three parts, which nobody may begin early. */
+/** Synchronizes an import in three parts with a latch and barriers. */
 public final class TogetherExample {
   private static final int WORKERS = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private TogetherExample() {}
 
-  /** Prints how far the import has come. */
+  /** Prints the progress of the import. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create()) {
       SharedBarrier migration = store.coordination().barrier("migration");
@@ -40,7 +40,7 @@ public final class TogetherExample {
 
   private static void work(ReplicatedStore store, int part) {
     store.coordination().barrier("migration").await(PATIENCE);
-    // Each is a participant of its own: none begins before all are there, or ends before all have.
+    // Each worker is one participant: all start together and finish together.
     DoubleBarrier together = store.coordination().doubleBarrier("import", WORKERS);
     if (together.enter(PATIENCE)) {
       store.kv().put("/parts/" + part, "loaded");

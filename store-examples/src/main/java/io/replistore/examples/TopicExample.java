@@ -14,13 +14,13 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.util.List;
 
-/** Publishes messages, and subscribes to them again and again. */
+/** Publishes to a topic, and resumes a subscription. */
 public final class TopicExample implements TopicListener<String> {
   private TopicExample() {}
 
-  /** Prints what a subscriber gets that is away twice, the second time for too long. */
+  /** Resumes a subscription twice; the second time, some messages are no longer retained. */
   public static void main(String[] args) {
-    // With a manual clock, messages come before the call that published them returns.
+    // With a manual clock, messages are delivered before publish returns.
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       Topic<String> orders =
           store.coordination().topic("orders", Codec.utf8(), o -> o.messagesMax(3));
@@ -45,12 +45,12 @@ public final class TopicExample implements TopicListener<String> {
 
   private static TopicSubscription resume(
       Topic<String> orders, TopicSubscription before, TopicExample example) {
-    // A program that is restarted keeps the revision with what it has made of the messages.
+    // To survive a restart, save this revision together with the processed results.
     Revision next = before.resumeFrom();
     return orders.subscribe(TopicStart.from(next), example);
   }
 
-  /** Gives up the history, which has what is not kept any more. */
+  /** Compacts the history, which still holds messages beyond the topic's retention. */
   private static void compact(ReplicatedStore store) {
     store.kv().compact(store.status().revision());
   }
@@ -62,6 +62,6 @@ public final class TopicExample implements TopicListener<String> {
 
   @Override
   public void onGap(TopicGap gap) {
-    System.out.println("missed something up to revision " + gap.through());
+    System.out.println("missed messages up to revision " + gap.through());
   }
 }

@@ -8,9 +8,9 @@ import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
 
-/** How code that uses a store is tested: in memory most of it, on a cluster what is about that. */
+/** Tests without JUnit: logic on an in-memory store, and failover on a test cluster. */
 public final class UnitTestExample {
-  /** The code to test: who was seen in the last ten seconds. */
+  /** The code under test: tracks the users seen in the last ten seconds. */
   record Presence(ReplicatedStore store) {
     void seen(String user) {
       store
@@ -32,7 +32,7 @@ public final class UnitTestExample {
     seen_whileTheLeaderIsLost_isKept();
   }
 
-  /** Time is what the test says: this takes a moment, and always the same way. */
+  /** The test controls the clock, so it is fast and deterministic. */
   static void isHere_afterTenSeconds_isFalse() {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
@@ -46,7 +46,7 @@ public final class UnitTestExample {
     }
   }
 
-  /** Three real members, of which one dies: no port, no file, about a second. */
+  /** Crashes the leader of three real members, without ports or files. */
   static void seen_whileTheLeaderIsLost_isKept() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember leader = cluster.leader();
@@ -61,12 +61,12 @@ public final class UnitTestExample {
       try {
         next.store().kv().get("/seen/bob", o -> o.timeout(Duration.ofMillis(200)));
       } catch (UnavailableException e) {
-        check("one of three cannot tell", true);
+        check("no linearizable read without a quorum", true);
       }
     }
   }
 
   private static void check(String what, boolean holds) {
-    System.out.println((holds ? "ok: " : "NOT SO: ") + what);
+    System.out.println((holds ? "ok: " : "FAILED: ") + what);
   }
 }

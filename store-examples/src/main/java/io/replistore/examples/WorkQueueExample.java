@@ -11,11 +11,11 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.util.Optional;
 
-/** A work queue: a worker dies with an item in hand, and another one does it. */
+/** A work queue: a worker crashes while it holds an item, and another one processes it. */
 public final class WorkQueueExample {
   private WorkQueueExample() {}
 
-  /** Prints who has what, and that each item was done once. */
+  /** Prints which worker claims which item, and that each item is completed once. */
   public static void main(String[] args) {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       SharedQueue orders = store.coordination().queue("orders");
@@ -25,7 +25,7 @@ public final class WorkQueueExample {
       Session dying = store.coordination().openSession();
       Claim first = dying.queue("orders").consumer().poll().orElseThrow();
       System.out.println("first worker has " + first.utf8());
-      store.leases().revoke(dying.lease()); // as if it had died, and its time to live had passed
+      store.leases().revoke(dying.lease()); // simulates a crash and the expiry of the session
 
       try (QueueConsumer consumer = orders.consumer()) {
         while (workOn(store, consumer)) {
@@ -37,19 +37,19 @@ public final class WorkQueueExample {
     }
   }
 
-  /** Does the next item; false if there was none. */
+  /** Processes the next item; returns false if the queue is empty. */
   private static boolean workOn(ReplicatedStore store, QueueConsumer consumer) {
     Optional<Claim> next = consumer.poll(); // take(timeout) waits for one
     if (next.isEmpty()) {
       return false;
     }
-    try (Claim claim = next.get()) { // what is not completed goes back into the queue
+    try (Claim claim = next.get()) { // an uncompleted item returns to the queue
       System.out.println("second worker has " + claim.utf8());
       return bill(store, claim);
     }
   }
 
-  /** The work and the completion in one transaction: both are done, or neither. */
+  /** Does the work and completes the claim in one transaction. */
   private static boolean bill(ReplicatedStore store, Claim claim) {
     return store
         .txn()

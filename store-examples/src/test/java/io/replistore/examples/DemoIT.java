@@ -36,9 +36,9 @@ class DemoIT {
         .anyMatch(line -> line.contains("3 files with 14 bytes"))
         .anyMatch(
             line -> line.endsWith("skipped: link out of the tree (1), larger than a value (1)"))
-        .anyMatch(line -> line.contains("the leader, is closed under writes"))
+        .anyMatch(line -> line.contains("is closed during writes"))
         .anyMatch(line -> line.contains("d holds all 3 files with 14 bytes, as on disk"));
-    assertThat(lines.get(lines.size() - 1)).startsWith("All of this was checked and is true");
+    assertThat(lines.get(lines.size() - 1)).startsWith("All checks passed");
     assertThat(Path.of(dataDirectory(lines))).doesNotExist();
     assertThat(threadsThatKeepTheJvm()).isEmpty();
   }
@@ -50,7 +50,7 @@ class DemoIT {
     List<String> lines = CapturedOutput.of(out -> status.set(Demo.run(out, folder.toString())));
 
     assertThat(status).hasValue(1);
-    assertThat(lines.get(lines.size() - 1)).isEqualTo("NOT TRUE: there was no file to import");
+    assertThat(lines.get(lines.size() - 1)).isEqualTo("FAILED: there was no file to import");
     assertThat(Path.of(dataDirectory(lines))).doesNotExist();
   }
 

@@ -19,10 +19,10 @@ class ExamplesTest {
   }
 
   @Test
-  void viewExample_main_showsTheRangeAndHearsOfChanges() {
+  void viewExample_main_showsTheRangeAndReportsChanges() {
     assertThat(CapturedOutput.ofMain(ViewExample::main))
         .containsExactly(
-            "heard /config/rate", "rate: 100", "heard /config/limit", "before: 1, after: 2");
+            "changed /config/rate", "rate: 100", "changed /config/limit", "before: 1, after: 2");
   }
 
   @Test
@@ -33,7 +33,7 @@ class ExamplesTest {
     assumeTrue(isInstalled, "Node.js is not installed");
     assertThat(CapturedOutput.ofMain(GatewayExample::main))
         .containsExactlyInAnyOrder(
-            "Java has an order: 3 apples",
+            "Java received an order: 3 apples",
             "Node ordered 3 apples",
             "Node got the bill: 3 apples, 6 euros");
   }
@@ -94,12 +94,12 @@ class ExamplesTest {
   }
 
   @Test
-  void topicExample_main_resumesAndIsToldOfAGap() {
+  void topicExample_main_resumesAndReportsAGap() {
     assertThat(CapturedOutput.ofMain(TopicExample::main))
         .containsExactly(
             "[order 1]",
             "[order 2, order 3]",
-            "missed something up to revision 4",
+            "missed messages up to revision 4",
             "[order 6, order 7, order 8]",
             "[order 9]");
   }
@@ -112,7 +112,7 @@ class ExamplesTest {
             "ok: alice is still here",
             "ok: alice is gone",
             "ok: bob is here",
-            "ok: one of three cannot tell");
+            "ok: no linearizable read without a quorum");
   }
 
   @Test
@@ -124,11 +124,11 @@ class ExamplesTest {
             "node-a takes over",
             "node-a bills /invoices/1: true",
             "leader: node-b",
-            "node-a stands back: DELETED",
+            "node-a lost leadership: DELETED",
             "node-b takes over",
             "node-b bills /invoices/2: true",
             "node-a wakes up, may bill: false",
-            "node-b stands back: STORE_CLOSED",
+            "node-b lost leadership: STORE_CLOSED",
             "leader: nobody");
   }
 

@@ -6,7 +6,7 @@ import io.replistore.api.watch.Event;
 import java.util.List;
 
 /**
- * A change that was made, or that a watcher saw.
+ * A write that was made, or an event that a watcher received.
  *
  * @param type put or delete
  * @param key which key

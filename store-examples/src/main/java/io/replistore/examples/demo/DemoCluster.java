@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Members of one cluster in this JVM, talking over loopback. The first three found it. */
+/** The members of one cluster in this JVM, on loopback. The first three bootstrap it. */
 final class DemoCluster implements AutoCloseable {
   private static final List<String> FOUNDERS = List.of("a", "b", "c");
   private static final long ROCKSDB_MEMORY_BYTES = 32L << 20;
 
-  /** Longer than the default: all three share one machine, which may be busy with other things. */
+  /** Longer than the default, because all members share one possibly busy machine. */
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
-  /** Much shorter than the default, so that the cluster need not rest long between its steps. */
+  /** Much shorter than the default, so that autopilot pauses only briefly between steps. */
   private static final Duration MEMBER_PATIENCE = Duration.ofSeconds(3);
 
   private final Path root;
@@ -38,7 +38,7 @@ final class DemoCluster implements AutoCloseable {
     }
   }
 
-  /** Starts the founders, and returns when each of them has answered a linearizable read. */
+  /** Starts the initial members, and returns when each has served a linearizable read. */
   void startAll() {
     FOUNDERS.forEach(this::start);
     all().forEach(DemoCluster::awaitLeader);
@@ -58,7 +58,7 @@ final class DemoCluster implements AutoCloseable {
     }
   }
 
-  /** Takes everything from a member that is stopped. */
+  /** Deletes the data directory of a stopped member. */
   void loseDisk(String name) {
     TempFolder.delete(root.resolve(name));
   }
@@ -73,16 +73,16 @@ final class DemoCluster implements AutoCloseable {
     return List.copyOf(members.values());
   }
 
-  /** The member that leads. */
+  /** The current leader. */
   ReplicatedStore leader() {
     awaitLeader(all().get(0));
     return all().stream()
         .filter(member -> member.status().isLeader())
         .max(Comparator.comparing(member -> member.status().term()))
-        .orElseThrow(() -> new NotSoException("no member says that it leads"));
+        .orElseThrow(() -> new NotSoException("no member is the leader"));
   }
 
-  /** The open members but {@code other}. */
+  /** The open members except {@code other}. */
   List<ReplicatedStore> allBut(ReplicatedStore other) {
     return all().stream().filter(member -> member != other).toList();
   }
@@ -91,7 +91,7 @@ final class DemoCluster implements AutoCloseable {
     return member.cluster().self().name();
   }
 
-  /** A linearizable read is answered once there is a leader, and its member knows it. */
+  /** A linearizable read succeeds once its member knows a leader. */
   private static void awaitLeader(ReplicatedStore member) {
     Patience.untilAnswered(() -> member.kv().get("/", o -> o.timeout(Patience.MAX)));
   }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Overwrites a file, reads it as it was, and puts it back by a transaction. */
+/** Overwrites a file, reads its old revision, and restores it with a transaction. */
 final class Edits {
   private static final Bytes EDITED = Bytes.utf8("edited");
   private static final Bytes RESTORED = Bytes.utf8("/demo/restored");
@@ -35,17 +35,19 @@ final class Edits {
     losing(file, edited, restored, original);
   }
 
-  /** The changes that were acknowledged, in order. */
+  /** The acknowledged writes, in order. */
   List<Change> changes() {
     return List.copyOf(changes);
   }
 
   private Bytes historicRead(ImportedFile file, Revision imported, Revision edited) {
     Timed<GetResult> old = Timed.of(() -> store.kv().get(file.key(), o -> o.atRevision(imported)));
-    Bytes original = NotSoException.present(old.value().value(), "the history is not there");
-    NotSoException.unless(file.hasContent(original), "the history is not what was imported");
+    Bytes original = NotSoException.present(old.value().value(), "the old revision is missing");
     NotSoException.unless(
-        Objects.equals(store.kv().get(file.key()).value(), EDITED), "the newest is not the edit");
+        file.hasContent(original), "the old revision differs from the imported file");
+    NotSoException.unless(
+        Objects.equals(store.kv().get(file.key()).value(), EDITED),
+        "the latest revision is not the edit");
     narrator.tell(
         "history",
         old.nanos(),
@@ -57,14 +59,14 @@ final class Edits {
 
   private Revision winning(ImportedFile file, Revision edited, Bytes original) {
     Timed<TxnResult> txn = Timed.of(() -> restore(file.key(), edited, original));
-    NotSoException.unless(txn.value().succeeded(), "the first transaction did not win");
+    NotSoException.unless(txn.value().succeeded(), "the first compare-and-swap failed");
     Revision revision = txn.value().revision();
     changes.add(Change.put(file.key(), revision));
     changes.add(Change.put(RESTORED, revision));
     narrator.tell(
         "txn",
         txn.nanos(),
-        "wins: nobody changed it since %s, so it is restored at %s",
+        "compare-and-swap succeeds: unchanged since revision %s, restored at %s",
         edited,
         revision);
     return revision;
@@ -72,7 +74,7 @@ final class Edits {
 
   private void losing(ImportedFile file, Revision edited, Revision restored, Bytes original) {
     Timed<TxnResult> txn = Timed.of(() -> restore(file.key(), edited, original));
-    NotSoException.unless(!txn.value().succeeded(), "the same transaction won twice");
+    NotSoException.unless(!txn.value().succeeded(), "the same compare-and-swap succeeded twice");
     KeyValue current =
         NotSoException.present(txn.value().range(0).first(), "the else branch found nothing");
     NotSoException.unless(
@@ -81,7 +83,7 @@ final class Edits {
     narrator.tell(
         "txn",
         txn.nanos(),
-        "loses: the same once more; its else branch reads what was put at %s",
+        "the same compare-and-swap now fails; its else branch reads revision %s",
         current.modRevision());
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what a watcher hears; others can wait for it. */
+/** Records the events of a watcher, and lets other threads wait for them. */
 final class EventLog implements WatchHandler {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
@@ -41,7 +41,7 @@ final class EventLog implements WatchHandler {
     end(closed.isOrderly() ? "a close" : String.valueOf(closed.cause()));
   }
 
-  /** Waits for an event at or above {@code revision}; gives all events so far. */
+  /** Waits for an event at or above {@code revision}, and returns all events so far. */
   List<Event> awaitRevision(Revision revision) {
     lock.lock();
     try {

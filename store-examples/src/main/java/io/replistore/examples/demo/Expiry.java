@@ -8,7 +8,7 @@ import io.replistore.api.watch.Event;
 import java.time.Duration;
 import java.util.List;
 
-/** Lets a lease expire, and sees its key go. */
+/** Lets a lease expire, and checks that its key is deleted. */
 final class Expiry {
   private static final Duration TTL = Duration.ofMillis(1500);
   private static final Bytes KEY = Bytes.utf8("/demo/live");
@@ -21,9 +21,9 @@ final class Expiry {
     this.narrator = narrator;
   }
 
-  /** Returns the changes that it made, the last of them by the lease. */
+  /** Returns the resulting writes; the last one is the deletion on expiry. */
   List<Change> show(EventLog log) {
-    long granted = System.nanoTime(); // not when the answer is here, as that may take a while
+    long granted = System.nanoTime(); // before the request, since the response may be slow
     Lease lease = store.leases().grant(TTL);
     Revision put = store.kv().put(KEY, Bytes.utf8("up"), o -> o.lease(lease.id())).revision();
     List<Event> events = log.awaitRevision(put.next());
@@ -32,7 +32,7 @@ final class Expiry {
     NotSoException.unless(
         last.type() == Event.Type.DELETE && last.key().equals(KEY),
         "the watcher saw no delete of the key on the lease");
-    NotSoException.unless(lived >= lease.ttl().toNanos(), "the lease ended too early");
+    NotSoException.unless(lived >= lease.ttl().toNanos(), "the lease expired early");
     NotSoException.unless(!store.kv().get(KEY).exists(), "the key outlived its lease");
     narrator.tell(
         "lease",

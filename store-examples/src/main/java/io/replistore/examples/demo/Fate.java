@@ -1,11 +1,11 @@
 package io.replistore.examples.demo;
 
-/** What the store said about a write. */
+/** The outcome that the store reported for a write. */
 enum Fate {
-  /** Written: it must be there. */
+  /** Applied: the key must exist. */
   ACKNOWLEDGED,
-  /** Certainly not written: it must not be there. */
+  /** Not applied: the key must not exist. */
   REFUSED,
-  /** Perhaps written. */
+  /** Possibly applied. */
   INDETERMINATE
 }

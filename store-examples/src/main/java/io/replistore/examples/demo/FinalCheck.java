@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares what one member holds with the files on disk, and with what was said about writes. */
+/** Compares one member's data with the files on disk and with the reported write outcomes. */
 final class FinalCheck {
   private final ReplicatedStore member;
   private final Revision revision;
@@ -35,10 +35,10 @@ final class FinalCheck {
     try (Stream<KeyValue> stored = localRange(prefix)) {
       stored.forEach(each -> compareFile(each, take(expected, each.key())));
     }
-    NotSoException.unless(expected.isEmpty(), where() + "misses " + expected.keySet());
+    NotSoException.unless(expected.isEmpty(), where() + "is missing " + expected.keySet());
   }
 
-  /** Looks for every acknowledged write, and for those that were refused. */
+  /** Checks that every acknowledged write is present, and every rejected write absent. */
   void compareWrites(Map<String, Fate> fates) {
     Map<String, String> stored = new HashMap<>();
     try (Stream<KeyValue> range = localRange(Writer.PREFIX)) {
@@ -47,7 +47,7 @@ final class FinalCheck {
     fates.forEach((key, fate) -> compareWrite(key, fate, stored.containsKey(key)));
     stored.forEach(this::compareValue);
     NotSoException.unless(
-        fates.keySet().containsAll(stored.keySet()), where() + "has keys that nobody wrote");
+        fates.keySet().containsAll(stored.keySet()), where() + "has unexpected keys");
   }
 
   long files() {
@@ -58,7 +58,7 @@ final class FinalCheck {
     return bytes;
   }
 
-  /** The files that are not on disk any more as they were imported. */
+  /** The number of files that changed on disk after the import. */
   long changedOnDisk() {
     return changedOnDisk;
   }
@@ -76,7 +76,7 @@ final class FinalCheck {
   private void compareFile(KeyValue stored, ImportedFile file) {
     if (!isOnDisk(file, stored.value())) {
       NotSoException.unless(
-          file.hasContent(stored.value()), where() + "has another content of " + stored.key());
+          file.hasContent(stored.value()), where() + "has wrong content for " + stored.key());
       changedOnDisk++;
     }
     files++;
@@ -84,8 +84,7 @@ final class FinalCheck {
   }
 
   private ImportedFile take(Map<Bytes, ImportedFile> expected, Bytes key) {
-    return NotSoException.present(
-        expected.remove(key), where() + "has a key that nobody wrote: " + key);
+    return NotSoException.present(expected.remove(key), where() + "has an unexpected key: " + key);
   }
 
   private static boolean isOnDisk(ImportedFile file, Bytes content) {
@@ -98,15 +97,15 @@ final class FinalCheck {
 
   private void compareWrite(String key, Fate fate, boolean isThere) {
     NotSoException.unless(
-        isThere || fate != Fate.ACKNOWLEDGED, where() + "misses an acknowledged write: " + key);
+        isThere || fate != Fate.ACKNOWLEDGED, where() + "lost an acknowledged write: " + key);
     NotSoException.unless(
-        !isThere || fate != Fate.REFUSED, where() + "has a write that was refused: " + key);
+        !isThere || fate != Fate.REFUSED, where() + "applied a rejected write: " + key);
     acknowledged += fate == Fate.ACKNOWLEDGED ? 1 : 0;
   }
 
   private void compareValue(String key, String value) {
     NotSoException.unless(
-        value.equals(Writer.valueOf(key)), where() + "has another value of " + key);
+        value.equals(Writer.valueOf(key)), where() + "has a wrong value for " + key);
   }
 
   private String where() {

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Finds loopback ports that nobody listens on. They lie below those that systems give to outgoing
- * connections, so that none is taken between this look and its use, or while a member is down.
+ * Finds free loopback ports below the ephemeral range, so that no outgoing connection takes one
+ * before it is used or while its member is down.
  */
 public final class FreePorts {
   private static final int PORT_MIN = 20_000;
@@ -19,7 +19,7 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /** So many different ones. */
+  /** Returns {@code count} distinct ports. */
   public static List<Integer> find(int count) {
     Random random = new Random();
     Set<Integer> found = new LinkedHashSet<>();

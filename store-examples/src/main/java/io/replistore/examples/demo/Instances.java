@@ -5,11 +5,11 @@ import io.replistore.api.cluster.Member;
 import java.time.Duration;
 import java.util.List;
 
-/** Instances come and go, and nobody tells the cluster who votes: it keeps three voters itself. */
+/** Adds, wipes and removes members, while autopilot maintains three voters. */
 final class Instances {
   private static final String NEWCOMER = "d";
 
-  /** The cluster takes several steps for a change, and rests between them. */
+  /** A membership change takes several steps, with pauses between them. */
   private static final Duration CHANGE_MAX = Duration.ofMinutes(1);
 
   private final DemoCluster cluster;
@@ -29,7 +29,7 @@ final class Instances {
   private void join() {
     Timed<ReplicatedStore> joined = Timed.of(() -> startReady(NEWCOMER));
     expectVoters("a", "b", "c");
-    tell("join", joined, "d appears, and is taken in: it has all data, and does not vote");
+    tell("join", joined, "d joins as a learner and catches up");
   }
 
   private void loseDisk(String name) {
@@ -37,7 +37,7 @@ final class Instances {
     cluster.loseDisk(name);
     Timed<ReplicatedStore> back = Timed.of(() -> startReady(name));
     expectVoters("a", "b", "c");
-    tell("new disk", back, name + " returns with an empty disk, gets all data, and votes again");
+    tell("new disk", back, name + " restarts with an empty disk, catches up, and votes again");
   }
 
   private void leave(String name) {
@@ -50,7 +50,7 @@ final class Instances {
               return true;
             });
     expectVoters("a", "b", NEWCOMER);
-    tell("leave", left, name + " leaves for good, and " + NEWCOMER + " votes in its place");
+    tell("leave", left, name + " leaves the cluster; " + NEWCOMER + " is promoted to voter");
   }
 
   private ReplicatedStore startReady(String name) {

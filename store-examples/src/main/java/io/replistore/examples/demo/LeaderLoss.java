@@ -7,7 +7,7 @@ import io.replistore.api.watch.Watcher;
 import java.util.List;
 import java.util.Map;
 
-/** Stops the leader while the others are written through, and starts it again. */
+/** Stops the leader while clients write through the followers, and restarts it. */
 final class LeaderLoss {
   private static final int WRITES = 100;
 
@@ -20,7 +20,7 @@ final class LeaderLoss {
     this.narrator = narrator;
   }
 
-  /** Returns what the writes came to. */
+  /** Returns the outcomes of the writes. */
   Map<String, Fate> show() {
     ReplicatedStore leader = cluster.leader();
     List<ReplicatedStore> survivors = cluster.allBut(leader);
@@ -39,7 +39,7 @@ final class LeaderLoss {
     String name = DemoCluster.nameOf(leader);
     writer.awaitMore(WRITES);
     writer.beginGap();
-    NotSoException.unless(leader.status().isLeader(), name + " does not lead any more");
+    NotSoException.unless(leader.status().isLeader(), name + " is no longer the leader");
     Revision revision = leader.status().revision();
     long begin = System.nanoTime();
     cluster.stop(name);
@@ -47,9 +47,13 @@ final class LeaderLoss {
     writer.awaitMore(WRITES);
     String successor = DemoCluster.nameOf(cluster.leader());
     narrator.tell(
-        "stop", nanos, "%s, the leader, is closed under writes; now %s leads", name, successor);
+        "failover",
+        nanos,
+        "leader %s is closed during writes; %s is the new leader",
+        name,
+        successor);
     narrator.tell(
-        "gap", writer.longestGapNanos(), "the longest time in which no write was acknowledged");
+        "gap", writer.longestGapNanos(), "the longest interval between two acknowledged writes");
     return revision;
   }
 
@@ -70,14 +74,10 @@ final class LeaderLoss {
             });
     long missed = caughtUp.value().value() - stoppedAt.value();
     narrator.tell(
-        "restart",
-        caughtUp.nanos(),
-        "%s is open again and has caught up on %,d revisions",
-        name,
-        missed);
+        "restart", caughtUp.nanos(), "%s restarts and catches up on %,d revisions", name, missed);
   }
 
-  /** The watcher must have seen every write that is there, once and in order. */
+  /** The watcher must have received every applied write, once and in order. */
   private void watched(ReplicatedStore store, KeyRange writes) {
     List<Change> there =
         store.kv().range(writes).keyValues().stream()
@@ -89,7 +89,7 @@ final class LeaderLoss {
     narrator.tell(
         "watch",
         seen.nanos(),
-        "a watcher on %s saw all %,d writes across the change of leader, once and in order",
+        "a watcher on %s saw all %,d writes across the failover, once and in order",
         DemoCluster.nameOf(store),
         there.size());
   }

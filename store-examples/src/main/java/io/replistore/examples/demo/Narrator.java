@@ -3,7 +3,7 @@ package io.replistore.examples.demo;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Tells the demo, one line for each thing shown: what, how long it took, and how it was. */
+/** Prints one line per step of the demo: its name, its duration and its result. */
 final class Narrator {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final double NANOS_PER_SECOND = 1e9;
@@ -20,7 +20,7 @@ final class Narrator {
     out.println(sentence);
   }
 
-  /** Tells what took how long; {@code format} and {@code values} as in {@link String#format}. */
+  /** Prints a step; {@code format} and {@code values} are as in {@link String#format}. */
   void tell(String what, long nanos, String format, Object... values) {
     String sentence = String.format(Locale.ROOT, format, values);
     out.println(String.format(Locale.ROOT, "  %-10s%9s  %s", what, time(nanos), sentence));

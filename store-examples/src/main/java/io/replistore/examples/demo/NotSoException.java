@@ -2,7 +2,7 @@ package io.replistore.examples.demo;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that the demo was about to tell is not so. */
+/** A check of the demo failed. */
 final class NotSoException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -10,14 +10,14 @@ final class NotSoException extends RuntimeException {
     super(message);
   }
 
-  /** Refuses to go on unless {@code claim} holds. */
+  /** Throws unless {@code claim} holds. */
   static void unless(boolean claim, String otherwise) {
     if (!claim) {
       throw new NotSoException(otherwise);
     }
   }
 
-  /** Refuses to go on without {@code value}. */
+  /** Returns {@code value}, or throws if it is null. */
   static <T> T present(@Nullable T value, String otherwise) {
     if (value == null) {
       throw new NotSoException(otherwise);

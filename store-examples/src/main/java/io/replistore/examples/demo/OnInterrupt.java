@@ -1,6 +1,6 @@
 package io.replistore.examples.demo;
 
-/** Cleans up when the JVM is told to end before the demo is over. */
+/** Cleans up if the JVM shuts down before the demo has finished. */
 final class OnInterrupt implements AutoCloseable {
   private final Thread hook;
 
@@ -14,7 +14,7 @@ final class OnInterrupt implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // The JVM ends already, and the hook runs: that is what it is for.
+      // The JVM is already shutting down, so the hook runs.
     }
   }
 }

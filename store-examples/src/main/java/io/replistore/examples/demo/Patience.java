@@ -6,17 +6,17 @@ import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** How long the demo waits for anything, on a machine that may be busy. */
+/** The timeout for every wait of the demo, generous enough for a busy machine. */
 final class Patience {
   static final Duration MAX = Duration.ofSeconds(20);
 
   private Patience() {}
 
   /**
-   * Repeats {@code call} until the store answers it: only for calls that do no harm when they are
-   * carried out twice.
+   * Retries {@code call} until it succeeds. Only for calls that are idempotent, since an attempt
+   * that failed may have been applied.
    *
-   * @throws StoreException the last one, when patience is at its end
+   * @throws StoreException the last failure, when the timeout expires
    */
   static <T> T untilAnswered(Supplier<T> call) {
     long begin = System.nanoTime();

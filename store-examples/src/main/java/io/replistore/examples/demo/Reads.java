@@ -29,8 +29,8 @@ final class Reads {
 
   private void get(ImportedFile file) {
     Timed<GetResult> got = Timed.of(() -> store.kv().get(file.key()));
-    Bytes value = NotSoException.present(got.value().value(), file.key() + " is not there");
-    NotSoException.unless(file.hasContent(value), file.key() + " is not what was imported");
+    Bytes value = NotSoException.present(got.value().value(), file.key() + " is missing");
+    NotSoException.unless(file.hasContent(value), file.key() + " differs from the imported file");
     narrator.tell("get", got.nanos(), "%s, %,d bytes, linearizable", file.key(), value.length());
   }
 
@@ -47,11 +47,11 @@ final class Reads {
     }
     long nanos = System.nanoTime() - begin;
     List<Bytes> expected = imported.stream().map(ImportedFile::key).sorted().toList();
-    NotSoException.unless(keys.equals(expected), "the pages do not hold the keys imported");
+    NotSoException.unless(keys.equals(expected), "the pages do not contain the imported keys");
     narrator.tell(
         "range",
         nanos,
-        "%,d keys below %s, %d to a page, all at one revision",
+        "%,d keys under %s, %d per page, all at one revision",
         keys.size(),
         prefix,
         PAGE);

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Counts what is not imported, by the reason. */
+/** Counts skipped files by reason. */
 final class Skipped {
-  /** Why something is not imported. */
+  /** Why a file is skipped. */
   enum Reason {
     UNREADABLE,
     LINK_OUT_OF_THE_TREE,

@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder that is gone, with all that is in it, when this is closed. */
+/** A temporary directory that is deleted recursively on close. */
 public final class TempFolder implements AutoCloseable {
   private final Path path;
 
-  /** Makes the folder, below the one for temporary files. */
+  /** Creates the directory. */
   public TempFolder() {
     try {
       path = Files.createTempDirectory("replistore-demo-");
@@ -21,7 +21,7 @@ public final class TempFolder implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
+  /** The path of the directory. */
   public Path path() {
     return path;
   }
@@ -31,7 +31,7 @@ public final class TempFolder implements AutoCloseable {
     delete(path);
   }
 
-  /** Deletes a folder with all that is in it, if it is there. */
+  /** Deletes a directory recursively, if it exists. */
   static void delete(Path folder) {
     if (!Files.exists(folder)) {
       return;

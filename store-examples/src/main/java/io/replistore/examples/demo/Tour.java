@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The demo from its beginning to its end: what is shown, in which order. */
+/** The steps of the demo, in order. */
 public final class Tour {
   private static final String PREFIX = "/files/";
 
@@ -26,19 +26,19 @@ public final class Tour {
     this.narrator = narrator;
   }
 
-  /** Gives the tour with {@code folders} as data. Returns 0 if all that it told was so, else 1. */
+  /** Runs the demo with {@code folders} as data. Returns 0 if all checks passed, otherwise 1. */
   public static int run(Collection<Path> folders, PrintStream out) {
     Narrator narrator = new Narrator(out);
     long begin = System.nanoTime();
     try {
       tour(folders, narrator);
       String time = Narrator.time(System.nanoTime() - begin);
-      narrator.say("All of this was checked and is true. It took " + time + ".");
+      narrator.say("All checks passed in " + time + ".");
       return 0;
     } catch (NotSoException e) {
-      narrator.say("NOT TRUE: " + e.getMessage());
+      narrator.say("FAILED: " + e.getMessage());
     } catch (RuntimeException e) {
-      narrator.say("NOT TRUE: " + e);
+      narrator.say("FAILED: " + e);
     }
     return 1;
   }
@@ -54,8 +54,9 @@ public final class Tour {
       new Tour(cluster, narrator).show(folders);
       closing = System.nanoTime();
     }
-    NotSoException.unless(!Files.exists(data), "the temporary folder is still there");
-    narrator.tell("close", System.nanoTime() - closing, "members closed, temporary folder removed");
+    NotSoException.unless(!Files.exists(data), "the temporary directory was not deleted");
+    narrator.tell(
+        "close", System.nanoTime() - closing, "members closed, temporary directory deleted");
   }
 
   private static void cleanUp(DemoCluster cluster, TempFolder folder) {
@@ -82,7 +83,7 @@ public final class Tour {
     narrator.tell(
         "start",
         nanos,
-        "members a, b and c are up; %s leads",
+        "members a, b and c are up; %s is the leader",
         DemoCluster.nameOf(cluster.leader()));
   }
 
@@ -105,7 +106,7 @@ public final class Tour {
     return imported;
   }
 
-  /** Makes changes through the leader, and watches them on a follower. */
+  /** Writes through the leader, and watches on a follower. */
   private void showChanges(ImportedFile file) {
     ReplicatedStore leader = cluster.leader();
     ReplicatedStore follower = cluster.allBut(leader).get(0);
@@ -119,14 +120,15 @@ public final class Tour {
       watched(follower, log, made);
       made.addAll(new Expiry(leader, narrator).show(log));
       List<Event> all = log.awaitRevision(made.get(made.size() - 1).revision());
-      NotSoException.unless(Change.of(all).equals(made), "the watcher saw other changes");
+      NotSoException.unless(Change.of(all).equals(made), "the watcher received unexpected events");
     }
   }
 
   private void watched(ReplicatedStore follower, EventLog log, List<Change> made) {
     Revision last = made.get(made.size() - 1).revision();
     Timed<List<Event>> seen = Timed.of(() -> log.awaitRevision(last));
-    NotSoException.unless(Change.of(seen.value()).equals(made), "the watcher saw other changes");
+    NotSoException.unless(
+        Change.of(seen.value()).equals(made), "the watcher received unexpected events");
     narrator.tell(
         "watch",
         seen.nanos(),
@@ -153,6 +155,6 @@ public final class Tour {
           check.acknowledged());
     }
     long unknown = fates.values().stream().filter(f -> f == Fate.INDETERMINATE).count();
-    narrator.say("  Writes whose outcome stayed unknown: " + unknown);
+    narrator.say("  Writes with an unknown outcome: " + unknown);
   }
 }

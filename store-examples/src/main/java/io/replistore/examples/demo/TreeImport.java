@@ -51,7 +51,7 @@ final class TreeImport {
     return List.copyOf(imported);
   }
 
-  /** The content of what was imported, in bytes. */
+  /** The total size of the imported files, in bytes. */
   long bytes() {
     return bytes;
   }
@@ -64,7 +64,7 @@ final class TreeImport {
     try {
       one.answer().join();
     } catch (CompletionException e) {
-      // Putting the same again does no harm, whether or not the first one was carried out.
+      // The put is idempotent, so it is safe to retry whatever its outcome was.
       Patience.untilAnswered(() -> store.kv().put(one.file().key(), one.content()));
     }
     imported.add(ImportedFile.of(one.file(), one.content()));

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread that writes one key after the other, through one member after the other, and remembers
- * what it was told about each.
+ * A thread that writes consecutive keys through the members in round-robin order, and records the
+ * outcome of each write.
  */
 final class Writer implements AutoCloseable {
   static final String PREFIX = "/writes/";
@@ -49,14 +49,14 @@ final class Writer implements AutoCloseable {
     acknowledged.drainPermits();
     try {
       boolean came = acknowledged.tryAcquire(count, Patience.MAX.toNanos(), TimeUnit.NANOSECONDS);
-      NotSoException.unless(came, "writes were not acknowledged any more: " + failure());
+      NotSoException.unless(came, "writes are no longer acknowledged: " + failure());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new NotSoException("interrupted");
     }
   }
 
-  /** Forgets the longest gap so far. */
+  /** Resets the longest gap. */
   synchronized void beginGap() {
     longestGapNanos = 0;
   }
@@ -71,7 +71,7 @@ final class Writer implements AutoCloseable {
     return newest;
   }
 
-  /** What each write came to, by its key. */
+  /** The outcome of each write, by key. */
   synchronized Map<String, Fate> fates() {
     return Map.copyOf(fates);
   }
@@ -116,7 +116,7 @@ final class Writer implements AutoCloseable {
     failure = cause;
   }
 
-  /** Returns when the last write has its answer. */
+  /** Returns when the last write has completed. */
   @Override
   public void close() {
     stopping = true;
@@ -125,6 +125,6 @@ final class Writer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    NotSoException.unless(!thread.isAlive(), "a write was not answered");
+    NotSoException.unless(!thread.isAlive(), "a write did not complete");
   }
 }

@@ -1,4 +1,4 @@
-/** The parts of the demo: a cluster, what is shown on it, and how every claim is checked. */
+/** The parts of the demo: its cluster, its steps and their checks. */
 @NullMarked
 package io.replistore.examples.demo;
 
