@@ -9,16 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * The calls of {@link ReplicatedStore}, answered by futures instead of by blocking the caller.
+ * The asynchronous API of {@link ReplicatedStore}: calls return futures instead of blocking.
  *
- * <p>If an argument is invalid, the call itself throws at once. Every other failure completes the
- * future with the {@link io.replistore.api.error.StoreException} that the blocking call would throw
- * (as the cause, where {@link CompletableFuture} wraps it). A future may complete on a thread that
- * the store has for dependent actions. A thread that such an action blocks is replaced, up to 256
- * of them; an action that blocks for long is better run on an executor of your own ({@code
- * thenApplyAsync}). If 50,000 completed futures wait for a thread, further requests are refused
- * with {@link io.replistore.api.error.OverloadedException}. Cancelling a future does not withdraw
- * the request, which may still be carried out. Futures complete in no particular order.
+ * <p>If an argument is invalid, the call itself throws immediately. Every other failure completes
+ * the future with the {@link io.replistore.api.error.StoreException} that the blocking call would
+ * throw (as the cause, where {@link CompletableFuture} wraps it). Cancelling a future does not
+ * withdraw the request, which may still be executed. Futures complete in no particular order.
+ *
+ * <p><b>Threads.</b> A future may complete on one of the store's callback threads, which then runs
+ * its dependent actions. Up to 256 blocked callback threads are replaced; run an action that blocks
+ * for long on your own executor ({@code thenApplyAsync}). If 50,000 completed futures are waiting
+ * for a thread, further requests are rejected with
+ * {@link io.replistore.api.error.OverloadedException}.
  *
  * <pre>{@code
  * store.async().kv().put("a", "1")
@@ -39,6 +41,6 @@ public interface AsyncStore {
   /** Commits a transaction; see {@link io.replistore.api.kv.Txn#commit(UnaryOperator)}. */
   CompletableFuture<TxnResult> txn(TxnRequest request, UnaryOperator<TxnOptions> options);
 
-  /** Leases, and the keys that live on them. */
+  /** Leases, and the keys attached to them. */
   AsyncLeases leases();
 }

@@ -9,10 +9,10 @@ import java.util.HexFormat;
 import java.util.Objects;
 
 /**
- * An immutable sequence of bytes: every key and every value is one.
+ * An immutable sequence of bytes, used for all keys and values.
  *
- * <p>The order is unsigned, byte by byte, and a sequence sorts before its own extensions; this is
- * the order of keys in etcd and in the store. Instances are safe to share between threads.
+ * <p>The order is unsigned lexicographic, so a prefix sorts before any longer sequence that starts
+ * with it; this is the order of keys in etcd and in the store. Thread-safe.
  *
  * <pre>{@code
  * Bytes key = Bytes.utf8("/config/rate");
@@ -43,14 +43,14 @@ public final class Bytes implements Comparable<Bytes> {
   /**
    * The UTF-8 encoding of {@code text}.
    *
-   * @throws InvalidArgumentException if it has half of a surrogate pair, which has no encoding
+   * @throws InvalidArgumentException if it contains an unpaired surrogate, which has no encoding
    */
   public static Bytes utf8(String text) {
     checkPairs(text);
     return text.isEmpty() ? EMPTY : new Bytes(text.getBytes(UTF_8));
   }
 
-  /** {@link String} would encode every half of a pair as a question mark, so that keys collide. */
+  /** {@link String} would encode each unpaired surrogate as '?', so distinct keys would collide. */
   private static void checkPairs(String text) {
     for (int i = 0; i < text.length(); i++) {
       int point = text.codePointAt(i);
@@ -66,7 +66,7 @@ public final class Bytes implements Comparable<Bytes> {
     }
   }
 
-  /** A copy of what remains in {@code buffer}, whose position does not move. */
+  /** A copy of the remaining bytes of {@code buffer}; its position is not changed. */
   public static Bytes copyOf(ByteBuffer buffer) {
     byte[] copy = new byte[buffer.remaining()];
     buffer.duplicate().get(copy);
@@ -102,12 +102,12 @@ public final class Bytes implements Comparable<Bytes> {
     return ByteBuffer.wrap(array).asReadOnlyBuffer();
   }
 
-  /** The bytes decoded as UTF-8; malformed input becomes U+FFFD, as {@link String} does it. */
+  /** The bytes decoded as UTF-8; malformed input becomes U+FFFD, as in {@link String}. */
   public String utf8() {
     return new String(array, UTF_8);
   }
 
-  /** Whether the first bytes are those of {@code prefix}; the empty prefix begins everything. */
+  /** Whether this sequence starts with {@code prefix}; always true for the empty prefix. */
   public boolean startsWith(Bytes prefix) {
     int length = prefix.array.length;
     return array.length >= length && Arrays.equals(array, 0, length, prefix.array, 0, length);
@@ -123,7 +123,7 @@ public final class Bytes implements Comparable<Bytes> {
   /**
    * The bytes from {@code from}, inclusive, to {@code to}, exclusive.
    *
-   * @throws IndexOutOfBoundsException if the two do not lie in order within the sequence
+   * @throws IndexOutOfBoundsException unless {@code 0 <= from <= to <= length()}
    */
   public Bytes slice(int from, int to) {
     Objects.checkFromToIndex(from, to, array.length);
@@ -151,7 +151,7 @@ public final class Bytes implements Comparable<Bytes> {
     return h;
   }
 
-  /** The text if every byte is printable ASCII, else hexadecimal; long sequences are cut. */
+  /** The text if every byte is printable ASCII, else hexadecimal; long sequences are truncated. */
   @Override
   public String toString() {
     int shown = Math.min(array.length, SHOWN_BYTES_MAX);

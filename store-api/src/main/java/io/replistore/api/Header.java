@@ -3,11 +3,11 @@ package io.replistore.api;
 import io.replistore.api.cluster.MemberId;
 
 /**
- * Where and when a request was answered.
+ * The response header: which member served a request, at which revision and in which term.
  *
- * @param member the member that answered; for a change that was forwarded, that is the leader
- * @param revision for a change, the revision that it made; for any other request, the current
- *     revision of the store when the request was answered, even if an older revision was read
- * @param term the Raft term that the answering member was in
+ * @param member the member that served the request; for a forwarded write, the leader
+ * @param revision for a write, the revision that it created; for any other request, the current
+ *     revision of the store when the request was served, even if an older revision was read
+ * @param term the Raft term of that member
  */
 public record Header(MemberId member, Revision revision, Term term) {}

@@ -29,7 +29,7 @@ public final class KeyRange {
   }
 
   /**
-   * Just {@code key}.
+   * The range that contains only {@code key}.
    *
    * @throws EmptyKeyException if {@code key} is empty
    */
@@ -38,7 +38,7 @@ public final class KeyRange {
     return new KeyRange(key, new Bytes(Arrays.copyOf(key.array, key.array.length + 1)));
   }
 
-  /** Just the key that is the UTF-8 encoding of {@code key}; see {@link #single(Bytes)}. */
+  /** As {@link #single(Bytes)}, for the UTF-8 encoding of {@code key}. */
   public static KeyRange single(String key) {
     return single(Bytes.utf8(key));
   }
@@ -68,7 +68,7 @@ public final class KeyRange {
     return new KeyRange(from, to);
   }
 
-  /** The same for the UTF-8 encodings of two texts; see {@link #closedOpen(Bytes, Bytes)}. */
+  /** As {@link #closedOpen(Bytes, Bytes)}, for the UTF-8 encodings of the bounds. */
   public static KeyRange closedOpen(String from, String to) {
     return closedOpen(Bytes.utf8(from), Bytes.utf8(to));
   }
@@ -83,7 +83,7 @@ public final class KeyRange {
     return new KeyRange(from, null);
   }
 
-  /** The same for the UTF-8 encoding of a text; see {@link #atLeast(Bytes)}. */
+  /** As {@link #atLeast(Bytes)}, for the UTF-8 encoding of {@code from}. */
   public static KeyRange atLeast(String from) {
     return atLeast(Bytes.utf8(from));
   }
@@ -93,7 +93,7 @@ public final class KeyRange {
     return ALL;
   }
 
-  /** No key at all: a read finds nothing, a delete removes nothing, a watch is refused. */
+  /** The empty range: a read finds nothing, a delete removes nothing, and a watch is rejected. */
   public static KeyRange none() {
     return NONE;
   }
@@ -103,7 +103,7 @@ public final class KeyRange {
     return start;
   }
 
-  /** The lowest key above the range, or null if nothing is above it. */
+  /** The exclusive end of the range, or null if it has no upper bound. */
   public @Nullable Bytes endExclusive() {
     return end;
   }

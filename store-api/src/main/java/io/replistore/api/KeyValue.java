@@ -3,7 +3,7 @@ package io.replistore.api;
 import io.replistore.api.lease.LeaseId;
 
 /**
- * A key as it stands at some revision.
+ * A key with its value and metadata at some revision.
  *
  * <p>A generation of a key begins with the put that creates it and ends with its delete; a later
  * put begins a new one.
@@ -16,9 +16,9 @@ import io.replistore.api.lease.LeaseId;
  * @param key never empty
  * @param value may be empty, which is not the same as absent
  * @param createRevision the revision of the put that began this generation
- * @param modRevision the revision of the newest put
+ * @param modRevision the revision of the latest put
  * @param version the number of puts in this generation, from 1
- * @param lease the lease that the key lives on, or {@link LeaseId#NONE}
+ * @param lease the lease that the key is attached to, or {@link LeaseId#NONE}
  */
 public record KeyValue(
     Bytes key,
@@ -38,7 +38,7 @@ public record KeyValue(
     return value.utf8();
   }
 
-  /** The same entry with an empty value, as a keys-only read gives it. */
+  /** The same entry with an empty value, as a keys-only read returns it. */
   public KeyValue withoutValue() {
     return value.isEmpty()
         ? this

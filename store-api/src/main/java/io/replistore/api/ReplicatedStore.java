@@ -17,29 +17,30 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
- * A multi-version key-value store with the data model of etcd v3, inside this JVM.
+ * A multi-version key-value store with the data model of etcd v3, embedded in this JVM.
  *
  * <p>There are two implementations with the same behaviour: {@code InMemoryStore} (in store-core)
- * is for unit tests; {@code RaftStore} (in store-raft) is replicated by Raft and kept on disk.
+ * is for unit tests; {@code RaftStore} (in store-raft) is replicated by Raft and persisted on disk.
  *
- * <p><b>Threads.</b> A store and everything obtained from it may be used by any number of threads
- * at once, unless its documentation says otherwise. A call blocks the calling thread until it
- * returns its answer or throws; this is suitable for virtual threads. {@link #async()} offers the
- * same calls with futures. If the thread is interrupted while a call waits, the call throws {@link
- * io.replistore.api.error.IndeterminateException} if the change may have been applied, otherwise
- * {@link io.replistore.api.error.UnavailableException}; the interrupt flag stays set.
+ * <p><b>Threads.</b> A store and everything obtained from it is thread-safe, unless documented
+ * otherwise. A call blocks the calling thread until it returns or throws; this is suitable for
+ * virtual threads. {@link #async()} offers the same calls with futures. If the thread is
+ * interrupted while a call waits, the call throws
+ * {@link io.replistore.api.error.IndeterminateException} if the write may have been applied,
+ * otherwise {@link io.replistore.api.error.UnavailableException}; the interrupt flag stays set.
  *
- * <p><b>Order.</b> Writes are linearizable, and so are reads unless their options say otherwise.
+ * <p><b>Consistency.</b> Writes are linearizable, and so are reads unless their options specify
+ * otherwise.
  *
  * <p><b>Errors.</b> Every failure is a {@link io.replistore.api.error.StoreException}, whose
- * subclass says what is true afterwards: whether the change was certainly not applied, or may have
- * been. Arguments are checked first: a request with an invalid one changes nothing and throws a
+ * subclass indicates whether the write was definitely not applied, or may have been. Arguments are
+ * validated first: an invalid request changes nothing and throws a
  * {@link io.replistore.api.error.RequestException}. After {@link #close()} every call that needs
  * the store throws {@link StoreClosedException}. If the store has stopped itself because of a
  * failure, every such call throws that failure, which {@link #status()} reports as well.
  *
  * <p><b>Null.</b> No parameter may be null ({@link NullPointerException}), and only what is marked
- * {@code @Nullable} can be null in an answer. Collections in answers are unmodifiable.
+ * {@code @Nullable} can be null in a result. Collections in results are unmodifiable.
  *
  * <pre>{@code
  * try (ReplicatedStore store = InMemoryStore.create()) {
@@ -56,41 +57,39 @@ public interface ReplicatedStore extends AutoCloseable {
   KeyValueStore kv();
 
   /**
-   * Begins a transaction: {@code when} all its compares hold, it carries out the operations given
-   * to {@code then}, otherwise those given to {@code orElse}. Nothing happens before it is
-   * committed.
+   * Begins a transaction: {@code when} all its compares hold, it executes the operations given to
+   * {@code then}, otherwise those given to {@code orElse}. Nothing happens before it is committed.
    */
   Txn txn();
 
   /** Watches on keys and ranges. */
   Watches watch();
 
-  /** Leases, and the keys that live on them. */
+  /** Leases, and the keys attached to them. */
   Leases leases();
 
-  /** The members of the cluster, and who leads it. */
+  /** Cluster membership, leadership and health. */
   Cluster cluster();
 
   /** Backups, and checks of the data that this member holds. */
   Maintenance maintenance();
 
-  /**
-   * Locks, elections, queues and other recipes by which members and threads agree on who does what.
-   */
+  /** Locks, elections, queues and other coordination recipes. */
   Coordination coordination();
 
-  /** The same calls, answered by futures. */
+  /** The asynchronous API: the same calls, returning futures. */
   AsyncStore async();
 
   /**
-   * The same calls, answered by futures that complete on {@code executor}. Answers are read there
-   * too, so its threads also do the work of large ranges. What it refuses is done as for {@link
-   * #async()}. For a server that has threads of its own. A store that cannot do this returns {@link
-   * #async()}.
+   * The asynchronous API with futures that complete on {@code executor}, for servers that have
+   * their own threads. Reads are executed there too, so its threads also do the work of large
+   * ranges. Tasks that the executor rejects run as they do for {@link #async()}. A store that does
+   * not support a custom executor returns {@link #async()}.
    *
-   * <p>{@code executor} is called on threads that the whole member depends on, such as the one that
-   * applies changes, so it must not block. If it runs a task in place, what depends on the future
-   * must be short, and never wait, least of all for this store.
+   * <p>Tasks are submitted to {@code executor} from threads that the whole member depends on, such
+   * as the apply thread, so submitting must not block. If the executor runs a task on the
+   * submitting thread, the dependent actions of the future must be short and must never wait,
+   * especially not for this store.
    */
   default AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");
@@ -98,53 +97,53 @@ public interface ReplicatedStore extends AutoCloseable {
   }
 
   /**
-   * The state of this member, as far as it knows by itself. Does not block, and needs no quorum.
+   * The status of this member, from its local state. Does not block, and needs no quorum.
    *
    * @throws StoreClosedException if the store is closed
    */
   StoreStatus status();
 
   /**
-   * Figures about this member for monitoring, as far as it knows by itself. Needs no quorum. This
-   * looks at the files of the log, so call it every few seconds, not for every request.
+   * The metrics of this member, from its local state. Needs no quorum. This inspects the log files,
+   * so call it every few seconds, not for every request.
    *
    * @throws StoreClosedException if the store is closed
    */
   StoreMetrics metrics();
 
-  /** How long requests to this member take, and other figures for monitoring; never blocks. */
+  /** Request latencies and other monitoring data of this member; never blocks. */
   default Monitoring monitoring() {
     return new Monitoring() {};
   }
 
   /**
-   * The keys of this store that begin with {@code prefix}, as a store of its own, called a
-   * namespace. In every request, answer, event, view and error of the namespace, keys are written
-   * without the prefix. No call on it reads, counts, compares, watches or changes a key outside of
-   * it, whatever range it is given: {@link KeyRange#all()} means all keys of the namespace, and
+   * Returns a namespace: the keys of this store that begin with {@code prefix}, as a store of their
+   * own. In every request, response, event, view and error of the namespace, keys appear without
+   * the prefix. No call on it reads, counts, compares, watches or modifies a key outside of it,
+   * whatever range it is given: {@link KeyRange#all()} means all keys of the namespace, and
    * {@link KeyRange#atLeast} ends where the namespace ends. The key that equals the prefix is not
    * part of the namespace, because it would be empty there.
    *
-   * <p><b>What is shared.</b> Revisions, history, leases, limits, the quota, {@link #status()} and
-   * {@link #metrics()} are those of the whole store. So the revision also grows with changes
-   * outside of the namespace, and a compaction of the store compacts the namespace as well. Limits,
-   * and the sizes in errors, count the whole key including the prefix. Leases do not belong to a
-   * namespace: {@code grant} needs an id that is unused in the whole store, {@code list} returns
-   * all ids, and every lease can be kept alive and have keys attached to it. Of the keys that are
-   * attached to a lease, only those in the namespace are returned.
+   * <p><b>Shared state.</b> Revisions, history, leases, limits, the quota, {@link #status()} and
+   * {@link #metrics()} are those of the whole store. So the revision also grows with writes outside
+   * of the namespace, and a compaction of the store compacts the namespace as well. Limits, and the
+   * sizes in errors, count the whole key including the prefix. Leases do not belong to a namespace:
+   * {@code grant} needs an ID that is unused in the whole store, {@code list} returns all IDs, and
+   * every lease can be kept alive and have keys attached to it. Of the keys that are attached to a
+   * lease, only those in the namespace are returned.
    *
-   * <p><b>What is refused.</b> Calls that concern the whole store throw {@link
-   * NotPermittedException}: {@code compact}, {@code transferLeadership}, changes of the {@code
-   * membership}, {@code hash}, {@code backup}, and {@code revoke} of a lease that has a key outside
-   * of the namespace at that moment. (Such a lease can still expire, which deletes all its keys,
+   * <p><b>Rejected calls.</b> Calls that affect the whole store throw
+   * {@link NotPermittedException}: {@code compact}, {@code transferLeadership}, {@code membership}
+   * changes, {@code hash}, {@code backup}, and {@code revoke} of a lease that has a key outside of
+   * the namespace at that moment. (Such a lease can still expire, which deletes all its keys,
    * inside and outside.)
    *
-   * <p><b>What it is not.</b> A namespace keeps a part of the application from touching other keys
-   * by mistake. It is no protection against malicious code: within one JVM such code can get hold
-   * of the store itself.
+   * <p><b>Not a security boundary.</b> A namespace keeps a part of the application from touching
+   * other keys by mistake. It does not protect against malicious code, which can obtain the
+   * underlying store within the same JVM.
    *
-   * <p>A namespace costs nothing to create or to keep. A {@code namespace} of a namespace lies
-   * inside of it. Its {@code close()} does nothing: it ends when this store is closed.
+   * <p>A namespace costs nothing to create or to keep. Namespaces can be nested. Calling
+   * {@code close()} on a namespace does nothing: it ends when this store is closed.
    *
    * <pre>{@code
    * ReplicatedStore team = store.namespace("/team-a/");
@@ -155,23 +154,23 @@ public interface ReplicatedStore extends AutoCloseable {
    */
   ReplicatedStore namespace(Bytes prefix);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #namespace(Bytes)}. */
+  /** As {@link #namespace(Bytes)}, for the UTF-8 encoding of {@code prefix}. */
   default ReplicatedStore namespace(String prefix) {
     return namespace(Bytes.utf8(prefix));
   }
 
   /**
-   * A view of this store that refuses every call that would change something. Reads, transactions
-   * that {@link io.replistore.api.kv.TxnRequest#onlyReads only read}, watches, views, {@code
-   * timeToLive}, {@code hash} and {@code backup} work as they do here. {@code put}, {@code touch},
-   * {@code delete}, transactions that have a put or a delete in any branch at any depth, {@code
-   * compact}, {@code grant}, {@code revoke}, {@code keepAlive}, {@code transferLeadership} and
-   * changes of the {@code membership} throw {@link NotPermittedException} before anything is sent,
-   * whatever their other arguments are; the calls of {@link #async()} return a future that has
+   * Returns a view of this store that rejects every write. Reads,
+   * {@link io.replistore.api.kv.TxnRequest#onlyReads read-only} transactions, watches, views,
+   * {@code timeToLive}, {@code hash} and {@code backup} work as usual. {@code put}, {@code touch},
+   * {@code delete}, transactions that have a put or a delete in any branch at any depth,
+   * {@code compact}, {@code grant}, {@code revoke}, {@code keepAlive}, {@code transferLeadership}
+   * and {@code membership} changes throw {@link NotPermittedException} before anything is sent,
+   * regardless of their other arguments; the calls of {@link #async()} return a future that has
    * failed with it.
    *
-   * <p>As with {@link #namespace(Bytes)}, this is no protection against malicious code, and {@code
-   * close()} on the view does nothing. The two can be combined in either order:
+   * <p>As with {@link #namespace(Bytes)}, this does not protect against malicious code, and
+   * {@code close()} on the view does nothing. The two can be combined in either order:
    *
    * <pre>{@code
    * ReplicatedStore report = store.namespace("/team-a/").readOnly();
@@ -181,23 +180,23 @@ public interface ReplicatedStore extends AutoCloseable {
 
   /**
    * Closes this member, and releases its threads, files, sockets and native memory before it
-   * returns. What was acknowledged stays: a replicated store can be opened again from its
+   * returns. Acknowledged writes are kept: a replicated store can be reopened from its data
    * directory.
    *
    * <p>The sessions of {@link #coordination()} are closed first. Their leases are revoked if that
-   * succeeds within two seconds, so that other members need not wait for what was held here. Other
-   * leases are left as they are. Then calls that are still waiting fail: with {@link
-   * io.replistore.api.error.IndeterminateException} if their change may be applied nevertheless,
-   * otherwise with {@link StoreClosedException}. Watchers get {@link
-   * io.replistore.api.watch.WatchSignal.Closed}. A second call changes nothing, but also returns
-   * only when the store is closed.
+   * succeeds within two seconds, so that other members need not wait for what this member held.
+   * Other leases are left as they are. Then pending calls fail: with
+   * {@link io.replistore.api.error.IndeterminateException} if their write may still be applied,
+   * otherwise with {@link StoreClosedException}. Watchers receive
+   * {@link io.replistore.api.watch.WatchSignal.Closed}. A second call has no further effect, but
+   * also returns only when the store is closed.
    *
-   * <p>This waits up to fifteen seconds for listeners and dependent actions that are running. One
-   * that still runs then is interrupted, and its thread ends when it returns. One that has called
+   * <p>This waits up to 15 seconds for running listeners and dependent actions. One that is still
+   * running then is interrupted, and its thread ends when it returns. One that has called
    * {@code System.exit} is not waited for, so a shutdown hook can close the store. If a listener or
    * dependent action calls this method, the call does not wait for that listener or action, nor for
-   * another thread that is closing the store. An interrupt does not stop the closing; the interrupt
-   * flag stays set.
+   * another thread that is closing the store. An interrupt does not abort the shutdown; the
+   * interrupt flag stays set.
    */
   @Override
   void close();

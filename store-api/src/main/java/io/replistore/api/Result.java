@@ -1,8 +1,8 @@
 package io.replistore.api;
 
-/** What every answer of the store has in common. */
+/** The common interface of all responses of the store. */
 public interface Result {
-  /** Where and when the request was answered. */
+  /** The response header: which member served the request, at which revision and in which term. */
   Header header();
 
   /** The revision in the {@link #header()}. */

@@ -3,11 +3,11 @@ package io.replistore.api;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * The logical time of the store: it grows by one with every request that changes something, and all
- * changes of one request share it.
+ * The logical clock of the store: it increases by one with every request that modifies a key, and
+ * all changes of one request share it.
  *
- * <p>An empty store is at revision 1; the first write makes revision 2. The semantics are those of
- * etcd's {@code revision}.
+ * <p>An empty store is at revision 1; the first write creates revision 2. The semantics are those
+ * of etcd's {@code revision}.
  *
  * <pre>{@code
  * Revision written = store.kv().put("/config/rate", "100").revision();
@@ -21,7 +21,7 @@ public record Revision(long value) implements Comparable<Revision> {
   public static final Revision ZERO = new Revision(0);
 
   /**
-   * Makes a revision.
+   * Validates the value.
    *
    * @throws InvalidArgumentException if {@code value} is negative
    */
@@ -32,7 +32,7 @@ public record Revision(long value) implements Comparable<Revision> {
   }
 
   /**
-   * The revision {@code value}.
+   * Returns the revision with the given value.
    *
    * @throws InvalidArgumentException if {@code value} is negative
    */
@@ -41,7 +41,7 @@ public record Revision(long value) implements Comparable<Revision> {
   }
 
   /**
-   * The revision after this one. A watch that has seen all changes up to this one continues there.
+   * The revision after this one. A watch that has seen all changes up to this one resumes there.
    */
   public Revision next() {
     return new Revision(value + 1);

@@ -5,26 +5,25 @@ import java.util.RandomAccess;
 import java.util.function.Function;
 
 /**
- * A list that is too large for memory, such as the events of a delete of very many keys. It reads
- * its elements from the store while it is used, and holds only a few at a time. Otherwise it is
- * like any other list that cannot be changed. It is safe for use by many threads.
+ * An unmodifiable list that is too large for memory, such as the events of a very large range
+ * delete. It loads its elements lazily from the store, and holds only a few at a time. Thread-safe.
  *
- * <p>It can be read as long as the history goes back to it. After a compaction it throws {@link
- * io.replistore.api.error.CompactedException}, and after the store was closed {@link
- * io.replistore.api.error.StoreClosedException}. Whoever needs it for longer makes a copy, if there
- * is memory for all of it.
+ * <p>It can be read as long as its revision is in the history. After that revision is compacted it
+ * throws {@link io.replistore.api.error.CompactedException}, and after the store is closed
+ * {@link io.replistore.api.error.StoreClosedException}. To keep the elements for longer, copy the
+ * list, provided that it fits in memory.
  *
  * <pre>{@code
- * for (Event event : signal.events()) { // reads on as it goes
+ * for (Event event : signal.events()) { // loaded lazily
  *   archive(event.previousKeyValue());
  * }
  * }</pre>
  */
 public abstract class StoredList<E> extends AbstractList<E> implements RandomAccess {
-  /** For the store. */
+  /** For subclasses provided by the store. */
   protected StoredList() {}
 
-  /** The same list with each element converted by {@code conversion} whenever it is read. */
+  /** Returns a view of this list that applies {@code conversion} whenever an element is read. */
   public final <R> StoredList<R> mapped(Function<? super E, ? extends R> conversion) {
     StoredList<E> original = this;
     return new StoredList<>() {
@@ -40,7 +39,7 @@ public abstract class StoredList<E> extends AbstractList<E> implements RandomAcc
     };
   }
 
-  /** Says how many elements there are, without reading them. */
+  /** Shows only the size, so that no element is loaded. */
   @Override
   public final String toString() {
     return "[" + size() + " in the store]";

@@ -3,15 +3,15 @@ package io.replistore.api;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * The Raft term (Raft paper, section 5.1): it grows with every election, and has at most one
+ * The Raft term (Raft paper, section 5.1): it increases with every election, and has at most one
  * leader.
  *
- * @param value always 1 in a store that is not replicated; zero only while a member has never heard
- *     of a leader
+ * @param value always 1 in a store that is not replicated; zero only as long as a member has never
+ *     known a leader
  */
 public record Term(long value) implements Comparable<Term> {
   /**
-   * Makes a term.
+   * Validates the value.
    *
    * @throws InvalidArgumentException if {@code value} is negative
    */

@@ -1,11 +1,11 @@
 package io.replistore.api;
 
 /**
- * Access to the array inside {@link Bytes} without a copy, for code that moves bytes between the
- * store and a codec.
+ * Zero-copy access to the array inside {@link Bytes}, for code that moves bytes between the store
+ * and a codec.
  *
  * <p>{@link Bytes} is immutable, and the store relies on that. Writing to an array that was
- * obtained here, or that was wrapped here, breaks this for everybody who shares the same bytes.
+ * obtained or wrapped here corrupts the bytes for all code that shares them.
  *
  * <pre>{@code
  * Bytes value = UnsafeBytes.wrap(encoder.toByteArray()); // the array is not used again
@@ -14,12 +14,12 @@ package io.replistore.api;
 public final class UnsafeBytes {
   private UnsafeBytes() {}
 
-  /** Bytes over {@code array} itself; the caller must not change the array any more. */
+  /** Wraps {@code array} without copying it; the caller must not modify the array afterwards. */
   public static Bytes wrap(byte[] array) {
     return array.length == 0 ? Bytes.empty() : new Bytes(array);
   }
 
-  /** The array inside {@code bytes} itself; the caller must not change it. */
+  /** Returns the backing array of {@code bytes}; the caller must not modify it. */
   public static byte[] array(Bytes bytes) {
     return bytes.array;
   }

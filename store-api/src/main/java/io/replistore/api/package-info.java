@@ -1,6 +1,6 @@
 /**
- * The store as an application sees it: {@link io.replistore.api.ReplicatedStore} and the values
- * that travel through it. Nothing here runs a thread or knows how the store is built.
+ * The public API: {@link io.replistore.api.ReplicatedStore} and its value types. Nothing in this
+ * package starts a thread or depends on the implementation of the store.
  */
 @NullMarked
 package io.replistore.api;

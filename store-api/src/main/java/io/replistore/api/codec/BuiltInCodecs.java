@@ -41,7 +41,7 @@ final class BuiltInCodecs {
     return bytes.asReadOnlyBuffer().getLong() ^ Long.MIN_VALUE;
   }
 
-  /** Two functions as a codec. */
+  /** A codec backed by two functions. */
   record OfFunctions<T>(Function<? super T, Bytes> there, Function<? super Bytes, ? extends T> back)
       implements Codec<T> {
     OfFunctions {

@@ -21,23 +21,23 @@ import java.util.function.Function;
  */
 public interface Codec<T> {
   /**
-   * The bytes of {@code value}.
+   * Encodes {@code value}.
    *
-   * @throws RuntimeException if {@code value} cannot be encoded, for example {@link
-   *     InvalidArgumentException}. The call of the store that needed the bytes throws the same
+   * @throws RuntimeException if {@code value} cannot be encoded, for example
+   *     {@link InvalidArgumentException}. The store call that needed the bytes throws the same
    *     exception, and has changed nothing
    */
   Bytes encode(T value);
 
   /**
-   * The value that {@code bytes} stand for.
+   * Decodes {@code bytes}.
    *
    * @throws RuntimeException if {@link #encode} does not produce such bytes. The call of the store
    *     that needed the value reports this as {@link io.replistore.api.error.UndecodableException}
    */
   T decode(Bytes bytes);
 
-  /** A codec for {@link Bytes} that leaves them as they are. */
+  /** The identity codec for {@link Bytes}. */
   static Codec<Bytes> bytes() {
     return BuiltInCodecs.BYTES;
   }
@@ -52,9 +52,9 @@ public interface Codec<T> {
   }
 
   /**
-   * A codec for numbers. A number becomes eight bytes, the most significant first, with its sign
-   * bit inverted, so that encoded numbers are ordered like the numbers. Bytes of any other length
-   * throw {@link InvalidArgumentException}.
+   * An order-preserving codec for numbers. A number is encoded as eight big-endian bytes with the
+   * sign bit inverted, so that the encodings sort like the numbers. Bytes of any other length throw
+   * {@link InvalidArgumentException}.
    */
   static Codec<Long> int64() {
     return BuiltInCodecs.NUMBER;

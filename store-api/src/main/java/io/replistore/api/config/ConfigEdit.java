@@ -7,11 +7,11 @@ import io.replistore.api.kv.Compare;
 
 /**
  * Collects the edits that make up one change of a configuration. If a name is edited several times,
- * the last edit counts. It may only be used during the call of {@link ConfigView#change} that
+ * the last edit wins. It may only be used during the call of {@link ConfigView#change} that
  * provided it, and by the thread of that call.
  */
 public interface ConfigEdit {
-  /** The present content of the configuration, without the edits. */
+  /** The current content of the configuration, without the edits. */
   ConfigValues values();
 
   /**
@@ -21,7 +21,7 @@ public interface ConfigEdit {
    */
   ConfigEdit put(String name, Bytes value);
 
-  /** Sets a value to the UTF-8 encoding of a text; see {@link #put(String, Bytes)}. */
+  /** Sets a value to the UTF-8 encoding of {@code value}; see {@link #put(String, Bytes)}. */
   default ConfigEdit put(String name, String value) {
     return put(name, Codec.utf8().encode(value));
   }

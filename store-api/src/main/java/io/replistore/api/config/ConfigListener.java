@@ -4,17 +4,18 @@ import io.replistore.api.error.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is called when a configuration changes.
+ * Is notified when a configuration changes.
  *
  * <ul>
- *   <li>What is reported: each valid configuration that differs from the one before, and each
- *       change of the store that makes the configuration invalid. If changes come faster than the
- *       listener handles them, intermediate ones are skipped.
- *   <li>Thread: one that the store has for listeners, not always the same; one call at a time. (In
- *       memory with a manual clock: the thread that made the change, before its call returns.)
+ *   <li>Updates: each valid configuration that differs from the previous one, and each write that
+ *       makes the configuration invalid. If changes arrive faster than the listener handles them,
+ *       intermediate ones are skipped.
+ *   <li>Thread: one of the store's listener threads, not always the same one; one call at a time.
+ *       (In an in-memory store with a manual clock: the thread that made the write, before its call
+ *       returns.)
  *   <li>Order: by revision. {@link ConfigView#current} already returns what is reported.
  *   <li>Blocking: allowed; it delays the next call of this listener only.
- *   <li>An exception is logged and changes nothing.
+ *   <li>Exceptions: logged and otherwise ignored.
  *   <li>Last call: {@link #onClosed}, exactly once, unless the subscription was closed before.
  * </ul>
  *
@@ -22,16 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface ConfigListener<T> {
-  /** The configuration has changed; {@code now} differs from the one before by {@code equals}. */
+  /** Called with a new configuration, which differs from the previous one by {@code equals}. */
   void onChanged(ConfigVersion<T> now);
 
-  /** The content of the store has become invalid; the last valid configuration stays in force. */
+  /**
+   * Called when the stored values have become invalid; the last valid configuration stays in
+   * effect.
+   */
   default void onRejected(ConfigRejection rejection) {}
 
   /**
-   * The view has ended; the last valid configuration stays in force.
+   * Called when the view has ended; the last valid configuration stays in effect.
    *
-   * @param failure why; null if it was closed by {@link ConfigView#close}
+   * @param failure the cause; null if the view was closed by {@link ConfigView#close}
    */
   default void onClosed(@Nullable StoreException failure) {}
 }

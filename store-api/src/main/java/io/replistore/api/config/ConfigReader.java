@@ -1,9 +1,9 @@
 package io.replistore.api.config;
 
 /**
- * Creates the application's configuration object from the values in the store. It decides which
- * names exist, which defaults they have, and which values are valid. The result may depend on
- * nothing but the argument. The method must be quick, and must not call the store.
+ * Creates the application's configuration object from the values in the store. It defines the
+ * names, their defaults, and which values are valid. The result must depend only on the argument.
+ * The method must be fast, and must not call the store.
  *
  * <pre>{@code
  * record Limits(int rate, String mode) {
@@ -26,7 +26,7 @@ public interface ConfigReader<T> {
    * Creates the configuration from {@code values}.
    *
    * @throws RuntimeException if the values are not valid; an {@link Error}, such as a failed
-   *     assertion, says the same
+   *     assertion, is treated the same way
    */
   T read(ConfigValues values);
 }

@@ -25,7 +25,7 @@ public interface ConfigValues {
   /** The bytes of a value; empty if there is none. */
   Optional<Bytes> find(String name);
 
-  /** The value as {@code codec} decodes it; {@code otherwise} if there is none. */
+  /** The value decoded by {@code codec}; {@code otherwise} if there is none. */
   default <V> V get(String name, Codec<V> codec, V otherwise) {
     Optional<Bytes> found = find(name);
     if (found.isEmpty()) {
@@ -38,7 +38,7 @@ public interface ConfigValues {
     }
   }
 
-  /** The value as {@code parser} converts it from text; {@code otherwise} if there is none. */
+  /** The value parsed from text by {@code parser}; {@code otherwise} if there is none. */
   default <V> V parse(String name, Function<? super String, ? extends V> parser, V otherwise) {
     Optional<Bytes> found = find(name);
     if (found.isEmpty()) {
@@ -51,22 +51,24 @@ public interface ConfigValues {
     }
   }
 
-  /** A text. */
+  /** The value as text; {@code otherwise} if there is none. */
   default String text(String name, String otherwise) {
     return parse(name, text -> text, otherwise);
   }
 
-  /** A number as {@link Integer#parseInt} reads it. */
+  /** The value parsed by {@link Integer#parseInt}; {@code otherwise} if there is none. */
   default int integer(String name, int otherwise) {
     return parse(name, Integer::valueOf, otherwise);
   }
 
-  /** A number as {@link Long#parseLong} reads it. */
+  /** The value parsed by {@link Long#parseLong}; {@code otherwise} if there is none. */
   default long number(String name, long otherwise) {
     return parse(name, Long::valueOf, otherwise);
   }
 
-  /** Exactly {@code true} or {@code false}. */
+  /**
+   * The value, which must be exactly {@code true} or {@code false}; {@code otherwise} if absent.
+   */
   default boolean flag(String name, boolean otherwise) {
     return parse(name, ConfigValues::parseFlag, otherwise);
   }
@@ -78,7 +80,10 @@ public interface ConfigValues {
     return text.equals("true");
   }
 
-  /** A time as {@link Duration#parse} reads it, such as {@code PT1.5S}. */
+  /**
+   * The value parsed by {@link Duration#parse}, such as {@code PT1.5S}; {@code otherwise} if there
+   * is none.
+   */
   default Duration duration(String name, Duration otherwise) {
     return parse(name, Duration::parse, otherwise);
   }

@@ -7,12 +7,12 @@ import java.util.Objects;
  * A valid configuration, and the revision that it belongs to.
  *
  * @param value the configuration
- * @param revision the newest revision at which the store is known to have this configuration;
+ * @param revision the latest revision at which the store is known to have this configuration;
  *     {@link Revision#ZERO} if these are the defaults, because no valid content was found
  * @param <T> the type of the configuration
  */
 public record ConfigVersion<T>(T value, Revision revision) {
-  /** Makes a version. */
+  /** Checks that no component is null. */
   public ConfigVersion {
     Objects.requireNonNull(value, "value");
     Objects.requireNonNull(revision, "revision");

@@ -16,27 +16,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A configuration that is kept in the keys below a prefix, as an object of the application's own
- * type. The view follows changes of the store by itself.
+ * A configuration that is stored in the keys under a prefix, as an object of the application's own
+ * type. The view is kept up to date automatically.
  *
- * <p><b>Invalid content.</b> If the {@link ConfigReader} rejects the content of the store, the last
- * valid configuration stays in force, and {@link #rejected} and the listeners report why. The
- * changes of one transaction are always seen together.
+ * <p><b>Invalid content.</b> If the {@link ConfigReader} rejects the stored values, the last valid
+ * configuration stays in effect, and {@link #rejected} and the listeners report why. The changes of
+ * one transaction are always seen together.
  *
  * <p><b>Without a leader.</b> The configuration is available as soon as the view has been created.
- * It is read from the data of this member without asking the others, so it may be stale, but an
- * application can start while no other member can be reached. If the content is invalid at that
- * moment, the view searches the history of the store for the last valid one, at most 100 changes
- * back and no further than the last compaction. What it finds is in force until the view is {@link
- * #ready}. If it finds nothing, it begins with the defaults, which are what the reader returns for
- * no values at all.
+ * It is read from the local data of this member, so it may be stale, but an application can start
+ * while no other member is reachable. If the content is invalid at that moment, the view searches
+ * the history for the last valid one, at most 100 changes back and no further than the last
+ * compaction, and uses that until the view is {@link #ready}. If it finds none, it starts with the
+ * defaults, which are what the reader returns for no values at all.
  *
- * <p><b>Changes.</b> {@link #change} checks a change with the reader before it makes it. Putting
- * the keys directly is also possible, but is not checked: invalid content is then rejected by every
+ * <p><b>Changes.</b> {@link #change} validates a change with the reader before writing it. The keys
+ * can also be put directly, but that is not validated: invalid content is then rejected by every
  * view that reads it.
  *
- * <p><b>Threads.</b> Safe for use by many threads; {@link #current} takes no lock. A view is not
- * garbage collected while it is open: end it with {@link #close}, or by closing the store.
+ * <p><b>Threads.</b> Thread-safe; {@link #current} takes no lock. A view is not garbage collected
+ * while it is open: end it with {@link #close}, or by closing the store.
  *
  * <pre>{@code
  * try (ConfigView<Limits> config = store.coordination().config("/config/", reader)) {
@@ -64,7 +63,7 @@ public interface ConfigView<T> extends AutoCloseable {
     return current().value();
   }
 
-  /** Why the newest content of the store is invalid; empty if it is valid and in force. */
+  /** Why the latest stored content is invalid; empty if it is valid and in effect. */
   Optional<ConfigRejection> rejected();
 
   /**
@@ -72,9 +71,9 @@ public interface ConfigView<T> extends AutoCloseable {
    * view was created, and has accepted or rejected it. The future may complete on a thread of the
    * store. Every call returns a new future.
    *
-   * @return fails with {@link StoreClosedException} if the view or the store is closed before, and
-   *     with {@link LimitExceededException} if there are more than 10,000 values, or more than 16
-   *     MiB of them
+   * @return a future that fails with {@link StoreClosedException} if the view or the store is
+   *     closed first, and with {@link LimitExceededException} if there are more than 10,000 values,
+   *     or more than 16 MiB of them
    */
   CompletableFuture<Void> ready();
 
@@ -85,20 +84,21 @@ public interface ConfigView<T> extends AutoCloseable {
   CompletableFuture<Void> await(Revision revision);
 
   /**
-   * Changes any number of values in one step. {@code edit} is given the present content, from a
-   * linearizable read, and says what should be different. The result is first checked by the
-   * reader. It is then written only if nobody else has changed the configuration in the meantime;
-   * otherwise {@code edit} is called again with the new content, up to 20 times in all. Blocks;
-   * between attempts it waits as {@link io.replistore.api.stm.Stm} does. Each change also puts the
-   * key that equals the prefix, because this is how concurrent changes detect each other. A key
-   * that somebody deletes directly meanwhile is not noticed, and the reader may reject what is
-   * left: so delete values with this method, too.
+   * Changes any number of values atomically. {@code edit} is given the current content, from a
+   * linearizable read, and records the edits. The result is validated by the reader, and is then
+   * written only if the configuration has not changed in the meantime; otherwise {@code edit} is
+   * retried with the new content, up to 20 attempts in total. Blocks, and backs off between
+   * attempts as {@link io.replistore.api.stm.Stm} does.
    *
-   * @return the new configuration, which {@link #current} returns a moment later
+   * <p>Each change also puts the key that equals the prefix, which is how concurrent changes detect
+   * each other. A concurrent direct delete of a key is not detected, and the reader may reject what
+   * is left, so delete values with this method too.
+   *
+   * @return the new configuration, which {@link #current} returns shortly afterwards
    * @throws ConfigRejectedException if the reader rejects the result; nothing has changed
    * @throws GuardFailedException if a condition of the edit does not hold; nothing has changed
-   * @throws ConflictException if somebody else changed the configuration during every attempt; this
-   *     call has changed nothing
+   * @throws ConflictException if another client changed the configuration during every attempt;
+   *     this call has changed nothing
    * @throws LimitExceededException if there are {@link io.replistore.api.StoreLimits#txnOpsMax()}
    *     or more edits; nothing has changed
    * @throws NotPermittedException if the store is read-only

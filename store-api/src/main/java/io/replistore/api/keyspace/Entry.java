@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param key the key
  * @param value its value
  * @param createRevision the revision of the put that created it
- * @param modRevision the revision of the newest put, to be given to {@link KeySpace#compareAndSet}
+ * @param modRevision the revision of the latest put; pass it to {@link KeySpace#compareAndSet}
  * @param version the number of puts since it was created, from 1
  * @param lease the lease that it is attached to, or {@link LeaseId#NONE}
  * @param <K> the type of the keys
@@ -18,7 +18,7 @@ import java.util.Objects;
  */
 public record Entry<K, V>(
     K key, V value, Revision createRevision, Revision modRevision, long version, LeaseId lease) {
-  /** Makes an entry. */
+  /** Checks that the key and the value are not null. */
   public Entry {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(value, "value");

@@ -5,7 +5,7 @@ import io.replistore.api.error.UndecodableException;
 import java.util.Objects;
 
 /**
- * A change of one key of a key space.
+ * A change to one key of a key space.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
@@ -14,12 +14,12 @@ public sealed interface KeyChange<K, V> {
   /**
    * The key was put.
    *
-   * @param entry the key as it is now
+   * @param entry the entry after the put
    * @param <K> the type of the keys
    * @param <V> the type of the values
    */
   record Put<K, V>(Entry<K, V> entry) implements KeyChange<K, V> {
-    /** Makes it. */
+    /** Checks that {@code entry} is not null. */
     public Put {
       Objects.requireNonNull(entry, "entry");
     }
@@ -35,7 +35,7 @@ public sealed interface KeyChange<K, V> {
    * @param <V> the type of the values
    */
   record Deleted<K, V>(K key, Revision revision) implements KeyChange<K, V> {
-    /** Makes it. */
+    /** Checks that no component is null. */
     public Deleted {
       Objects.requireNonNull(key, "key");
       Objects.requireNonNull(revision, "revision");
@@ -43,16 +43,16 @@ public sealed interface KeyChange<K, V> {
   }
 
   /**
-   * An entry has changed whose key or value cannot be decoded.
+   * A change to an entry whose key or value cannot be decoded.
    *
-   * @param failure says which key it is, and what cannot be decoded
+   * @param failure identifies the key and the part that cannot be decoded
    * @param revision the revision of the change
    * @param <K> the type of the keys
    * @param <V> the type of the values
    */
   record Undecodable<K, V>(UndecodableException failure, Revision revision)
       implements KeyChange<K, V> {
-    /** Makes it. */
+    /** Checks that no component is null. */
     public Undecodable {
       Objects.requireNonNull(failure, "failure");
       Objects.requireNonNull(revision, "revision");

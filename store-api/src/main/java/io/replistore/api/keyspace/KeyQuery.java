@@ -14,33 +14,33 @@ import java.util.function.UnaryOperator;
  *
  * @param from the lowest key, inclusive; empty for no bound
  * @param before the highest key, exclusive; empty for no bound
- * @param options how to read; the values are always read
+ * @param options the read options; values are always read
  * @param <K> the type of the keys
  */
 public record KeyQuery<K>(Optional<K> from, Optional<K> before, RangeOptions options) {
-  /** Makes a query. */
+  /** Checks that no component is null. */
   public KeyQuery {
     Objects.requireNonNull(from, "from");
     Objects.requireNonNull(before, "before");
     Objects.requireNonNull(options, "options");
   }
 
-  /** All keys, linearizably. */
+  /** A linearizable read of all keys. */
   public static <K> KeyQuery<K> all() {
     return new KeyQuery<>(Optional.empty(), Optional.empty(), RangeOptions.DEFAULT);
   }
 
-  /** Reads no keys below {@code key}. */
+  /** Sets the inclusive lower bound. */
   public KeyQuery<K> from(K key) {
     return new KeyQuery<>(Optional.of(key), before, options);
   }
 
-  /** Reads only keys below {@code key}. */
+  /** Sets the exclusive upper bound. */
   public KeyQuery<K> before(K key) {
     return new KeyQuery<>(from, Optional.of(key), options);
   }
 
-  /** Reads with other options, such as a limit or a revision. */
+  /** Changes the read options, such as the limit or the revision. */
   public KeyQuery<K> reading(UnaryOperator<RangeOptions> changed) {
     return new KeyQuery<>(from, before, changed.apply(options));
   }

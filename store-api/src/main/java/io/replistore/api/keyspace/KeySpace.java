@@ -19,25 +19,23 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The keys of a store that begin with a prefix, with keys and values of the application's own
+ * A typed view of the keys that begin with a prefix, with keys and values of the application's own
  * types. A key space has no data of its own: it reads and writes ordinary keys of the store. It
- * costs nothing to create or to keep. Safe for use by many threads; calls block like those of the
- * store.
+ * costs nothing to create or to keep. Thread-safe; calls block like those of the store.
  *
  * <p><b>Order.</b> Entries are ordered by their encoded keys, compared as unsigned bytes. For
- * {@link Codec#int64} this is the order of the numbers, for {@link Codec#utf8} the order of the
- * code points.
+ * {@link Codec#int64} this is numeric order, for {@link Codec#utf8} code point order.
  *
  * <p><b>Errors.</b> Every call can throw the exceptions of the corresponding call of the store,
- * such as {@link NotPermittedException} for a change in a {@code readOnly()} store. If a codec
+ * such as {@link NotPermittedException} for a write to a {@code readOnly()} store. If a codec
  * cannot encode a key or a value that the caller has given, the call throws the exception of the
  * codec, and nothing has changed. If it cannot decode a key or a value from the store, the call
  * throws an {@link UndecodableException} that names the key. A key whose encoding is empty throws
  * {@link EmptyKeyException}.
  *
- * <p><b>Transactions.</b> To use several key spaces in one transaction of the store, convert keys
- * and values with {@link #keyOf} and {@link #valueOf} for its operations and compares, and the
- * entries in its answers with {@link #decode}.
+ * <p><b>Transactions.</b> To use several key spaces in one transaction, encode the keys and values
+ * of its operations and compares with {@link #keyOf} and {@link #valueOf}, and decode the entries
+ * in its results with {@link #decode}.
  *
  * <pre>{@code
  * KeySpace<String, Long> stock =
@@ -58,7 +56,7 @@ public interface KeySpace<K, V> {
   KeyRange range();
 
   /**
-   * The key of the store that stands for {@code key}: the prefix followed by the encoded key.
+   * The full store key for {@code key}: the prefix followed by the encoded key.
    *
    * @throws EmptyKeyException if its encoding is empty
    */
@@ -120,9 +118,9 @@ public interface KeySpace<K, V> {
   }
 
   /**
-   * Sets the value of a key if its newest put has the revision {@code expected}; {@link
-   * Revision#ZERO} means that the key must not exist. Returns the revision of the new put, or empty
-   * if the condition does not hold, and then nothing has changed.
+   * Compare-and-swap: sets the value of a key if its mod revision is {@code expected};
+   * {@link Revision#ZERO} means that the key must not exist. Returns the revision of the new put,
+   * or empty if the condition does not hold, in which case nothing has changed.
    */
   Optional<Revision> compareAndSet(
       K key, Revision expected, V value, UnaryOperator<PutOptions> options);
@@ -131,9 +129,8 @@ public interface KeySpace<K, V> {
   boolean delete(K key);
 
   /**
-   * Deletes a key if its newest put has the revision {@code expected}. Returns the revision of the
-   * deletion, or empty if the key has another revision or does not exist, and then nothing has
-   * changed.
+   * Deletes a key if its mod revision is {@code expected}. Returns the revision of the deletion, or
+   * empty if the key has another revision or does not exist, in which case nothing has changed.
    */
   Optional<Revision> compareAndDelete(K key, Revision expected);
 

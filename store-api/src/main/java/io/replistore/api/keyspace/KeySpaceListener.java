@@ -4,9 +4,9 @@ import io.replistore.api.error.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is called when a {@link KeySpaceView} changes, under the contract of {@link
- * io.replistore.api.view.ViewListener}: each call reports the net difference since the previous
- * one, there is one call at a time, and an exception is logged.
+ * Is notified when a {@link KeySpaceView} changes. The contract of
+ * {@link io.replistore.api.view.ViewListener} applies: each call reports the net difference since
+ * the previous one, there is one call at a time, and exceptions are logged.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface KeySpaceListener<K, V> {
   /**
-   * The view has changed. The first call reports all existing entries as puts. The changes are in
-   * the order of the keys.
+   * Called when the view has changed. The first call reports all existing entries as puts. The
+   * changes are in key order.
    */
   void onChanged(KeyChanges<K, V> changes);
 
   /**
-   * The view has ended; its last snapshot can still be read. Does nothing unless overridden.
+   * Called when the view has ended; its last snapshot can still be read. Does nothing by default.
    *
-   * @param failure why; null if it was closed by {@link KeySpaceView#close}
+   * @param failure the cause; null if the view was closed by {@link KeySpaceView#close}
    */
   default void onClosed(@Nullable StoreException failure) {}
 }

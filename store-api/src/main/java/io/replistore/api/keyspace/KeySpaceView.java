@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A copy of a key space in memory that follows the store by itself. This is a {@link LiveView} with
- * the types of the key space, and has the same contract.
+ * An in-memory copy of a key space that is kept up to date automatically. This is a
+ * {@link LiveView} with the types of the key space, and has the same contract.
  *
  * <pre>{@code
  * try (KeySpaceView<String, Long> view = limits.view()) {
@@ -27,11 +27,11 @@ public interface KeySpaceView<K, V> extends AutoCloseable {
    */
   LiveView bytes();
 
-  /** The newest snapshot. Does not block, and takes no lock. */
+  /** The latest snapshot. Does not block, and takes no lock. */
   KeySpaceSnapshot<K, V> snapshot();
 
   /**
-   * The value of {@code key} in the newest snapshot.
+   * The value of {@code key} in the latest snapshot.
    *
    * @throws io.replistore.api.error.UndecodableException if the value cannot be decoded
    */
@@ -39,15 +39,15 @@ public interface KeySpaceView<K, V> extends AutoCloseable {
     return Optional.ofNullable(snapshot().map().get(key));
   }
 
-  /** Completes when the view is complete for the first time; see {@link LiveView#ready}. */
+  /** Completes when the initial load has finished; see {@link LiveView#ready}. */
   CompletableFuture<KeySpaceSnapshot<K, V>> ready();
 
   /** Completes when the view is at {@code revision} or later; see {@link LiveView#await}. */
   CompletableFuture<KeySpaceSnapshot<K, V>> await(Revision revision);
 
   /**
-   * Calls {@code listener} with the present content and all changes; see {@link
-   * LiveView#addListener}.
+   * Calls {@code listener} with the current content and all changes; see
+   * {@link LiveView#addListener}.
    */
   Subscription addListener(KeySpaceListener<K, V> listener);
 

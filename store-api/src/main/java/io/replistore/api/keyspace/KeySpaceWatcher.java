@@ -4,27 +4,27 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchSignal;
 
 /**
- * Receives the changes of a key space, under the contract of {@link WatchListener}: one call at a
- * time, in the order of revisions, without gaps or repetitions; the last call is {@link
- * #onCompacted} or {@link #onClosed}. A change that cannot be decoded is reported as {@link
- * KeyChange.Undecodable}, and the watch continues.
+ * Receives the changes of a key space. The contract of {@link WatchListener} applies: one call at a
+ * time, in revision order, without gaps or duplicates; the last call is {@link #onCompacted} or
+ * {@link #onClosed}. A change that cannot be decoded is reported as {@link KeyChange.Undecodable},
+ * and the watch continues.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
 public interface KeySpaceWatcher<K, V> {
-  /** Keys have changed. */
+  /** Called when keys have changed. */
   void onChanges(KeyChanges<K, V> changes);
 
   /**
-   * The watcher has missed changes because of a compaction, and has ended. Read the key space
-   * again, and start a new watch from that revision.
+   * Called when the watcher has missed changes because of a compaction, and has ended. Read the key
+   * space again, and start a new watch from that revision.
    */
   void onCompacted(WatchSignal.Compacted compacted);
 
-  /** Everything up to a revision has been delivered. Does nothing unless overridden. */
+  /** Called when all changes up to a revision have been delivered. Does nothing by default. */
   default void onProgress(WatchSignal.Progress progress) {}
 
-  /** The watcher has ended. Does nothing unless overridden. */
+  /** Called when the watcher has ended. Does nothing by default. */
   default void onClosed(WatchSignal.Closed closed) {}
 }

@@ -6,18 +6,18 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How to compact.
+ * Options for a compaction.
  *
  * <pre>{@code
  * store.kv().compact(revision, o -> o.physically());
  * }</pre>
  *
  * @param physical whether to wait until this member has removed the old versions from its storage
- * @param timeout how long to wait at most; empty for the store's default
+ * @param timeout the request timeout; empty for the store's default
  */
 public record CompactOptions(boolean physical, Optional<Duration> timeout) {
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
@@ -29,16 +29,16 @@ public record CompactOptions(boolean physical, Optional<Duration> timeout) {
   public static final CompactOptions DEFAULT = new CompactOptions(false, Optional.empty());
 
   /**
-   * Waits until this member has removed the old versions from its storage. If the timeout ends
-   * before that, the call throws {@link IndeterminateException}, although the revisions can no
-   * longer be read; the removal continues.
+   * Waits until this member has removed the old versions from its storage. If the timeout expires
+   * first, the call throws {@link IndeterminateException}, although the revisions can no longer be
+   * read; the removal continues.
    */
   public CompactOptions physically() {
     return new CompactOptions(true, timeout);
   }
 
   /**
-   * Waits at most {@code timeout}.
+   * Sets the timeout of this request.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */

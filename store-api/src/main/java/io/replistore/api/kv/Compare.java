@@ -22,21 +22,21 @@ import java.util.Objects;
  * }</pre>
  */
 public sealed interface Compare {
-  /** The keys that the condition is about. */
+  /** The keys that the condition applies to. */
   KeyRange range();
 
-  /** How the stored value has to compare with the operand. */
+  /** The operator that compares the stored value with the operand. */
   Operator operator();
 
-  /** How a stored value can compare with an operand. */
+  /** A comparison operator. The stored value is on the left, the operand on the right. */
   enum Operator {
-    /** They are the same. */
+    /** The stored value equals the operand. */
     EQUAL,
-    /** The stored value is larger. */
+    /** The stored value is greater than the operand. */
     GREATER,
-    /** The stored value is smaller. */
+    /** The stored value is less than the operand. */
     LESS,
-    /** They differ. */
+    /** The stored value differs from the operand. */
     NOT_EQUAL;
 
     /**
@@ -53,29 +53,29 @@ public sealed interface Compare {
     }
   }
 
-  /** The numbers of an entry that can be compared. */
+  /** The numeric fields of an entry that can be compared. */
   enum Target {
     /** The number of puts since the key was created. */
     VERSION,
-    /** The revision of the creation. */
+    /** The revision at which the key was created. */
     CREATE_REVISION,
-    /** The revision of the last change. */
+    /** The revision at which the key was last modified. */
     MOD_REVISION,
-    /** The id of the lease. */
+    /** The ID of the lease that the key is attached to. */
     LEASE
   }
 
   /**
-   * Compares a number.
+   * A condition on a numeric field.
    *
    * @param range the keys
-   * @param target which number of each key
-   * @param operator how it must relate to the operand
-   * @param operand what it is compared with
+   * @param target the field to compare
+   * @param operator the comparison operator
+   * @param operand the right side of the comparison
    */
   record OfNumber(KeyRange range, Target target, Operator operator, long operand)
       implements Compare {
-    /** Makes the condition. */
+    /** Checks that no component is null. */
     public OfNumber {
       Objects.requireNonNull(range, "range");
       Objects.requireNonNull(target, "target");
@@ -84,14 +84,14 @@ public sealed interface Compare {
   }
 
   /**
-   * Compares the value, as unsigned bytes.
+   * A condition on the value, which is compared as unsigned bytes.
    *
    * @param range the keys
-   * @param operator how the value must relate to the operand
-   * @param operand what it is compared with
+   * @param operator the comparison operator
+   * @param operand the right side of the comparison
    */
   record OfValue(KeyRange range, Operator operator, Bytes operand) implements Compare {
-    /** Makes the condition. */
+    /** Checks that no component is null. */
     public OfValue {
       Objects.requireNonNull(range, "range");
       Objects.requireNonNull(operator, "operator");
@@ -99,32 +99,32 @@ public sealed interface Compare {
     }
   }
 
-  /** The key exists. */
+  /** Holds if the key exists. */
   static Compare exists(String key) {
     return exists(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Holds if the key exists. */
   static Compare exists(Bytes key) {
     return exists(KeyRange.single(key));
   }
 
-  /** There is a key in the range. */
+  /** Holds if the range contains at least one key. */
   static Compare exists(KeyRange range) {
     return version(range).isGreaterThan(0);
   }
 
-  /** The key does not exist. */
+  /** Holds if the key does not exist. */
   static Compare notExists(String key) {
     return notExists(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Holds if the key does not exist. */
   static Compare notExists(Bytes key) {
     return notExists(KeyRange.single(key));
   }
 
-  /** There is no key in the range. */
+  /** Holds if the range contains no key. */
   static Compare notExists(KeyRange range) {
     return version(range).isEqualTo(0);
   }
@@ -134,7 +134,7 @@ public sealed interface Compare {
     return version(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Compares the version of a key; zero if it does not exist. */
   static NumberCompare version(Bytes key) {
     return version(KeyRange.single(key));
   }
@@ -144,32 +144,32 @@ public sealed interface Compare {
     return new NumberCompare(range, Target.VERSION);
   }
 
-  /** Compares the revision of a key's creation; zero if it does not exist. */
+  /** Compares the create revision of a key; zero if it does not exist. */
   static NumberCompare createRevision(String key) {
     return createRevision(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Compares the create revision of a key; zero if it does not exist. */
   static NumberCompare createRevision(Bytes key) {
     return createRevision(KeyRange.single(key));
   }
 
-  /** Compares the revision of the creation of every key in a range. */
+  /** Compares the create revision of every key in a range. */
   static NumberCompare createRevision(KeyRange range) {
     return new NumberCompare(range, Target.CREATE_REVISION);
   }
 
-  /** Compares the revision of a key's last change; zero if it does not exist. */
+  /** Compares the revision at which a key was last modified; zero if it does not exist. */
   static NumberCompare modRevision(String key) {
     return modRevision(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Compares the revision at which a key was last modified; zero if it does not exist. */
   static NumberCompare modRevision(Bytes key) {
     return modRevision(KeyRange.single(key));
   }
 
-  /** Compares the revision of the last change of every key in a range. */
+  /** Compares the mod revision of every key in a range. */
   static NumberCompare modRevision(KeyRange range) {
     return new NumberCompare(range, Target.MOD_REVISION);
   }
@@ -179,7 +179,7 @@ public sealed interface Compare {
     return lease(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Compares the lease of a key; zero if it has none or does not exist. */
   static NumberCompare lease(Bytes key) {
     return lease(KeyRange.single(key));
   }
@@ -194,7 +194,7 @@ public sealed interface Compare {
     return value(Bytes.utf8(key));
   }
 
-  /** The same for a key that is not a text. */
+  /** Compares the value of a key; never true if it does not exist. */
   static ValueCompare value(Bytes key) {
     return value(KeyRange.single(key));
   }
@@ -204,7 +204,7 @@ public sealed interface Compare {
     return new ValueCompare(range);
   }
 
-  /** The left side of a comparison of numbers, waiting for its right side. */
+  /** The left side of a numeric comparison. Each method completes the condition. */
   final class NumberCompare {
     private final KeyRange range;
     private final Target target;
@@ -214,58 +214,58 @@ public sealed interface Compare {
       this.target = target;
     }
 
-    /** Asks for the same number. */
+    /** Holds if the field equals {@code operand}. */
     public Compare isEqualTo(long operand) {
       return new OfNumber(range, target, Operator.EQUAL, operand);
     }
 
-    /** Asks for the same revision. */
+    /** Holds if the revision equals {@code operand}. */
     public Compare isEqualTo(Revision operand) {
       return isEqualTo(operand.value());
     }
 
-    /** Asks for the same lease. */
+    /** Holds if the lease equals {@code operand}. */
     public Compare isEqualTo(LeaseId operand) {
       return isEqualTo(operand.value());
     }
 
-    /** Asks for another number. */
+    /** Holds if the field differs from {@code operand}. */
     public Compare isNotEqualTo(long operand) {
       return new OfNumber(range, target, Operator.NOT_EQUAL, operand);
     }
 
-    /** Asks for another revision. */
+    /** Holds if the revision differs from {@code operand}. */
     public Compare isNotEqualTo(Revision operand) {
       return isNotEqualTo(operand.value());
     }
 
-    /** Asks for another lease, or none. */
+    /** Holds if the lease differs from {@code operand}; no lease counts as {@link LeaseId#NONE}. */
     public Compare isNotEqualTo(LeaseId operand) {
       return isNotEqualTo(operand.value());
     }
 
-    /** Asks for a larger number. */
+    /** Holds if the field is greater than {@code operand}. */
     public Compare isGreaterThan(long operand) {
       return new OfNumber(range, target, Operator.GREATER, operand);
     }
 
-    /** Asks for a later revision. */
+    /** Holds if the revision is later than {@code operand}. */
     public Compare isGreaterThan(Revision operand) {
       return isGreaterThan(operand.value());
     }
 
-    /** Asks for a smaller number. */
+    /** Holds if the field is less than {@code operand}. */
     public Compare isLessThan(long operand) {
       return new OfNumber(range, target, Operator.LESS, operand);
     }
 
-    /** Asks for an earlier revision; a key that does not exist has zero, the earliest. */
+    /** Holds if the revision is earlier than {@code operand}; a missing key has revision zero. */
     public Compare isLessThan(Revision operand) {
       return isLessThan(operand.value());
     }
   }
 
-  /** The left side of a comparison of values, waiting for its right side. */
+  /** The left side of a value comparison. Each method completes the condition. */
   final class ValueCompare {
     private final KeyRange range;
 
@@ -273,42 +273,42 @@ public sealed interface Compare {
       this.range = Objects.requireNonNull(range, "range");
     }
 
-    /** Asks for the same bytes. */
+    /** Holds if the value equals {@code operand}. */
     public Compare isEqualTo(Bytes operand) {
       return new OfValue(range, Operator.EQUAL, operand);
     }
 
-    /** Asks for the same text. */
+    /** Holds if the value equals the UTF-8 encoding of {@code operand}. */
     public Compare isEqualTo(String operand) {
       return isEqualTo(Bytes.utf8(operand));
     }
 
-    /** Asks for other bytes. */
+    /** Holds if the value differs from {@code operand}. */
     public Compare isNotEqualTo(Bytes operand) {
       return new OfValue(range, Operator.NOT_EQUAL, operand);
     }
 
-    /** Asks for another text. */
+    /** Holds if the value differs from the UTF-8 encoding of {@code operand}. */
     public Compare isNotEqualTo(String operand) {
       return isNotEqualTo(Bytes.utf8(operand));
     }
 
-    /** Asks for larger bytes, unsigned. */
+    /** Holds if the value sorts after {@code operand}, compared as unsigned bytes. */
     public Compare isGreaterThan(Bytes operand) {
       return new OfValue(range, Operator.GREATER, operand);
     }
 
-    /** Asks for a larger text, by its UTF-8 encoding. */
+    /** Holds if the value sorts after the UTF-8 encoding of {@code operand}. */
     public Compare isGreaterThan(String operand) {
       return isGreaterThan(Bytes.utf8(operand));
     }
 
-    /** Asks for smaller bytes, unsigned. */
+    /** Holds if the value sorts before {@code operand}, compared as unsigned bytes. */
     public Compare isLessThan(Bytes operand) {
       return new OfValue(range, Operator.LESS, operand);
     }
 
-    /** Asks for a smaller text, by its UTF-8 encoding. */
+    /** Holds if the value sorts before the UTF-8 encoding of {@code operand}. */
     public Compare isLessThan(String operand) {
       return isLessThan(Bytes.utf8(operand));
     }

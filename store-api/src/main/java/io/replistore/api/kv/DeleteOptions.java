@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How to delete.
+ * Options for a delete.
  *
  * <pre>{@code
  * store.kv().delete(KeyRange.prefix("/jobs/"), o -> o.withPrevious());
  * }</pre>
  *
  * @param previous whether to return the entries that were deleted
- * @param timeout how long to wait at most; empty for the store's default
+ * @param timeout the request timeout; empty for the store's default
  */
 public record DeleteOptions(boolean previous, Optional<Duration> timeout) {
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
@@ -24,7 +24,7 @@ public record DeleteOptions(boolean previous, Optional<Duration> timeout) {
     Timeouts.check(timeout);
   }
 
-  /** Without previous entries. */
+  /** Does not return the deleted entries, and uses the store's request timeout. */
   public static final DeleteOptions DEFAULT = new DeleteOptions(false, Optional.empty());
 
   /** Returns the entries that were deleted. */
@@ -33,7 +33,7 @@ public record DeleteOptions(boolean previous, Optional<Duration> timeout) {
   }
 
   /**
-   * Waits at most {@code timeout}.
+   * Sets the timeout of this request.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */

@@ -9,12 +9,12 @@ import java.util.List;
  *
  * @param header its revision is that of the delete, or the current one if there was nothing to
  *     delete
- * @param deleted how many keys were deleted
- * @param previous the deleted entries in the order of their keys; empty unless they were requested
+ * @param deleted the number of deleted keys
+ * @param previous the deleted entries in key order; empty unless they were requested
  */
 public record DeleteResult(Header header, long deleted, List<KeyValue> previous)
     implements OpResult {
-  /** Makes a result; {@code previous} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code previous}. */
   public DeleteResult {
     previous = List.copyOf(previous);
   }

@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * At which revision to read, and how recent the answer has to be.
+ * Options for a read: its consistency, revision and timeout.
  *
  * <pre>{@code
  * store.kv().get("/config/rate", o -> o.serializable().notOlderThan(written));
  * }</pre>
  *
- * @param consistency whether the read may miss recent changes
- * @param atRevision the revision to read at; empty for the newest
- * @param notOlderThan a revision that this member must have reached before it answers
- * @param timeout how long to wait at most; empty for the store's default
+ * @param consistency whether the read is linearizable or may be stale
+ * @param atRevision the revision to read at; empty for the latest
+ * @param notOlderThan a revision that this member must have applied before it serves the read
+ * @param timeout the request timeout; empty for the store's default
  */
 public record GetOptions(
     ReadConsistency consistency,
@@ -24,7 +24,7 @@ public record GetOptions(
     Optional<Duration> timeout) {
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
@@ -32,7 +32,7 @@ public record GetOptions(
     Timeouts.check(timeout);
   }
 
-  /** Linearizable, at the newest revision. */
+  /** A linearizable read at the latest revision. */
   public static final GetOptions DEFAULT =
       new GetOptions(
           ReadConsistency.LINEARIZABLE, Optional.empty(), Optional.empty(), Optional.empty());
@@ -51,15 +51,16 @@ public record GetOptions(
   }
 
   /**
-   * Waits until this member has reached {@code revision}. Pass the revision of one of your writes
-   * to be sure that this read sees it, on any member, even if the read is {@link #serializable()}.
+   * Waits until this member has applied {@code revision}. For read-your-writes consistency, pass
+   * the revision of your write: the read then sees it on any member, even if the read is
+   * {@link #serializable()}.
    */
   public GetOptions notOlderThan(Revision revision) {
     return new GetOptions(consistency, atRevision, Optional.of(revision), timeout);
   }
 
   /**
-   * Waits at most {@code timeout}.
+   * Sets the timeout of this request.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */

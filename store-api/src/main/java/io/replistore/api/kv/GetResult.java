@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of reading one key.
  *
- * @param header its revision is the current one of the store when the key was read
+ * @param header its revision is the store's current revision at the time of the read
  * @param keyValue the entry, or null if the key does not exist
  */
 public record GetResult(Header header, @Nullable KeyValue keyValue) implements Result {

@@ -22,18 +22,17 @@ import java.util.stream.Stream;
 /**
  * Puts, reads and deletes keys, with the semantics of etcd v3.
  *
- * <p>Calls block until there is an answer, at most for the timeout in their options, or for the
+ * <p>Calls block until there is a response, at most for the timeout in their options, or for the
  * request timeout of the store if they have none. Methods with {@link String} parameters use their
  * UTF-8 encoding.
  *
  * <p><b>Errors.</b> In addition to its own exceptions, every call can throw
  *
  * <ul>
- *   <li>{@link UnavailableException} if a read got no answer in time, or if a change was certainly
- *       not applied;
- *   <li>{@link IndeterminateException} if it is not known whether a change was applied;
- *   <li>{@link LimitExceededException} if a key, or an end of a range, is longer than {@link
- *       io.replistore.api.StoreLimits#keyBytesMax()}; this applies to reads too;
+ *   <li>{@link UnavailableException} if a read timed out, or if a write was definitely not applied;
+ *   <li>{@link IndeterminateException} if it is not known whether a write was applied;
+ *   <li>{@link LimitExceededException} if a key, or an end of a range, is longer than
+ *       {@link io.replistore.api.StoreLimits#keyBytesMax()}; this applies to reads too;
  *   <li>{@link StoreClosedException} if the store is closed.
  * </ul>
  *
@@ -75,9 +74,9 @@ public interface KeyValueStore {
   PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
   /**
-   * Puts a key again with its present value. This creates a new revision and version of the key. As
-   * with any put, the key is detached from its lease unless the options say otherwise; {@code o ->
-   * o.keepLease()} keeps it attached.
+   * Puts a key again with its current value. This creates a new revision and version of the key. As
+   * with any put, the key is detached from its lease unless the options specify otherwise; {@code o
+   * -> o.keepLease()} keeps it attached.
    *
    * @throws EmptyKeyException if {@code key} is empty
    * @throws KeyNotFoundException if {@code key} does not exist
@@ -116,13 +115,13 @@ public interface KeyValueStore {
   }
 
   /**
-   * Reads all keys in a range at one revision. The whole answer is held in memory, so its size is
-   * limited. To read a large range, use {@link #stream}, or read it page by page with a limit, all
+   * Reads all keys in a range at one revision. The whole response is held in memory, so its size is
+   * limited. To read a large range, use {@link #stream}, or paginate with a limit and read all
    * pages at the revision of the first one.
    *
-   * @throws AnswerTooLargeException if the answer is larger than {@link
-   *     io.replistore.api.StoreLimits#answerBytesMax()}. If the options sort by anything but the
-   *     key, all entries that match count, not only those within the limit of the options
+   * @throws AnswerTooLargeException if the response is larger than
+   *     {@link io.replistore.api.StoreLimits#answerBytesMax()}. If the options sort by anything but
+   *     the key, all entries that match count, not only those within the limit of the options
    * @throws CompactedException if the options name a revision below the compact revision
    * @throws FutureRevisionException if the options name a revision above the current one
    */

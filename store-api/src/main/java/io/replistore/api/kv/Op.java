@@ -25,12 +25,12 @@ public sealed interface Op {
    * Puts a key.
    *
    * @param key not empty
-   * @param value the new value, or null to keep the present one
-   * @param options how
+   * @param value the new value, or null to keep the current one
+   * @param options the options of the put
    */
   record Put(Bytes key, @Nullable Bytes value, PutOptions options) implements Op {
     /**
-     * Makes a put.
+     * Validates the key.
      *
      * @throws EmptyKeyException if {@code key} is empty
      */
@@ -43,14 +43,14 @@ public sealed interface Op {
   }
 
   /**
-   * Reads a range. Its consistency is that of the whole transaction, see {@link
-   * TxnOptions#consistency()}; the consistency in {@code options} is ignored.
+   * Reads a range. Its consistency is that of the whole transaction, see
+   * {@link TxnOptions#consistency()}; the consistency in {@code options} is ignored.
    *
    * @param range the keys
-   * @param options which entries to return, and what of them
+   * @param options which entries to return, and which of their fields
    */
   record Range(KeyRange range, RangeOptions options) implements Op {
-    /** Makes the operation. */
+    /** Checks that no component is null. */
     public Range {
       Objects.requireNonNull(range, "range");
       Objects.requireNonNull(options, "options");
@@ -61,10 +61,10 @@ public sealed interface Op {
    * Deletes a range.
    *
    * @param range the keys
-   * @param options how
+   * @param options the options of the delete
    */
   record Delete(KeyRange range, DeleteOptions options) implements Op {
-    /** Makes the operation. */
+    /** Checks that no component is null. */
     public Delete {
       Objects.requireNonNull(range, "range");
       Objects.requireNonNull(options, "options");
@@ -78,18 +78,18 @@ public sealed interface Op {
    * @param request the inner transaction
    */
   record Nested(TxnRequest request) implements Op {
-    /** Makes the operation. */
+    /** Checks that {@code request} is not null. */
     public Nested {
       Objects.requireNonNull(request, "request");
     }
   }
 
-  /** Puts a text under a text, both as UTF-8. */
+  /** Puts a key and a value, both encoded as UTF-8. */
   static Op put(String key, String value) {
     return put(Bytes.utf8(key), Bytes.utf8(value), o -> o);
   }
 
-  /** Puts a text under a text, both as UTF-8; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
+  /** Puts a key and a value as UTF-8; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   static Op put(String key, String value, UnaryOperator<PutOptions> options) {
     return put(Bytes.utf8(key), Bytes.utf8(value), options);
   }
@@ -105,13 +105,13 @@ public sealed interface Op {
    * @throws EmptyKeyException if {@code key} is empty
    */
   static Op put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
-    // In Put, null means to keep the present value. Only touch may ask for that.
+    // In Put, null means "keep the current value". Only touch may pass it.
     Objects.requireNonNull(value, "value");
     return new Put(key, value, options.apply(PutOptions.DEFAULT));
   }
 
   /**
-   * Puts a key again with the value it has; see {@link KeyValueStore#touch}.
+   * Puts a key again with its current value; see {@link KeyValueStore#touch}.
    *
    * @throws EmptyKeyException if {@code key} is empty
    */
@@ -119,12 +119,12 @@ public sealed interface Op {
     return new Put(key, null, options.apply(PutOptions.DEFAULT));
   }
 
-  /** Reads one key; the answer is a {@link RangeResult} with at most one entry. */
+  /** Reads one key; the result is a {@link RangeResult} with at most one entry. */
   static Op get(String key) {
     return get(Bytes.utf8(key));
   }
 
-  /** Reads one key; the answer is a {@link RangeResult} with at most one entry. */
+  /** Reads one key; the result is a {@link RangeResult} with at most one entry. */
   static Op get(Bytes key) {
     return range(KeyRange.single(key), o -> o);
   }

@@ -8,17 +8,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How to put.
+ * Options for a put.
  *
  * <pre>{@code
  * store.kv().put("/live/a", "up", o -> o.lease(lease.id()).withPrevious());
  * }</pre>
  *
  * @param leaseMode whether the key is attached to a lease afterwards
- * @param lease the lease to attach to; {@link LeaseId#NONE} unless the mode is {@link
- *     LeaseMode#ATTACH}
- * @param previous whether to return the entry before the put
- * @param timeout how long to wait at most; empty for the store's default
+ * @param lease the lease to attach to; {@link LeaseId#NONE} unless the mode is
+ *     {@link LeaseMode#ATTACH}
+ * @param previous whether to return the previous entry
+ * @param timeout the request timeout; empty for the store's default
  */
 public record PutOptions(
     LeaseMode leaseMode, LeaseId lease, boolean previous, Optional<Duration> timeout) {
@@ -29,7 +29,7 @@ public record PutOptions(
     DETACH,
     /** The key is attached to the given lease afterwards, and to no other. */
     ATTACH,
-    /** The key stays attached to its present lease, if it has one; the key must exist. */
+    /** The key stays attached to its current lease, if it has one; the key must exist. */
     KEEP
   }
 
@@ -38,10 +38,10 @@ public record PutOptions(
       new PutOptions(LeaseMode.DETACH, LeaseId.NONE, false, Optional.empty());
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if the mode is {@link LeaseMode#ATTACH} and no lease is given,
-   *     or if it is another one and a lease is given
+   *     or if a lease is given with any other mode
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
   public PutOptions {
@@ -60,18 +60,18 @@ public record PutOptions(
     return new PutOptions(mode, lease, previous, timeout);
   }
 
-  /** Keeps the key attached to its present lease, if it has one. The key must exist. */
+  /** Keeps the key attached to its current lease, if it has one. The key must exist. */
   public PutOptions keepLease() {
     return new PutOptions(LeaseMode.KEEP, LeaseId.NONE, previous, timeout);
   }
 
-  /** Returns the entry before the put. */
+  /** Returns the entry as it was before the put. */
   public PutOptions withPrevious() {
     return new PutOptions(leaseMode, lease, true, timeout);
   }
 
   /**
-   * Waits at most {@code timeout}.
+   * Sets the timeout of this request.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */

@@ -8,27 +8,27 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Which entries of a range to read, in which order, and what of them.
+ * Options for a range read: which entries to return, in which order, and which of their fields.
  *
  * <pre>{@code
  * store.kv().range(KeyRange.prefix("/jobs/"), o -> o.limit(100).keysOnly());
  * }</pre>
  *
- * <p>Entries that the filter excludes do not count for the limit.
+ * <p>Entries that the filter excludes do not count toward the limit.
  *
- * @param read at which revision to read, and how recent the answer has to be
+ * @param read the consistency, revision and timeout of the read
  * @param sort the order of the entries; the limit applies after sorting
- * @param limit the largest number of entries; positive, or {@link #UNLIMITED}
- * @param filter which revisions the entries may have; it has no influence on {@link
- *     RangeResult#count()}
+ * @param limit the maximum number of entries; positive, or {@link #UNLIMITED}
+ * @param filter bounds on the revisions of the entries; it does not affect
+ *     {@link RangeResult#count()}
  * @param projection which part of each entry to return
  */
 public record RangeOptions(
     GetOptions read, Sort sort, long limit, RevisionFilter filter, Projection projection) {
 
-  /** What is returned of each entry. */
+  /** Which part of each entry is returned. */
   public enum Projection {
-    /** All of it. */
+    /** The whole entry. */
     FULL,
     /** Everything but the value. */
     KEYS_ONLY,
@@ -39,13 +39,13 @@ public record RangeOptions(
   /** No limit. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
-  /** Everything in the range, in the order of the keys, linearizable. */
+  /** A linearizable read of the whole range, in key order. */
   public static final RangeOptions DEFAULT =
       new RangeOptions(
           GetOptions.DEFAULT, Sort.BY_KEY, UNLIMITED, RevisionFilter.NONE, Projection.FULL);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if {@code limit} is not positive
    */
@@ -78,15 +78,15 @@ public record RangeOptions(
   }
 
   /**
-   * Waits until this member has reached {@code revision}; see {@link
-   * GetOptions#notOlderThan(Revision)}.
+   * Waits until this member has applied {@code revision}; see
+   * {@link GetOptions#notOlderThan(Revision)}.
    */
   public RangeOptions notOlderThan(Revision revision) {
     return with(read.notOlderThan(revision));
   }
 
   /**
-   * Waits at most {@code timeout}.
+   * Sets the timeout of this request.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
@@ -108,14 +108,14 @@ public record RangeOptions(
     return new RangeOptions(read, sort, entries, filter, projection);
   }
 
-  /** Excludes entries whose last change was before {@code revision}. */
+  /** Excludes entries that were last modified before {@code revision}. */
   public RangeOptions minModRevision(Revision revision) {
     return with(
         new RevisionFilter(
             Optional.of(revision), filter.maxMod(), filter.minCreate(), filter.maxCreate()));
   }
 
-  /** Excludes entries whose last change was after {@code revision}. */
+  /** Excludes entries that were last modified after {@code revision}. */
   public RangeOptions maxModRevision(Revision revision) {
     return with(
         new RevisionFilter(

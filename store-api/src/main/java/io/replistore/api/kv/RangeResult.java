@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of reading a range.
  *
- * @param header its revision is the current one of the store when the range was read, even if an
+ * @param header its revision is the store's current revision at the time of the read, even if an
  *     older revision was read
  * @param keyValues the entries in the requested order
  * @param more whether there are more entries, which were left out because of the limit
- * @param count how many keys are in the range, regardless of the limit and the filter
+ * @param count the number of keys in the range, regardless of the limit and the filter
  */
 public record RangeResult(Header header, List<KeyValue> keyValues, boolean more, long count)
     implements OpResult {
-  /** Makes a result; {@code keyValues} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code keyValues}. */
   public RangeResult {
     keyValues = List.copyOf(keyValues);
   }

@@ -1,6 +1,6 @@
 package io.replistore.api.kv;
 
-/** Whether a read may miss recent changes. */
+/** The consistency level of a read: whether it may return stale data. */
 public enum ReadConsistency {
   /**
    * Sees every write that any member acknowledged before the read began. This costs a round trip to
@@ -8,9 +8,9 @@ public enum ReadConsistency {
    */
   LINEARIZABLE,
   /**
-   * Is answered from the data of this member, without a message to others. This is fast and works
-   * without a quorum, but the answer may be stale: it shows the store as it was at some recent
-   * revision.
+   * Served from the local data of this member, without contacting other members. This is fast and
+   * works without a quorum, but the result may be stale: it shows the store as it was at some
+   * recent revision.
    */
   SERIALIZABLE
 }

@@ -17,7 +17,7 @@ public record RevisionFilter(
     Optional<Revision> minCreate,
     Optional<Revision> maxCreate) {
 
-  /** Lets every entry through. */
+  /** Accepts every entry. */
   public static final RevisionFilter NONE =
       new RevisionFilter(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 }

@@ -4,7 +4,7 @@ import io.replistore.api.error.InvalidDurationException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The check that all options with a timeout share. */
+/** Validates the timeout of request options. */
 final class Timeouts {
   private static final Duration MAX = Duration.ofDays(1);
 

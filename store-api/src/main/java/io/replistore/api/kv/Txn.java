@@ -13,10 +13,10 @@ import io.replistore.api.error.UnavailableException;
 import java.util.function.UnaryOperator;
 
 /**
- * Collects the conditions and operations of a transaction, and commits it. {@link #when}, {@link
- * #then} and {@link #orElse} add to what was given before, and return this object. A commit does
- * not change the object, so a second commit carries out the same transaction once more. Not safe
- * for use by several threads at once; {@link TxnRequest} is an immutable transaction.
+ * Collects the conditions and operations of a transaction, and commits it. {@link #when},
+ * {@link #then} and {@link #orElse} append to what was given before, and return this object. A
+ * commit does not modify the object, so a second commit executes the same transaction again. Not
+ * thread-safe; {@link TxnRequest} is the immutable alternative.
  *
  * <pre>{@code
  * TxnResult done = store.txn()
@@ -27,13 +27,13 @@ import java.util.function.UnaryOperator;
  * }</pre>
  */
 public interface Txn {
-  /** Adds conditions. The transaction takes its first branch only if all conditions hold. */
+  /** Adds conditions. The transaction takes its success branch only if all conditions hold. */
   Txn when(Compare... compares);
 
-  /** Adds operations to the first branch, which is carried out if all conditions hold. */
+  /** Adds operations to the success branch, which is executed if all conditions hold. */
   Txn then(Op... ops);
 
-  /** Adds operations to the second branch, which is carried out if a condition does not hold. */
+  /** Adds operations to the failure branch, which is executed if any condition does not hold. */
   Txn orElse(Op... ops);
 
   /** Commits with the default options; see {@link #commit(UnaryOperator)}. */
@@ -42,14 +42,13 @@ public interface Txn {
   }
 
   /**
-   * Carries out one branch of the transaction, completely and in one revision, or nothing at all.
-   * Blocks until the outcome is known, at most for the timeout. A transaction that only reads, in
-   * both branches, is not written to the log.
+   * Executes one branch of the transaction atomically: completely and in one revision, or not at
+   * all. Blocks until the outcome is known, at most for the timeout. A transaction that is
+   * read-only in both branches is not written to the log.
    *
    * <p>All conditions are evaluated on the state before the transaction, including those of nested
-   * transactions. The state before the transaction also decides whether the operations can be
-   * carried out, for example whether their leases exist. Each operation then sees the changes of
-   * the operations before it.
+   * transactions. The operations are validated against that state too, for example whether their
+   * leases exist. Each operation then sees the changes of the operations before it.
    *
    * @throws DuplicateKeyException if a branch could put a key twice, or put and delete it
    * @throws LimitExceededException if there are too many operations, or a key, a value or the whole
@@ -62,11 +61,11 @@ public interface Txn {
    *     compact revision
    * @throws FutureRevisionException if a read in the branch that is taken has a revision above the
    *     current one
-   * @throws AnswerTooLargeException if the answer, together with the values that puts keep, is
+   * @throws AnswerTooLargeException if the response, together with the values that puts keep, is
    *     larger than {@link io.replistore.api.StoreLimits#answerBytesMax()}
    * @throws NoSpaceException if the store is full, and either branch has a put
-   * @throws UnavailableException if the transaction was certainly not carried out
-   * @throws IndeterminateException if it is not known whether the transaction was carried out
+   * @throws UnavailableException if the transaction was definitely not executed
+   * @throws IndeterminateException if it is not known whether the transaction was executed
    */
   TxnResult commit(UnaryOperator<TxnOptions> options);
 }

@@ -5,19 +5,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How to commit a transaction.
+ * Options for committing a transaction.
  *
  * <pre>{@code
  * store.async().txn(request, o -> o.timeout(Duration.ofSeconds(1)));
  * }</pre>
  *
- * @param consistency whether a transaction that only reads may miss recent changes; a transaction
- *     that has a put or a delete is always linearizable
- * @param timeout how long to wait at most; empty for the store's default
+ * @param consistency whether a read-only transaction may return stale data; a transaction that has
+ *     a put or a delete is always linearizable
+ * @param timeout the request timeout; empty for the store's default
  */
 public record TxnOptions(ReadConsistency consistency, Optional<Duration> timeout) {
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
@@ -30,15 +30,15 @@ public record TxnOptions(ReadConsistency consistency, Optional<Duration> timeout
       new TxnOptions(ReadConsistency.LINEARIZABLE, Optional.empty());
 
   /**
-   * Allows a transaction that only reads to be answered from the data of this member; see {@link
-   * ReadConsistency#SERIALIZABLE}.
+   * Allows a read-only transaction to be served from the local data of this member; see
+   * {@link ReadConsistency#SERIALIZABLE}.
    */
   public TxnOptions serializable() {
     return new TxnOptions(ReadConsistency.SERIALIZABLE, timeout);
   }
 
   /**
-   * Waits at most {@code timeout}.
+   * Sets the timeout of this request.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */

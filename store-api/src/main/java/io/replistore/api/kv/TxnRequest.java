@@ -3,36 +3,36 @@ package io.replistore.api.kv;
 import java.util.List;
 
 /**
- * An immutable transaction: if all conditions hold, the first branch is carried out, otherwise the
- * second one. The operations of a branch are carried out in order and in one revision.
+ * An immutable transaction: if all conditions hold, the success branch is executed, otherwise the
+ * failure branch. The operations of a branch are executed in order and in one revision.
  *
  * <pre>{@code
  * Op inner = Op.nested(TxnRequest.when(Compare.notExists("b")).then(Op.put("b", "1")));
  * }</pre>
  *
- * <p>{@link #then} and {@link #orElse} return a new request in which they have replaced the
- * operations of a branch. (The methods of {@link Txn} with the same names add operations instead.)
+ * <p>{@link #then} and {@link #orElse} return a new request with the operations of a branch
+ * replaced. (The methods of {@link Txn} with the same names append operations instead.)
  *
- * @param compares the conditions; if there is none, the first branch is taken
- * @param success the first branch, which is carried out if all conditions hold
- * @param failure the second branch, which is carried out if a condition does not hold
+ * @param compares the conditions; if there are none, the success branch is taken
+ * @param success the operations to execute if all conditions hold
+ * @param failure the operations to execute if any condition does not hold
  */
 public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> failure) {
-  /** Makes a request; the lists are copied if they can change. */
+  /** Stores unmodifiable copies of the lists. */
   public TxnRequest {
     compares = List.copyOf(compares);
     success = List.copyOf(success);
     failure = List.copyOf(failure);
   }
 
-  /** A transaction with these conditions that does nothing yet. */
+  /** Creates a transaction with these conditions and no operations. */
   public static TxnRequest when(Compare... compares) {
     return new TxnRequest(List.of(compares), List.of(), List.of());
   }
 
   /**
-   * Whether neither branch contains a put or a delete, not even in a nested transaction. Such a
-   * transaction is answered without being written to the log.
+   * Whether the transaction is read-only: neither branch contains a put or a delete, not even in a
+   * nested transaction. Such a transaction is served without being written to the log.
    */
   public boolean onlyReads() {
     return onlyRead(success) && onlyRead(failure);
@@ -46,12 +46,12 @@ public record TxnRequest(List<Compare> compares, List<Op> success, List<Op> fail
                     || (op instanceof Op.Nested nested && nested.request().onlyReads()));
   }
 
-  /** The same transaction with these operations if the conditions hold. */
+  /** Returns a copy with {@code ops} as the success branch. */
   public TxnRequest then(Op... ops) {
     return new TxnRequest(compares, List.of(ops), failure);
   }
 
-  /** The same transaction with these operations if the conditions do not hold. */
+  /** Returns a copy with {@code ops} as the failure branch. */
   public TxnRequest orElse(Op... ops) {
     return new TxnRequest(compares, success, List.of(ops));
   }

@@ -9,12 +9,12 @@ import java.util.List;
  * @param header its revision is that of the transaction, or the current one if it changed nothing.
  *     The header of an operation, including a nested transaction, has the revision of the store
  *     right after that operation
- * @param succeeded whether all conditions held, so that the first branch was taken
+ * @param succeeded whether all conditions held, so that the success branch was taken
  * @param results the result of each operation of the branch that was taken, in their order
  */
 public record TxnResult(Header header, boolean succeeded, List<OpResult> results)
     implements OpResult {
-  /** Makes a result; {@code results} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code results}. */
   public TxnResult {
     results = List.copyOf(results);
   }

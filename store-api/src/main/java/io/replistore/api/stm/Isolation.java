@@ -18,14 +18,14 @@ public enum Isolation {
    */
   REPEATABLE_READS,
   /**
-   * All reads show one revision, and the writes take effect only if no key that was read has
-   * changed since. A key that is written and not read may have been changed by others.
+   * All reads see one revision, and the writes take effect only if no key that was read has changed
+   * since. A key that is written but not read may have been modified by another client.
    */
   SERIALIZABLE,
   /**
-   * As {@link #SERIALIZABLE}, but the writes take effect only if, since the first read, nobody has
-   * put a key that is written and not read either. That somebody has deleted it goes unnoticed, as
-   * in etcd. The default.
+   * As {@link #SERIALIZABLE}, but also detects write-write conflicts: the writes take effect only
+   * if, since the first read, no other client has put a key that is written but not read. A
+   * concurrent delete of such a key is not detected, as in etcd. The default.
    */
   SERIALIZABLE_SNAPSHOT
 }

@@ -8,29 +8,28 @@ import io.replistore.api.error.UnavailableException;
 import java.util.function.UnaryOperator;
 
 /**
- * Software transactional memory: runs a function that reads and writes keys, as if no other client
- * changed the store at the same time. The writes are collected, and take effect in one revision
- * when the function has returned. If another client has changed a key that the function has read,
- * nothing is written, and the function is run again on the new data. The semantics are those of
+ * Software transactional memory: runs a function that reads and writes keys as if no other client
+ * wrote to the store at the same time. The writes are buffered, and take effect in one revision
+ * when the function has returned. If another client has modified a key that the function has read,
+ * nothing is written, and the function is retried on the new data. The semantics are those of
  * etcd's {@code concurrency.NewSTM}.
  *
- * <p><b>What it cannot do.</b> It cannot undo what the function does outside of the store. The
- * function can be run several times, so it should only read and write through its {@link
- * StmContext}.
+ * <p><b>Side effects.</b> Effects outside the store cannot be rolled back. The function may run
+ * several times, so it should only read and write through its {@link StmContext}.
  *
- * <p><b>Attempts.</b> Between two attempts the caller's thread waits for a random time. The longest
- * possible wait doubles with each attempt, from 1 ms to 128 ms. This is real time, even in a store
- * with a manual clock. After the last attempt the call throws {@link ConflictException}.
+ * <p><b>Retries.</b> Between attempts the calling thread backs off for a random time, whose upper
+ * bound doubles with each attempt, from 1 ms to 128 ms. This is real time, even in a store with a
+ * manual clock. After the last attempt the call throws {@link ConflictException}.
  *
  * <p><b>Errors.</b> If the function throws, the call throws the same exception, and nothing has
  * been written. The commit can throw the exceptions of {@link io.replistore.api.kv.Txn#commit}.
  * Among them are {@link IndeterminateException} if it is not known whether the writes took effect
- * (the function is not run again then); {@link UnavailableException} if they certainly did not, or
+ * (the function is then not retried); {@link UnavailableException} if they definitely did not, or
  * if the thread was interrupted between attempts; {@link NotPermittedException} if the function
  * writes to a {@code readOnly()} store; and {@link StoreClosedException}.
  *
- * <p>Safe for use by many threads. A function that only reads, at one of the two serializable
- * levels, needs no commit and is run only once, whatever other clients do.
+ * <p>Thread-safe. At either serializable level, a read-only function needs no commit and runs only
+ * once, regardless of concurrent writes.
  *
  * <pre>{@code
  * Stm stm = store.coordination().stm();

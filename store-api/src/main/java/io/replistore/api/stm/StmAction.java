@@ -1,12 +1,12 @@
 package io.replistore.api.stm;
 
 /**
- * The function of a transaction without a result, under the rules of {@link StmFunction}.
+ * A transaction function without a result. The contract of {@link StmFunction} applies.
  *
- * @param <X> what it may throw besides unchecked exceptions
+ * @param <X> the checked exception that it may throw
  */
 @FunctionalInterface
 public interface StmAction<X extends Exception> {
-  /** Runs once, on the thread of the caller. */
+  /** Runs one attempt, on the calling thread. */
   void run(StmContext tx) throws X;
 }

@@ -5,14 +5,14 @@ import io.replistore.api.Result;
 import java.util.Objects;
 
 /**
- * Says when the writes of a transaction took effect.
+ * The commit of a transaction: its revision and the number of attempts.
  *
  * @param header its revision is that of the writes; if nothing was written, it is the revision at
  *     which all reads were valid
- * @param attempts how often the function was run
+ * @param attempts the number of times the function was run
  */
 public record StmCommit(Header header, int attempts) implements Result {
-  /** Makes it. */
+  /** Checks that {@code header} is not null. */
   public StmCommit {
     Objects.requireNonNull(header, "header");
   }

@@ -13,16 +13,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The store as a transaction function sees it. Writes are collected until the function returns, and
+ * The store as a transaction function sees it. Writes are buffered until the function returns, and
  * later reads of the function see them. A key is read from the store only once. This object may
  * only be used by the thread that runs the function, while the function runs; afterwards every call
  * throws {@link IllegalStateException}.
  *
- * <p>Reads block like those of the store, and can throw {@link UnavailableException} and {@link
- * StoreClosedException}; the function should not catch these. A function may read and write at most
- * {@link io.replistore.api.StoreLimits#txnOpsMax()} different keys; a call with one more throws
- * {@link LimitExceededException}. Ranges cannot be read, because the commit can only check single
- * keys for changes.
+ * <p>Reads block like those of the store, and can throw {@link UnavailableException} and
+ * {@link StoreClosedException}; the function should not catch these. A function may read and write
+ * at most {@link io.replistore.api.StoreLimits#txnOpsMax()} distinct keys; a call that exceeds this
+ * throws {@link LimitExceededException}. Ranges cannot be read, because the commit can only check
+ * single keys for changes.
  */
 public interface StmContext {
   /**
@@ -30,11 +30,11 @@ public interface StmContext {
    * empty if the key does not exist.
    *
    * @throws EmptyKeyException if {@code key} is empty
-   * @throws LimitExceededException if {@code key} is too long, or one too many
+   * @throws LimitExceededException if {@code key} is too long, or there are too many keys
    */
   Optional<Bytes> get(Bytes key);
 
-  /** The same for a key and a value that are UTF-8 text; see {@link #get(Bytes)}. */
+  /** As {@link #get(Bytes)}, for a key and a value that are UTF-8 text. */
   default Optional<String> get(String key) {
     return get(Bytes.utf8(key)).map(Bytes::utf8);
   }
@@ -50,11 +50,11 @@ public interface StmContext {
   }
 
   /**
-   * The revision of the newest put of {@code key} in the store, ignoring the writes of this
+   * The revision of the latest put of {@code key} in the store, ignoring the writes of this
    * transaction; {@link Revision#ZERO} if it does not exist. Counts as a read.
    *
    * @throws EmptyKeyException if {@code key} is empty
-   * @throws LimitExceededException if {@code key} is too long, or one too many
+   * @throws LimitExceededException if {@code key} is too long, or there are too many keys
    */
   Revision modRevision(Bytes key);
 
@@ -63,7 +63,7 @@ public interface StmContext {
    * read.
    *
    * @throws EmptyKeyException if {@code key} is empty
-   * @throws LimitExceededException if {@code key} is too long, or one too many
+   * @throws LimitExceededException if {@code key} is too long, or there are too many keys
    */
   Optional<KeyValue> stored(Bytes key);
 
@@ -73,17 +73,15 @@ public interface StmContext {
   }
 
   /**
-   * Sets the value of {@code key} when the transaction takes effect. If a key is written several
-   * times, the last write counts.
+   * Sets the value of {@code key} when the transaction commits. If a key is written several times,
+   * the last write wins.
    *
    * @throws EmptyKeyException if {@code key} is empty
-   * @throws LimitExceededException if {@code key} is one too many
+   * @throws LimitExceededException if there are too many keys
    */
   void put(Bytes key, Bytes value, UnaryOperator<PutOptions> options);
 
-  /**
-   * The same for a key and a value that are text; see {@link #put(Bytes, Bytes, UnaryOperator)}.
-   */
+  /** Puts a key and a value as UTF-8; see {@link #put(Bytes, Bytes, UnaryOperator)}. */
   default void put(String key, String value) {
     put(Bytes.utf8(key), Bytes.utf8(value));
   }
@@ -94,15 +92,15 @@ public interface StmContext {
   }
 
   /**
-   * Deletes {@code key} when the transaction takes effect. If a key is written several times, the
-   * last write counts.
+   * Deletes {@code key} when the transaction commits. If a key is written several times, the last
+   * write wins.
    *
    * @throws EmptyKeyException if {@code key} is empty
-   * @throws LimitExceededException if {@code key} is one too many
+   * @throws LimitExceededException if there are too many keys
    */
   void delete(Bytes key);
 
-  /** The same for a key that is text; see {@link #delete(Bytes)}. */
+  /** As {@link #delete(Bytes)}, for a key that is UTF-8 text. */
   default void delete(String key) {
     delete(Bytes.utf8(key));
   }

@@ -5,22 +5,22 @@ import io.replistore.api.error.InvalidArgumentException;
 import java.util.Objects;
 
 /**
- * How to run a transaction function.
+ * Options for running a transaction function.
  *
  * <pre>{@code
  * stm.run(o -> o.isolation(Isolation.REPEATABLE_READS).attemptsMax(5), tx -> ...);
  * }</pre>
  *
- * @param isolation how well it is protected from concurrent changes
- * @param attemptsMax how often it is run at most, before the call throws {@link ConflictException};
- *     at least 1
+ * @param isolation the isolation level
+ * @param attemptsMax the maximum number of attempts before the call throws
+ *     {@link ConflictException}; at least 1
  */
 public record StmOptions(Isolation isolation, int attemptsMax) {
   /** {@link Isolation#SERIALIZABLE_SNAPSHOT}, and at most 100 attempts. */
   public static final StmOptions DEFAULT = new StmOptions(Isolation.SERIALIZABLE_SNAPSHOT, 100);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if {@code attemptsMax} is not positive
    */

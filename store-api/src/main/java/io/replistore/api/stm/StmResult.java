@@ -5,14 +5,14 @@ import io.replistore.api.Result;
 import java.util.Objects;
 
 /**
- * The result of a transaction that took effect.
+ * The result of a committed transaction.
  *
  * @param value what the function returned in its last run
- * @param commit when the writes took effect, and after how many attempts
+ * @param commit the revision of the commit and the number of attempts
  * @param <T> the type of the function's result
  */
 public record StmResult<T>(T value, StmCommit commit) implements Result {
-  /** Makes a result. */
+  /** Checks that no component is null. */
   public StmResult {
     Objects.requireNonNull(value, "value");
     Objects.requireNonNull(commit, "commit");
@@ -23,7 +23,7 @@ public record StmResult<T>(T value, StmCommit commit) implements Result {
     return commit.header();
   }
 
-  /** How often the function was run. */
+  /** The number of times the function was run. */
   public int attempts() {
     return commit.attempts();
   }

@@ -1,7 +1,4 @@
-/**
- * Software transactional memory: functions that read and write keys, and take effect as a whole or
- * not at all.
- */
+/** Software transactional memory: functions that read and write keys atomically. */
 @NullMarked
 package io.replistore.api.stm;
 

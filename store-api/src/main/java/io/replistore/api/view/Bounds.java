@@ -5,10 +5,10 @@ import io.replistore.api.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which keys are in a {@link SnapshotMap}.
+ * The key bounds of a {@link SnapshotMap}.
  *
- * @param low the lowest of them, inclusive; null for no bound
- * @param high the highest, exclusive; null for no bound
+ * @param low the lower bound, inclusive; null for none
+ * @param high the upper bound, exclusive; null for none
  */
 record Bounds(@Nullable Bytes low, @Nullable Bytes high) {
   static final Bounds NONE = new Bounds(null, null);
@@ -28,12 +28,12 @@ record Bounds(@Nullable Bytes low, @Nullable Bytes high) {
     return key.concat(KeyRange.all().start());
   }
 
-  /** With another lowest key. */
+  /** Returns a copy with a new lower bound. */
   Bounds from(Bytes key, boolean inclusive) {
     return new Bounds(inclusive ? key : after(key), high);
   }
 
-  /** With another highest key. */
+  /** Returns a copy with a new upper bound. */
   Bounds until(Bytes key, boolean inclusive) {
     return new Bounds(low, inclusive ? after(key) : key);
   }

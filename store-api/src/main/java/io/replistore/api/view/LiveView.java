@@ -13,22 +13,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A copy of a key range in memory that follows the store by itself. It reads the range once and
- * then watches it. If it misses changes because of a compaction, it reads the range again.
+ * An in-memory copy of a key range that is kept up to date automatically, like an informer cache.
+ * It lists the range once and then watches it. If it misses changes because of a compaction, it
+ * relists the range.
  *
  * <p><b>Consistency.</b> Every {@link #snapshot} shows the range exactly as it was at one revision,
- * and the revisions of snapshots never decrease. A view shows a change a moment after this member
- * has applied it. To be sure to see a certain write, {@link #await} its revision. While a member is
- * cut off from the others, its views do not change, although they are still {@link State#LIVE};
- * {@code store.status()} tells whether there is a leader.
+ * and the revisions of snapshots never decrease. A view shows a change shortly after this member
+ * has applied it. To be sure to see a particular write, {@link #await} its revision. While a member
+ * is partitioned from the cluster, its views do not change, although they are still
+ * {@link State#LIVE}; {@code store.status()} reports whether there is a leader.
  *
- * <p><b>Without a leader.</b> Reading the range needs a leader, watching it does not. If there is
- * no leader when the range has to be read, the view stays {@link State#STARTING} or {@link
- * State#RELISTING}, keeps its last content, and tries again at least every 5 seconds; {@link
- * #failure} says why it has failed.
+ * <p><b>Without a leader.</b> Listing the range needs a leader, watching it does not. If there is
+ * no leader when the range has to be listed, the view stays {@link State#STARTING} or
+ * {@link State#RELISTING}, keeps its last content, and retries at least every 5 seconds;
+ * {@link #failure} returns the last error.
  *
- * <p><b>Threads.</b> Safe for use by many threads. No call blocks, and reads take no lock. A view
- * is not garbage collected while it is open: end it with {@link #close}, or by closing the store.
+ * <p><b>Threads.</b> Thread-safe. No call blocks, and reads take no lock. A view is not garbage
+ * collected while it is open: end it with {@link #close}, or by closing the store.
  *
  * <pre>{@code
  * try (LiveView config = store.watch().view(KeyRange.prefix("/config/"))) {
@@ -41,68 +42,65 @@ import java.util.concurrent.CompletableFuture;
 public interface LiveView extends AutoCloseable {
   /** The state of a view. */
   enum State {
-    /** It has not read its range yet, and is empty. */
+    /** The view has not loaded its range yet, and is empty. */
     STARTING,
-    /** It is complete, and follows the changes of the store. */
+    /** The view is loaded, and follows the changes of the store. */
     LIVE,
     /**
-     * It has missed changes, and is reading its range again; until then it keeps its last content.
+     * The view has missed changes and is reloading its range; it keeps its last content meanwhile.
      */
     RELISTING,
-    /**
-     * It has ended, by {@link #close} or because of a {@link #failure}, and keeps its last content.
-     */
+    /** The view has ended, by {@link #close} or a {@link #failure}, and keeps its last content. */
     CLOSED
   }
 
   /** The range that the view shows. */
   KeyRange range();
 
-  /** The newest snapshot. */
+  /** The latest snapshot. */
   ViewSnapshot snapshot();
 
-  /** The entry of {@code key} in the newest snapshot; empty if the key does not exist. */
+  /** The entry of {@code key} in the latest snapshot; empty if the key does not exist. */
   default Optional<KeyValue> get(Bytes key) {
     return snapshot().get(key);
   }
 
-  /** The same for the UTF-8 encoding of a text; see {@link #get(Bytes)}. */
+  /** As {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
   default Optional<KeyValue> get(String key) {
     return snapshot().get(key);
   }
 
   /**
-   * The revision of the newest snapshot. It may be lower than the revision of the store although
-   * the view is up to date, because changes of keys outside of the range need not update it. {@link
-   * #await} does update it.
+   * The revision of the latest snapshot. It may be lower than the revision of the store although
+   * the view is up to date, because writes outside of the range need not advance it. {@link #await}
+   * does advance it.
    */
   default Revision revision() {
     return snapshot().revision();
   }
 
   /**
-   * Completes with a snapshot when the view is complete for the first time. The future may complete
-   * on a thread of the store; see {@link io.replistore.api.AsyncStore}. Every call returns a new
-   * future.
+   * Completes with a snapshot when the initial load has finished. The future may complete on a
+   * thread of the store; see {@link io.replistore.api.AsyncStore}. Every call returns a new future.
    *
-   * @return fails with {@link StoreClosedException} if the view or the store is closed before, and
-   *     with {@link LimitExceededException} if the range is larger than the options of the view
-   *     allow
+   * @return a future that fails with {@link StoreClosedException} if the view or the store is
+   *     closed first, and with {@link LimitExceededException} if the range exceeds the limits of
+   *     the view
    */
   CompletableFuture<ViewSnapshot> ready();
 
   /**
-   * Completes with a snapshot that is not older than {@code revision}, under the rules of {@link
-   * #ready}. It waits at most for the store's request timeout until this member has reached {@code
-   * revision}. If the view is reading its range, it also waits for that, however long it takes.
+   * Completes with a snapshot that is not older than {@code revision}; the rules of {@link #ready}
+   * apply. It waits at most the store's request timeout for this member to reach {@code revision}.
+   * If the view is loading its range, it also waits for that, without a time limit.
    *
-   * @return fails with {@link UnavailableException} if this member does not reach {@code revision}
-   *     in time. If the view ends before, it fails with {@link StoreClosedException} or with the
-   *     failure of the view
+   * @return a future that fails with {@link UnavailableException} if this member does not reach
+   *     {@code revision} in time. If the view ends first, it fails with
+   *     {@link StoreClosedException} or with the failure of the view
    */
   CompletableFuture<ViewSnapshot> await(Revision revision);
 
-  /** The present state of the view. */
+  /** The current state of the view. */
   State state();
 
   /**
@@ -113,17 +111,17 @@ public interface LiveView extends AutoCloseable {
   Optional<StoreException> failure();
 
   /**
-   * Calls {@code listener} with the present content, and then whenever it changes. A listener that
-   * is added twice is called twice. If the view has already ended, the listener gets the last
+   * Calls {@code listener} with the current content, and then whenever it changes. A listener that
+   * is added twice is called twice. If the view has already ended, the listener receives the last
    * content, followed by {@link ViewListener#onClosed}.
    *
-   * @return close it to end the calls; a call that is already running is not interrupted
+   * @return a subscription to close to remove the listener; a running call is not interrupted
    */
   Subscription addListener(ViewListener listener);
 
   /**
-   * Ends the view. Listeners get {@link ViewListener#onClosed}, and futures that are not complete
-   * fail. This does not wait for listeners that are running. Closing twice does nothing.
+   * Ends the view. Listeners receive {@link ViewListener#onClosed}, and pending futures fail. Does
+   * not wait for running listeners. Closing twice does nothing.
    */
   @Override
   void close();

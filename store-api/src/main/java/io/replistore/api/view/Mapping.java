@@ -5,7 +5,7 @@ import io.replistore.api.KeyValue;
 import java.util.Map;
 import java.util.function.Function;
 
-/** How the entries of a snapshot become those of a {@link SnapshotMap}. */
+/** Converts between the entries of a snapshot and those of a {@link SnapshotMap}. */
 record Mapping<K, V>(
     Function<? super K, Bytes> toBytes,
     Function<? super Bytes, ? extends K> toKey,

@@ -9,9 +9,9 @@ public sealed interface ViewChange {
   Bytes key();
 
   /**
-   * The key was not there before.
+   * The key is new.
    *
-   * @param now the key as it is
+   * @param now the current entry
    */
   record Added(KeyValue now) implements ViewChange {
     @Override
@@ -24,8 +24,8 @@ public sealed interface ViewChange {
    * The key was put again. If it was deleted in between, the two entries have different create
    * revisions.
    *
-   * @param before the key as it was
-   * @param now the key as it is
+   * @param before the previous entry
+   * @param now the current entry
    */
   record Changed(KeyValue before, KeyValue now) implements ViewChange {
     @Override
@@ -37,7 +37,7 @@ public sealed interface ViewChange {
   /**
    * The key no longer exists.
    *
-   * @param before the key as it was
+   * @param before the previous entry
    */
   record Removed(KeyValue before) implements ViewChange {
     @Override

@@ -3,27 +3,27 @@ package io.replistore.api.view;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * The limits of a view. If the content of a view exceeds one of them, the view ends with {@link
- * io.replistore.api.error.LimitExceededException}, because showing only a part of its range would
- * be misleading. So does a view that would take more than half of the heap, unless {@code bytesMax}
- * was set.
+ * The limits of a view. If the content of a view exceeds one of them, the view ends with
+ * {@link io.replistore.api.error.LimitExceededException}, because showing only a part of its range
+ * would be misleading. So does a view that would take more than half of the heap, unless
+ * {@code bytesMax} was set.
  *
  * <pre>{@code
  * store.watch().view(range, o -> o.entriesMax(10_000));
  * }</pre>
  *
- * @param entriesMax the largest number of keys; positive, by default 1,000,000
- * @param bytesMax the largest size of all keys and values together, in bytes; positive, by default
- *     256 MiB. In addition, each entry takes about 250 bytes on the heap, which are not counted
+ * @param entriesMax the maximum number of keys; positive, by default 1,000,000
+ * @param bytesMax the maximum total size of keys and values, in bytes; positive, by default 256
+ *     MiB. In addition, each entry takes about 250 bytes on the heap, which are not counted
  */
 public record ViewOptions(long entriesMax, long bytesMax) {
-  /** A million entries, and 256 MiB. */
+  /** At most 1,000,000 entries and 256 MiB. */
   public static final ViewOptions DEFAULT = new ViewOptions(1_000_000, 256L << 20);
 
   /**
-   * Makes options.
+   * Validates the limits.
    *
-   * @throws InvalidArgumentException if one is not positive
+   * @throws InvalidArgumentException if a limit is not positive
    */
   public ViewOptions {
     requirePositive("entriesMax", entriesMax);

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * The content of a key range exactly as it was at one revision. Immutable. Taking a snapshot costs
- * nothing; keeping it only needs memory for the entries that have changed since. The time of a
- * lookup grows with the logarithm of the size. No call blocks.
+ * The content of a key range at exactly one revision. Immutable. Taking a snapshot costs nothing;
+ * keeping it only needs memory for the entries that have changed since. Lookups take logarithmic
+ * time. No call blocks.
  *
  * <pre>{@code
  * for (KeyValue entry : view.snapshot()) { ... } // in the order of the keys
@@ -23,7 +23,7 @@ public interface ViewSnapshot extends Iterable<KeyValue> {
   /** The revision; {@link Revision#ZERO} before the view was ready. */
   Revision revision();
 
-  /** How many keys there are. */
+  /** The number of keys. */
   int size();
 
   /** Whether there is no key. */
@@ -34,7 +34,7 @@ public interface ViewSnapshot extends Iterable<KeyValue> {
   /** The entry of {@code key}; empty if the key does not exist. */
   Optional<KeyValue> get(Bytes key);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #get(Bytes)}. */
+  /** As {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
   default Optional<KeyValue> get(String key) {
     return get(Bytes.utf8(key));
   }

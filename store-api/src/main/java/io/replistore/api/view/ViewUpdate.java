@@ -7,11 +7,11 @@ import java.util.List;
  *
  * @param before the snapshot that was reported before; for the first update, an empty one at
  *     revision zero
- * @param after the newest snapshot
+ * @param after the latest snapshot
  * @param changes the difference, in the order of the keys; never empty
  */
 public record ViewUpdate(ViewSnapshot before, ViewSnapshot after, List<ViewChange> changes) {
-  /** Makes an update; {@code changes} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code changes}. */
   public ViewUpdate {
     changes = List.copyOf(changes);
   }

@@ -1,4 +1,4 @@
-/** Live views: copies of key ranges in memory that follow the store by themselves. */
+/** Live views: in-memory copies of key ranges that are kept up to date automatically. */
 @NullMarked
 package io.replistore.api.view;
 

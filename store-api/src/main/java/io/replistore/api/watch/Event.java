@@ -6,35 +6,35 @@ import io.replistore.api.Revision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of one key.
+ * A change to one key.
  *
  * @param type put or delete
  * @param keyValue the entry after the change. For a delete, only its key and modRevision are set;
- *     the value is empty, and all numbers are zero
+ *     the value is empty, and all other numbers are zero
  * @param previous whether the event contains the entry before the change, and if not, why
- * @param previousKeyValue the entry before the change; null unless {@code previous} is {@link
- *     Previous#PRESENT}
+ * @param previousKeyValue the entry before the change; null unless {@code previous} is
+ *     {@link Previous#PRESENT}
  */
 public record Event(
     Type type, KeyValue keyValue, Previous previous, @Nullable KeyValue previousKeyValue) {
 
   /** What happened to the key. */
   public enum Type {
-    /** It was put. */
+    /** The key was put. */
     PUT,
-    /** It was deleted, by a request or because its lease ended. */
+    /** The key was deleted, by a request or because its lease expired or was revoked. */
     DELETE
   }
 
   /** Whether the event contains the entry before the change. */
   public enum Previous {
-    /** No, because the watcher did not ask for it. */
+    /** Not included, because the watcher did not request it. */
     NOT_REQUESTED,
-    /** No, because the key did not exist. */
+    /** Not included, because the key did not exist. */
     ABSENT,
-    /** Yes. */
+    /** Included. */
     PRESENT,
-    /** No, because it was compacted before this event was delivered to the watcher. */
+    /** Not included, because it was compacted before this event was delivered to the watcher. */
     COMPACTED
   }
 

@@ -12,16 +12,16 @@ package io.replistore.api.watch;
  * }</pre>
  */
 public interface WatchHandler extends WatchListener {
-  /** Keys have changed. */
+  /** Called when keys have changed. */
   void onEvents(WatchSignal.Events events);
 
-  /** The watcher has missed changes because of a compaction, and has ended. */
+  /** Called when the watcher has missed changes because of a compaction, and has ended. */
   void onCompacted(WatchSignal.Compacted compacted);
 
-  /** Everything up to a revision has been delivered. Does nothing unless overridden. */
+  /** Called when all events up to a revision have been delivered. Does nothing by default. */
   default void onProgress(WatchSignal.Progress progress) {}
 
-  /** The watcher has ended. Does nothing unless overridden. */
+  /** Called when the watcher has ended. Does nothing by default. */
   default void onClosed(WatchSignal.Closed closed) {}
 
   @Override

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How to watch.
+ * Options for a watch.
  *
  * <pre>{@code
  * store.watch().watch(range, o -> o.from(revision).withPrevious(), listener);
@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param puts whether puts are delivered
  * @param deletes whether deletes are delivered
  * @param previous whether events carry the entry before the change
- * @param progressInterval after how much time without a signal to send {@link
- *     WatchSignal.Progress}; empty for never
+ * @param progressInterval the idle time after which {@link WatchSignal.Progress} is sent; empty for
+ *     never
  */
 public record WatchOptions(
     Optional<Revision> start,
@@ -26,18 +26,18 @@ public record WatchOptions(
     boolean previous,
     Optional<Duration> progressInterval) {
 
-  /** Reports puts and deletes from now on, without previous entries and progress. */
+  /** Reports puts and deletes from now on, without previous entries or progress notifications. */
   public static final WatchOptions DEFAULT =
       new WatchOptions(Optional.empty(), true, true, false, Optional.empty());
 
-  /** The shortest progress interval. */
+  /** The minimum progress interval. */
   public static final Duration PROGRESS_INTERVAL_MIN = Duration.ofMillis(100);
 
-  /** The longest progress interval. */
+  /** The maximum progress interval. */
   public static final Duration PROGRESS_INTERVAL_MAX = Duration.ofDays(365);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidDurationException if {@code progressInterval} is not positive, or longer than
    *     {@link #PROGRESS_INTERVAL_MAX}
@@ -80,11 +80,11 @@ public record WatchOptions(
   }
 
   /**
-   * Sends {@link WatchSignal.Progress} whenever nothing was sent for {@code interval}; less than
-   * {@link #PROGRESS_INTERVAL_MIN} is raised to that.
+   * Sends {@link WatchSignal.Progress} whenever the watch has been idle for {@code interval}. An
+   * interval below {@link #PROGRESS_INTERVAL_MIN} is raised to that minimum.
    *
-   * @throws InvalidDurationException if {@code interval} is not positive, or longer than {@link
-   *     #PROGRESS_INTERVAL_MAX}
+   * @throws InvalidDurationException if {@code interval} is not positive, or longer than
+   *     {@link #PROGRESS_INTERVAL_MAX}
    */
   public WatchOptions progressEvery(Duration interval) {
     checkInterval(interval);

@@ -24,27 +24,27 @@ public sealed interface WatchSignal {
    * order in which the request made the changes. All events of a revision are in the same signal.
    *
    * @param events never empty. If a revision is too large for memory, they are a {@link StoredList}
-   * @param revision the newest revision that this signal covers
+   * @param revision the latest revision that this signal covers
    */
   record Events(List<Event> events, Revision revision) implements WatchSignal {
-    /** Makes a signal; {@code events} is copied if it can change. */
+    /** Stores an unmodifiable copy of {@code events}, unless it is a {@link StoredList}. */
     public Events {
       events = events instanceof StoredList ? events : List.copyOf(events);
     }
 
-    /** Where a new watch goes on without losing or repeating anything. */
+    /** The start revision for a new watch that resumes without gaps or duplicates. */
     public Revision resumeFrom() {
       return revision.next();
     }
   }
 
   /**
-   * Everything up to a revision has been delivered.
+   * A progress notification: all events up to a revision have been delivered.
    *
-   * @param revision which one
+   * @param revision that revision, inclusive
    */
   record Progress(Revision revision) implements WatchSignal {
-    /** Where a new watch goes on without losing or repeating anything. */
+    /** The start revision for a new watch that resumes without gaps or duplicates. */
     public Revision resumeFrom() {
       return revision.next();
     }
@@ -72,7 +72,7 @@ public sealed interface WatchSignal {
       return cause == null;
     }
 
-    /** The cause if it is an exception of the store, otherwise null. */
+    /** The cause if it is a {@link StoreException}, otherwise null. */
     public @Nullable StoreException storeException() {
       return cause instanceof StoreException exception ? exception : null;
     }

@@ -13,11 +13,11 @@ import java.util.function.UnaryOperator;
 /**
  * Registers watchers, which report changes of keys. A watcher is served by this member from its own
  * data, so there is no connection that could be lost. It reports a change when this member has
- * applied it, which may be before or after the writer gets its answer.
+ * applied it, which may be before or after the writer receives its response.
  *
  * <p>The guarantees are those of etcd v3: events are ordered by revision; no event is delivered
  * twice; all events of a revision are delivered together; no event is missing in between; a watch
- * can be resumed at any revision that was not compacted; and progress signals tell up to which
+ * can be resumed at any revision that was not compacted; and progress signals report up to which
  * revision all events were delivered. They also hold when this member is restarted, or installs a
  * snapshot of another member.
  *
@@ -84,15 +84,15 @@ public interface Watches {
   SnapshotAndWatch snapshotAndWatch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener);
 
-  /** The same with the default options. */
+  /** As {@link #snapshotAndWatch(KeyRange, UnaryOperator, WatchListener)} with default options. */
   default SnapshotAndWatch snapshotAndWatch(KeyRange range, WatchListener listener) {
     return snapshotAndWatch(range, o -> o, listener);
   }
 
   /**
-   * Creates a copy of {@code range} in memory that follows all changes. Does not block: the view
-   * reads its content in the background, and {@link LiveView#ready} says when it is complete. The
-   * caller has to close the view.
+   * Creates an in-memory copy of {@code range} that follows all changes. Does not block: the view
+   * loads its content in the background, and {@link LiveView#ready} completes when it is loaded.
+   * The caller must close the view.
    *
    * @throws InvalidRangeException if {@code range} is empty
    * @throws StoreClosedException if the store is closed
