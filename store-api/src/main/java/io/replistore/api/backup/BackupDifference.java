@@ -5,11 +5,11 @@ import io.replistore.api.KeyValue;
 import java.util.Optional;
 
 /**
- * A key that is not the same in two backups. At least one of {@code before} and {@code after} is
+ * A key that differs between two backups. At least one of {@code before} and {@code after} is
  * present.
  *
- * @param key which key
- * @param before what the first backup has; empty if the key did not exist
- * @param after what the other backup has; empty if the key did not exist
+ * @param key the key that differs
+ * @param before its entry in the first backup; empty if the key did not exist
+ * @param after its entry in the second backup; empty if the key did not exist
  */
 public record BackupDifference(Bytes key, Optional<KeyValue> before, Optional<KeyValue> after) {}

@@ -6,23 +6,23 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Where and when a backup was made. The header lies at the beginning of the backup as readable
- * text.
+ * The origin and time of a backup. The header is stored as readable text at the start of the
+ * backup.
  *
- * @param format the version of the format
+ * @param format the format version
  * @param cluster the name of the cluster
- * @param founding the random id of the founding that the cluster comes from, as 16 hexadecimal
- *     digits; empty if the cluster has none. A cluster that was founded again under the same name
- *     has another one
+ * @param founding the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits;
+ *     empty if the cluster has none. A cluster that was bootstrapped again under the same name has
+ *     a different ID
  * @param member the member that wrote the backup
- * @param revision the revision of the store that the backup holds: every change up to this one, and
- *     none after it
- * @param compactRevision the oldest revision that can be read from the backup. It equals {@code
- *     revision} if the history was left out; it is empty if the history is there and the store was
- *     never compacted
+ * @param revision the revision of the backup: it contains every write up to this one, and none
+ *     after it
+ * @param compactRevision the oldest revision that can be read from the backup. It equals
+ *     {@code revision} if the history was omitted; it is empty if the history is included and the
+ *     store was never compacted
  * @param liveBytes the amount of data at its revision, without the history, as the quota of a store
  *     counts it
- * @param createdAt when the backup was begun, by the clock of the member
+ * @param createdAt when the backup was started, by the clock of the member
  * @param release the version of Replistore that wrote it; {@code unreleased} if the classes do not
  *     come from a jar
  */

@@ -6,26 +6,26 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a backup holds, and how fast it is written.
+ * Options for a backup: its content and its rate limit.
  *
  * <pre>{@code
  * store.maintenance().backup(file, o -> o.presentOnly().bytesPerSecondMax(20 << 20));
  * }</pre>
  *
- * @param withHistory whether earlier versions of keys are in it, as far as they are not compacted
- * @param bytesPerSecondMax how many bytes are written per second at most; positive
- * @param timeout how long to wait until this member may answer; empty for the store's default. It
- *     does not limit how long the writing takes
+ * @param withHistory whether to include the earlier versions of keys that are not compacted
+ * @param bytesPerSecondMax the maximum write rate, in bytes/s; positive
+ * @param timeout how long to wait until this member can serve a linearizable read; empty for the
+ *     store's default. It does not limit how long the writing takes
  */
 public record BackupOptions(
     boolean withHistory, long bytesPerSecondMax, Optional<Duration> timeout) {
   private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
-  /** With the history, and at most 200 MiB per second. */
+  /** With the history, and at most 200 MiB/s. */
   public static final BackupOptions DEFAULT = new BackupOptions(true, 200L << 20, Optional.empty());
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if {@code bytesPerSecondMax} is not positive
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
@@ -45,15 +45,16 @@ public record BackupOptions(
   }
 
   /**
-   * Leaves the history out: each key has only its newest version. The backup is smaller, and can
-   * only be restored at its own revision.
+   * Omits the history: each key has only its latest version. The backup is smaller, and can only be
+   * restored at its own revision.
    */
   public BackupOptions presentOnly() {
     return new BackupOptions(false, bytesPerSecondMax, timeout);
   }
 
   /**
-   * Writes at most {@code bytes} per second, so that disk and network have room for other work.
+   * Limits the write rate to {@code bytes} per second, to leave disk and network bandwidth for
+   * other work.
    *
    * @throws InvalidArgumentException if {@code bytes} is not positive
    */
@@ -62,7 +63,7 @@ public record BackupOptions(
   }
 
   /**
-   * Waits at most {@code wait} until this member may answer.
+   * Waits at most {@code wait} until this member can serve a linearizable read.
    *
    * @throws InvalidDurationException if {@code wait} is not positive, or longer than a day
    */

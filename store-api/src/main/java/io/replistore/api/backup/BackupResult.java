@@ -4,9 +4,9 @@ import io.replistore.api.Header;
 import io.replistore.api.Result;
 
 /**
- * The answer to a backup that is complete.
+ * The result of a completed backup.
  *
- * @param header which member answered; its revision is the one that the backup holds
- * @param summary what is in the backup
+ * @param header the response header; its revision is the revision of the backup
+ * @param summary a summary of the backup's content
  */
 public record BackupResult(Header header, BackupSummary summary) implements Result {}

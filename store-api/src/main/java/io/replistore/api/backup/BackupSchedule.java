@@ -7,20 +7,21 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * How often backups are made, and which of them are kept. A backup is kept if any of the rules
- * keeps it, and the newest one always is. Days and weeks are those of UTC.
+ * The interval and retention policy of scheduled backups. A backup is kept if any of the rules
+ * keeps it, and the newest one always is. Days and weeks are in UTC.
  *
  * <pre>{@code
  * store.maintenance().scheduleBackups(target, o -> o.every(Duration.ofMinutes(15)).keepLast(8));
  * }</pre>
  *
- * @param every the time from one backup to the next
- * @param keepLast how many of the newest ones are kept; at least 1
- * @param keepDaily for how many days the last one of the day is kept, counting days that have one
- * @param keepWeekly for how many weeks the last one of the week is kept, counting weeks that have
- *     one
- * @param options what the backups hold, and how fast they are written
- * @param changesEvery how often the changes since the last time are kept too; empty for never
+ * @param every the interval between backups
+ * @param keepLast the number of most recent backups to keep; at least 1
+ * @param keepDaily the number of days for which the last backup of the day is kept, counting only
+ *     days that have one
+ * @param keepWeekly the number of weeks for which the last backup of the week is kept, counting
+ *     only weeks that have one
+ * @param options the content and rate limit of the backups
+ * @param changesEvery the interval of incremental backups; empty for none
  */
 public record BackupSchedule(
     Duration every,
@@ -29,18 +30,18 @@ public record BackupSchedule(
     int keepWeekly,
     BackupOptions options,
     Optional<Duration> changesEvery) {
-  /** The longest time from one backup to the next. */
+  /** The maximum interval between backups. */
   public static final Duration EVERY_MAX = Duration.ofDays(365);
 
-  /** Every hour. The last 24 are kept, one for each of 7 days, and one for each of 4 weeks. */
+  /** Hourly backups, keeping the last 24, 7 daily ones and 4 weekly ones. */
   public static final BackupSchedule DEFAULT =
       new BackupSchedule(Duration.ofHours(1), 24, 7, 4, BackupOptions.DEFAULT, Optional.empty());
 
   /**
-   * Makes a schedule.
+   * Validates the schedule.
    *
-   * @throws InvalidDurationException if an interval is not positive, or longer than {@link
-   *     #EVERY_MAX}
+   * @throws InvalidDurationException if an interval is not positive, or longer than
+   *     {@link #EVERY_MAX}
    * @throws InvalidArgumentException if {@code keepLast} is not positive, or another number is
    *     negative
    */
@@ -85,18 +86,18 @@ public record BackupSchedule(
     return new BackupSchedule(every, keepLast, keepDaily, weeks, options, changesEvery);
   }
 
-  /** Sets what the backups hold, and how fast they are written. */
+  /** Sets the content and rate limit of the backups. */
   public BackupSchedule options(UnaryOperator<BackupOptions> changed) {
     return new BackupSchedule(
         every, keepLast, keepDaily, keepWeekly, changed.apply(options), changesEvery);
   }
 
   /**
-   * Keeps the changes too, every {@code interval}. So little is lost with a cluster, and it can be
-   * restored at any revision since the oldest of the newest backups; see {@code BackupArchive} in
-   * store-core. If the changes were compacted before they could be kept, a whole backup is made
-   * instead, and the revisions in between are missing. So let the history last for longer than
-   * {@code interval}.
+   * Also archives the changes since the last run every {@code interval} (incremental backups). This
+   * limits the data lost with a cluster, and allows a point-in-time restore at any revision since
+   * the oldest of the {@code keepLast} newest backups; see {@code BackupArchive} in store-core. If
+   * the changes were compacted before they could be archived, a full backup is made instead, and
+   * the revisions in between are missing. So keep the history for longer than {@code interval}.
    */
   public BackupSchedule changesEvery(Duration interval) {
     return new BackupSchedule(

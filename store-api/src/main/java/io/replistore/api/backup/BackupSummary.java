@@ -3,7 +3,7 @@ package io.replistore.api.backup;
 import io.replistore.api.Revision;
 
 /**
- * What is in a backup.
+ * A summary of the content of a backup.
  *
  * <pre>{@code
  * BackupSummary summary = store.maintenance().backup(file).summary();
@@ -11,9 +11,9 @@ import io.replistore.api.Revision;
  * }</pre>
  *
  * @param header where and when it was made
- * @param keys how many keys exist at its revision
- * @param versions how many versions of keys it holds, including earlier ones and deletes
- * @param leases how many leases exist at its revision
+ * @param keys the number of keys that exist at its revision
+ * @param versions the number of key versions that it holds, including earlier ones and deletes
+ * @param leases the number of leases that exist at its revision
  * @param bytes the size of the backup itself
  * @param digest the SHA-256 digest at its end, as 64 hexadecimal digits. Two files with the same
  *     digest are copies of one backup

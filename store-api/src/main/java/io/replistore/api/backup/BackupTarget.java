@@ -6,39 +6,39 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Where scheduled backups are kept: a folder, or whatever stores files by their names. {@code
- * BackupFolder} in store-core is the one for folders; docs/operations/backup.md shows one for a
- * store of objects.
+ * The destination of scheduled backups: a directory, an object store, or anything else that stores
+ * files by name. {@code BackupFolder} in store-core is the implementation for directories;
+ * docs/operations/backup.md shows one for an object store.
  *
- * <p>One thread at a time calls it, which may be blocked. If it throws, the backup has failed, and
- * is tried again later.
+ * <p>It is called by one thread at a time, and may block. If it throws, the backup has failed, and
+ * is retried later.
  */
 public interface BackupTarget {
-  /** The names of all files that are complete, in any order. Others than backups do no harm. */
+  /** The names of all complete files, in any order. Files that are not backups may be included. */
   List<String> list() throws IOException;
 
   /**
-   * Writes the file {@code name}. It must only be listed when {@code content} has returned, and
-   * everything is as safe as it will be. If anything throws, it must not be listed, and a file that
-   * had this name before must stay.
+   * Writes the file {@code name} atomically. It must only be listed after {@code content} has
+   * returned and the data is durable. If anything throws, it must not be listed, and an existing
+   * file with this name must be left intact.
    *
    * @param name letters, digits and the characters {@code . - _} only
    */
   void write(String name, Content content) throws IOException;
 
-  /** Reads the file {@code name}. The stream will be closed. */
+  /** Opens the file {@code name} for reading. The caller closes the stream. */
   InputStream read(String name) throws IOException;
 
   /**
-   * Deletes the file {@code name}, if it is there. If this throws, a new backup counts all the
-   * same, and the next one tries again.
+   * Deletes the file {@code name}, if it exists. If this throws, the new backup still counts as
+   * successful, and the next one retries the deletion.
    */
   void delete(String name) throws IOException;
 
-  /** What goes into a file. */
+  /** The content of a file. */
   @FunctionalInterface
   interface Content {
-    /** Writes all of it to {@code out}, and does not close that. */
+    /** Writes the whole content to {@code out}, without closing it. */
     void writeTo(OutputStream out) throws IOException;
   }
 }

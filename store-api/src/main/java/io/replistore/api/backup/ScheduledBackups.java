@@ -1,11 +1,12 @@
 package io.replistore.api.backup;
 
 /**
- * Backups that a store makes by itself, while this member leads. Closing it ends them; one that is
- * being written is given up. They also end when the store is closed.
+ * A handle for the backups that a store makes automatically while this member is the leader.
+ * Closing it stops them, and aborts one that is in progress. They also stop when the store is
+ * closed.
  */
 public interface ScheduledBackups extends AutoCloseable {
-  /** How they are going, as far as this member knows. */
+  /** The status of the backups, as far as this member knows. */
   BackupStatus status();
 
   @Override

@@ -1,4 +1,4 @@
-/** Backups: what they hold, how they are made, and what comes back from them. */
+/** Backups: their content, options, schedules and restore options. */
 @NullMarked
 package io.replistore.api.backup;
 

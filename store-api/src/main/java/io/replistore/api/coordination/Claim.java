@@ -10,13 +10,13 @@ import io.replistore.api.kv.Op;
 import java.util.List;
 
 /**
- * An item of a queue that a consumer is working on. Until the claim is completed or released, no
- * other consumer gets the item. The claim is held with the session of the consumer (see {@link
- * Fenced}): if the session ends, the item becomes available to others, and {@link #complete} is
- * refused.
+ * A queue item that a consumer is working on. Until the claim is completed or released, no other
+ * consumer receives the item. The claim is held with the session of the consumer (see
+ * {@link Fenced}): if the session ends, the item becomes available to other consumers, and
+ * {@link #complete} is rejected.
  *
- * <p>If the work for an item consists of changes in the store, make them in the same transaction
- * that completes the item. Then they are made exactly once:
+ * <p>If the work for an item consists of writes to the store, make them in the transaction that
+ * completes the item. They are then applied exactly once:
  *
  * <pre>{@code
  * boolean done = store.txn()
@@ -27,9 +27,8 @@ import java.util.List;
  *     .succeeded(); // false: the claim was lost, and another consumer may have the item
  * }</pre>
  *
- * <p>Closing a claim that is not completed makes the item available again. So in a {@code try}
- * statement with the claim as its resource, an exception returns the item to the queue. Safe for
- * use by many threads.
+ * <p>Closing a claim that is not completed makes the item available again. So with
+ * try-with-resources, an exception returns the item to the queue. Thread-safe.
  */
 public interface Claim extends Fenced, AutoCloseable {
   /** The value of the item. */
@@ -40,17 +39,17 @@ public interface Claim extends Fenced, AutoCloseable {
     return value().utf8();
   }
 
-  /** The revision in which the item was added to the queue. */
+  /** The revision at which the item was added to the queue. */
   Revision added();
 
   /**
-   * Removes the item permanently. If the answer of the store is lost, the history of the store is
-   * searched for the outcome. Completing a claim twice does nothing.
+   * Removes the item permanently. If the response is lost, the outcome is looked up in the history
+   * of the store. Completing a claim twice does nothing.
    *
    * @throws HoldLostException if the claim is no longer held; nothing has changed
    * @throws UnavailableException if the store could not be reached; the item was not removed
-   * @throws IndeterminateException if it is not known whether the item was removed; calling again
-   *     finds this out, as long as the history is not compacted
+   * @throws IndeterminateException if it is not known whether the item was removed; a retry
+   *     determines this, as long as the history is not compacted
    * @throws StoreClosedException if the store is closed
    */
   void complete();
@@ -62,11 +61,10 @@ public interface Claim extends Fenced, AutoCloseable {
   List<Op> completion();
 
   /**
-   * Returns the item to its former place in the queue. {@link #isHeld} is false as soon as this is
-   * called. Blocks for one change, at most for two seconds, and throws nothing: if the store cannot
-   * be reached, the release is repeated in the background until it succeeds or the session ends,
-   * and the end of the session releases the item too. Does nothing if the claim was completed or
-   * lost.
+   * Returns the item to its former position in the queue. {@link #isHeld} is false as soon as this
+   * is called. Blocks for one write, at most for two seconds, and never throws: if the store cannot
+   * be reached, the release is retried in the background until it succeeds or the session ends,
+   * which also releases the item. Does nothing if the claim was completed or lost.
    */
   void release();
 

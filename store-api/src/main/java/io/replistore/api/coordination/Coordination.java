@@ -23,29 +23,29 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Sessions.</b> A lock, or anything else that one process holds, is held with a session: a
  * lease that the store keeps alive for this process. Recipes that are created here use the default
- * session, which has the options {@link SessionOptions#DEFAULT}. It is opened when it is first
- * needed and closed with the store; if it is lost, the next use opens a new one. To choose another
- * time to live, or to release everything that is held at once, open a {@link Session} of your own,
- * which offers the same recipes.
+ * session, which has the options {@link SessionOptions#DEFAULT}. It is opened on first use and
+ * closed with the store; if it is lost, the next use opens a new one. To choose another TTL, or to
+ * release everything that is held at once, open your own {@link Session}, which offers the same
+ * recipes.
  *
- * <p><b>Names and keys.</b> A recipe is identified by its kind and its name, which can be any text
- * that is not empty. Its keys begin with {@code /coordination/KIND/NAME/}, where slashes and
- * percent signs in the name are written as {@code %2F} and {@code %25}. So recipes with different
- * names or kinds never share a key, not even if one name is the beginning of another. Each recipe
- * documents its keys; where etcd's concurrency package has the same recipe, they have the same
- * layout. Applications may read and watch these keys, but must not change them. There is one
- * exception: deleting the key of a holder takes away what it holds.
+ * <p><b>Names and keys.</b> A recipe is identified by its kind and its name, which can be any
+ * non-empty string. Its keys begin with {@code /coordination/KIND/NAME/}, where slashes and percent
+ * signs in the name are escaped as {@code %2F} and {@code %25}. So recipes with different names or
+ * kinds never share a key, not even if one name is a prefix of another. Each recipe documents its
+ * keys; where etcd's concurrency package has the same recipe, they have the same layout.
+ * Applications may read and watch these keys, but must not modify them. There is one exception:
+ * deleting the key of a holder revokes what it holds.
  *
  * <p><b>Scopes.</b> In a {@link io.replistore.api.ReplicatedStore#namespace namespace} the keys of
  * recipes belong to the namespace, so the same name means a different recipe in each namespace. The
- * default session is that of the whole store. In a {@link
- * io.replistore.api.ReplicatedStore#readOnly read-only} store, opening a session and every call
- * that would change something throw {@link NotPermittedException}.
+ * default session is that of the whole store. In a
+ * {@link io.replistore.api.ReplicatedStore#readOnly read-only} store, opening a session and every
+ * call that would write throw {@link NotPermittedException}.
  *
  * <p>This object and the recipes cost nothing to create or to keep; only holding and waiting do.
- * Everything here is safe for use by many threads unless documented otherwise, and ends when the
- * store is closed. Calls that wait may be made in a listener too, but not in a store in memory with
- * a manual clock: there they would wait for the very thread that they block.
+ * Everything here is thread-safe unless documented otherwise, and ends when the store is closed.
+ * Calls that wait may be made from a listener, except in an in-memory store with a manual clock,
+ * where they would deadlock: they wait for the thread that they block.
  *
  * <pre>{@code
  * try (Session session = store.coordination().openSession()) { ... }
@@ -60,11 +60,11 @@ public interface Coordination extends SessionRecipes {
   }
 
   /**
-   * Opens a session, which the caller has to close. Blocks until its lease is granted, at most for
+   * Opens a session, which the caller must close. Blocks until its lease is granted, at most for
    * the store's request timeout. If this throws although the lease was granted, the lease is not
-   * renewed and expires by itself.
+   * renewed and expires.
    *
-   * @throws InvalidDurationException if the time to live is not positive or too long
+   * @throws InvalidDurationException if the TTL is not positive or too long
    * @throws NotPermittedException if the store is read-only
    * @throws NoSpaceException if the store is full
    * @throws UnavailableException if the store cannot be reached, or the thread was interrupted
@@ -79,36 +79,36 @@ public interface Coordination extends SessionRecipes {
 
   /**
    * The keys that begin with {@code prefix}, with keys and values of the application's own types;
-   * see {@link KeySpace}. It works directly on these keys, and has none below {@code
-   * /coordination/}.
+   * see {@link KeySpace}. It works directly on these keys, and has none under
+   * {@code /coordination/}.
    *
    * @param prefix may be empty, for all keys
    */
   <K, V> KeySpace<K, V> keySpace(Bytes prefix, Codec<K> keys, Codec<V> values);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #keySpace(Bytes, Codec, Codec)}. */
+  /** As {@link #keySpace(Bytes, Codec, Codec)}, for the UTF-8 encoding of {@code prefix}. */
   default <K, V> KeySpace<K, V> keySpace(String prefix, Codec<K> keys, Codec<V> values) {
     return keySpace(Bytes.utf8(prefix), keys, values);
   }
 
   /**
-   * The configuration in the keys that begin with {@code prefix}, as {@code reader} creates it from
-   * their values; see {@link ConfigView}. The configuration is read from the data of this member
-   * before this returns. The caller has to close the view. Like a key space it works directly on
-   * these keys, and has none below {@code /coordination/}.
+   * The configuration that {@code reader} creates from the keys that begin with {@code prefix}; see
+   * {@link ConfigView}. It is read from the local data of this member before this returns. The
+   * caller must close the view. Like a key space it works directly on these keys, and has none
+   * under {@code /coordination/}.
    *
    * @throws InvalidArgumentException if {@code prefix} is empty
    * @throws StoreClosedException if the store is closed
    */
   <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #config(Bytes, ConfigReader)}. */
+  /** As {@link #config(Bytes, ConfigReader)}, for the UTF-8 encoding of {@code prefix}. */
   default <T> ConfigView<T> config(String prefix, ConfigReader<T> reader) {
     return config(Bytes.utf8(prefix), reader);
   }
 
   /**
-   * The registry of services with that name; see {@link ServiceRegistry}.
+   * The service registry with that name; see {@link ServiceRegistry}.
    *
    * @throws InvalidArgumentException if {@code name} is empty
    */

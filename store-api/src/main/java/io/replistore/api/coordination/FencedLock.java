@@ -13,23 +13,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A lock for all members and threads that use the store. At each revision of the store it has at
- * most one holder. {@link Fenced} explains what this guarantees and what it cannot guarantee.
+ * A distributed lock for all members and threads that use the store. At each revision of the store
+ * it has at most one holder. See {@link Fenced} for its guarantees and their limits.
  *
- * <p><b>Fair.</b> Calls get the lock in the order in which they asked for it. {@link #tryLock}
- * takes it only if nobody holds it or waits for it. All calls of a process that wait share one
- * watcher, which follows the queue, and a release wakes only the call whose turn it is. A call
- * leaves the queue when its session ends, its timeout is over, or its thread is interrupted, and
- * the calls behind it move up.
+ * <p><b>Fair.</b> The lock is granted in FIFO order. {@link #tryLock} acquires it only if it has no
+ * holder and no waiters. All waiters of a process share one watcher on the queue, and a release
+ * wakes only the next waiter. A waiter leaves the queue when its session ends, its timeout expires,
+ * or its thread is interrupted.
  *
  * <p><b>Not reentrant.</b> The lock belongs to a {@link HeldLock}, not to a thread. So another
- * thread can release it, and a thread that holds the lock and asks for it again waits in vain until
- * the timeout. Counting acquisitions for each thread would be useless for virtual threads and
- * callbacks.
+ * thread can release it, and a thread that holds the lock and requests it again blocks until the
+ * timeout. Per-thread hold counts would be useless for virtual threads and callbacks.
  *
- * <p><b>Keys.</b> {@code /coordination/lock/NAME/LEASE-NUMBER}, with an empty value, on the lease
- * of the session. The holder is the one whose key was created first. This is the layout of a mutex
- * in etcd's concurrency package with the prefix {@code /coordination/lock/NAME}.
+ * <p><b>Keys.</b> {@code /coordination/lock/NAME/LEASE-NUMBER}, with an empty value, attached to
+ * the lease of the session. The key that was created first is the holder's. This is the layout of a
+ * mutex in etcd's concurrency package with the prefix {@code /coordination/lock/NAME}.
  *
  * <pre>{@code
  * FencedLock lock = store.coordination().lock("jobs/nightly");
@@ -43,30 +41,31 @@ public interface FencedLock {
   String name();
 
   /**
-   * Waits until it gets the lock, at most for {@code timeout}, and for up to two seconds more if
-   * the store does not answer; a store without a leader is waited for as well. If this throws, the
-   * lock is not held, and the call leaves the queue; if the store cannot be reached for that, this
-   * is done as soon as it can be. If the thread is interrupted while it waits, this throws {@link
-   * UnavailableException}, unless the lock was acquired at that very moment; then it is returned.
-   * In both cases the interrupt flag stays set.
+   * Acquires the lock, waiting at most for {@code timeout}, and for up to two seconds more if the
+   * store does not respond. It keeps waiting while there is no leader. If this throws, the lock is
+   * not held, and the call leaves the queue, immediately or as soon as the store can be reached. If
+   * the thread is interrupted while it waits, this throws {@link UnavailableException}, unless the
+   * lock was acquired at that very moment; then it is returned. In both cases the interrupt flag
+   * stays set.
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a year
-   * @throws AcquireTimeoutException if others held the lock until the timeout ended
-   * @throws NoLeaderException if the timeout ended while there was no leader, so that nobody knows
-   *     whether the lock is free
+   * @throws AcquireTimeoutException if the lock was held elsewhere until the timeout expired
+   * @throws NoLeaderException if the timeout expired while there was no leader, so that it is not
+   *     known whether the lock is free
    * @throws SessionLostException if the session has ended, before or during the wait
    * @throws NotPermittedException if the store is read-only
    * @throws NoSpaceException if the store is full
-   * @throws OverloadedException if the session already has 10,000 locks and the like that are held
-   *     or waited for
-   * @throws UnavailableException if the store did not answer in time, or the thread was interrupted
+   * @throws OverloadedException if the session already holds or waits for 10,000 locks and similar
+   *     resources
+   * @throws UnavailableException if the store did not respond in time, or the thread was
+   *     interrupted
    * @throws StoreClosedException if the store is closed
    */
   HeldLock lock(Duration timeout);
 
   /**
-   * Takes the lock if nobody holds it or waits for it. Otherwise this returns empty, and nothing
-   * has changed. Blocks for one change, and throws the same exceptions as {@link #lock}.
+   * Acquires the lock if it has no holder and no waiters. Otherwise this returns empty, and nothing
+   * has changed. Blocks for one write, and throws the same exceptions as {@link #lock}.
    */
   Optional<HeldLock> tryLock();
 }

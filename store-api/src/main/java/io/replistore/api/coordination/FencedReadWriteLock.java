@@ -2,12 +2,12 @@ package io.replistore.api.coordination;
 
 /**
  * A lock that can be held by many readers, or by one writer. Readers and writers wait in one queue:
- * a reader waits for all writers before it, and a writer waits for everybody before it. So neither
- * can starve the other. Both locks behave as documented for {@link FencedLock}, with one
- * difference: {@link FencedLock#tryLock} of the read lock succeeds if no writer holds it or waits
- * for it.
+ * a reader waits for all writers ahead of it, and a writer waits for all readers and writers ahead
+ * of it. So neither can starve the other. Both locks behave as documented for {@link FencedLock},
+ * with one difference: {@link FencedLock#tryLock} of the read lock succeeds if no writer holds it
+ * or waits for it.
  *
- * <p>A read lock cannot be upgraded to a write lock: release it before asking for the other.
+ * <p>A read lock cannot be upgraded: release it before requesting the write lock.
  *
  * <p><b>Keys.</b> {@code /coordination/rwlock/NAME/read/LEASE-NUMBER} and {@code .../write/...}, as
  * in etcd's recipes.

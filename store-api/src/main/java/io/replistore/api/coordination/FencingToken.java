@@ -1,14 +1,13 @@
 package io.replistore.api.coordination;
 
 /**
- * A number by which other systems can recognize and refuse a former holder of a lock. Each later
- * holder has a larger one. Send it along with every request to such a system; the system has to
- * remember the largest token that it has seen, and to refuse requests with a smaller one. The token
- * is the revision in which the holder joined the queue. Comparing tokens of different locks has no
- * meaning.
+ * A number that lets other systems detect and reject a former holder of a lock. Each later holder
+ * has a larger one. Send it with every request to such a system, which must remember the largest
+ * token that it has seen and reject requests with a smaller one. The token is the revision at which
+ * the holder joined the queue. Tokens of different locks are not comparable.
  *
  * <pre>{@code
- * printer.print(page, held.token().value()); // the printer refuses a token below the largest
+ * printer.print(page, held.token().value()); // the printer rejects stale tokens
  * }</pre>
  *
  * @param value positive; strictly increasing from holder to holder

@@ -2,8 +2,7 @@ package io.replistore.api.coordination;
 
 /**
  * A lock that is held until this object is closed, or until it is lost with its session. It belongs
- * to whoever has this object, not to a thread. {@link Fenced} explains what this guarantees and
- * what it cannot guarantee.
+ * to this object, not to a thread. See {@link Fenced} for its guarantees and their limits.
  *
  * <pre>{@code
  * try (HeldLock held = lock.lock(Duration.ofSeconds(5))) {
@@ -16,10 +15,10 @@ public interface HeldLock extends Fenced, AutoCloseable {
   String name();
 
   /**
-   * Releases the lock. {@link #isHeld} is false as soon as this is called. Blocks for one change,
-   * at most for two seconds, and throws nothing: if the store cannot be reached, the release is
-   * repeated in the background until it succeeds or the session ends, and the end of the session
-   * releases the lock too. Does nothing if the lock was already released or lost.
+   * Releases the lock. {@link #isHeld} is false as soon as this is called. Blocks for one write, at
+   * most for two seconds, and never throws: if the store cannot be reached, the release is retried
+   * in the background until it succeeds or the session ends, which also releases the lock. Does
+   * nothing if the lock was already released or lost.
    */
   @Override
   void close();

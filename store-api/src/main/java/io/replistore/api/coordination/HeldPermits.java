@@ -12,10 +12,10 @@ public interface HeldPermits extends Fenced, AutoCloseable {
   /** The name of the semaphore. */
   String name();
 
-  /** How many permits are held. */
+  /** The number of permits held. */
   int permits();
 
-  /** Releases all of them, under the contract of {@link HeldLock#close}. */
+  /** Releases all the permits; the contract of {@link HeldLock#close} applies. */
   @Override
   void close();
 }

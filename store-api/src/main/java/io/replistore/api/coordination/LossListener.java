@@ -1,18 +1,18 @@
 package io.replistore.api.coordination;
 
 /**
- * Is called when a session has ended, or when something that was held is lost.
+ * Is notified when a session has ended, or when a held resource is lost.
  *
  * <ul>
- *   <li>What is reported: the first reason, exactly once; immediately if the loss came before the
+ *   <li>Notification: the first reason, exactly once; immediately if the loss occurred before the
  *       listener was added. {@code isAlive} and {@code isHeld} already return false when the
  *       listener is called.
- *   <li>Thread: one that the store has for listeners. (In memory with a manual clock: the thread
- *       whose call caused or noticed the loss, before that call returns.)
+ *   <li>Thread: one of the store's listener threads. (In an in-memory store with a manual clock:
+ *       the thread whose call caused or detected the loss, before that call returns.)
  *   <li>Order: several listeners are called in no particular order.
- *   <li>Blocking: allowed, and so are calling the store and closing locks, sessions and the like.
- *       It delays nobody else.
- *   <li>An exception is logged and changes nothing.
+ *   <li>Blocking: allowed, and so are calling the store and closing locks, sessions and similar
+ *       resources. It delays nothing else.
+ *   <li>Exceptions: logged and otherwise ignored.
  * </ul>
  *
  * <pre>{@code
@@ -21,6 +21,6 @@ package io.replistore.api.coordination;
  */
 @FunctionalInterface
 public interface LossListener {
-  /** The session has ended, or what was held is lost, because of {@code reason}. */
+  /** Called when the session has ended, or the held resource is lost. */
   void onLost(LossReason reason);
 }

@@ -1,6 +1,6 @@
 package io.replistore.api.coordination;
 
-/** Why a session has ended, or why something that was held with it is lost. */
+/** Why a session has ended, or why a resource that was held with it is lost. */
 public enum LossReason {
   /**
    * The store has confirmed that the lease of the session no longer exists: it was not renewed in
@@ -9,8 +9,8 @@ public enum LossReason {
   EXPIRED,
 
   /**
-   * By the clock of this process, no renewal was acknowledged within the time to live. It is not
-   * known whether the lease still exists, so the session counts as lost, and stays lost.
+   * By the clock of this process, no renewal was acknowledged within the TTL. It is not known
+   * whether the lease still exists, so the session counts as permanently lost.
    */
   UNCONFIRMED,
 
@@ -21,7 +21,7 @@ public enum LossReason {
   STORE_CLOSED,
 
   /**
-   * The key by which it was held is gone: its lease has ended, or somebody has deleted it. This is
+   * The holder's key is gone: its lease expired or was revoked, or the key was deleted. This is
    * reported as soon as this member has applied the deletion.
    */
   DELETED

@@ -7,30 +7,30 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 
 /**
- * A source of unique numbers, beginning with 1. No number is ever returned twice, on any member,
- * even after a crash.
+ * A source of unique numbers, starting at 1. No number is ever returned twice, on any member, even
+ * after a crash.
  *
  * <p>Numbers are reserved in the store in blocks ({@link SequenceOptions#blockSize}), so most calls
- * of {@link #next} return without asking the store. Therefore numbers ascend only on one member:
- * several members use different blocks at the same time. There are also gaps, because the rest of a
- * block is lost when its process ends, and a whole block if the store's answer is lost.
+ * of {@link #next} need no request. Therefore numbers are monotonic only within one member: several
+ * members use different blocks at the same time. There are also gaps, because the rest of a block
+ * is lost when its process ends, and a whole block if a response is lost.
  *
- * <p><b>Errors.</b> After any exception the call can safely be repeated: numbers may have been
- * skipped, but none is returned twice. Calls throw {@link UnavailableException} or {@link
- * io.replistore.api.error.IndeterminateException} if no block could be reserved, {@link
- * ContendedException} if other members reserved one during every attempt, {@link
- * StoreClosedException} if the store is closed, {@link NotPermittedException} on a read-only view,
- * {@link ArithmeticException} if there are no more numbers in the range of {@code long}, and {@link
- * InvalidArgumentException} if the key holds a value that is not a number.
+ * <p><b>Errors.</b> After any exception the call is safe to retry: numbers may have been skipped,
+ * but none is returned twice. Calls throw {@link UnavailableException} or
+ * {@link io.replistore.api.error.IndeterminateException} if no block could be reserved,
+ * {@link ContendedException} if other members reserved one during every attempt,
+ * {@link StoreClosedException} if the store is closed, {@link NotPermittedException} on a read-only
+ * view, {@link ArithmeticException} if the range of {@code long} is exhausted, and
+ * {@link InvalidArgumentException} if the key holds a value that is not a number.
  *
- * <p><b>Threads.</b> Safe for use by many threads; while one reserves a block, the others wait for
- * it. A thread that is interrupted while it waits gets an {@code UnavailableException}, and its
+ * <p><b>Threads.</b> Thread-safe; while one thread reserves a block, the other threads wait for it.
+ * A thread that is interrupted while it waits gets an {@code UnavailableException}, and its
  * interrupt flag stays set.
  *
- * <p><b>The key</b> is {@code /coordination/sequence/NAME/value}, and holds the last number that
- * was reserved, as text. Deleting it makes the numbers begin with 1 again. To begin with another
- * number, put the number before it there before the first use. Put a higher one there, too, after
- * an older backup was restored: otherwise the numbers that were reserved since come again.
+ * <p><b>Keys.</b> {@code /coordination/sequence/NAME/value} holds the last reserved number, as
+ * text. Deleting it restarts the sequence at 1. To start at N, put N - 1 there before the first
+ * use. After restoring an older backup, put a higher number there too: otherwise the numbers that
+ * were reserved since the backup are issued again.
  *
  * <pre>{@code
  * Sequence orders = store.coordination().sequence("orders");
@@ -42,8 +42,8 @@ public interface Sequence {
   long next();
 
   /**
-   * Reserves consecutive unique numbers. This always asks the store, and does not use up the block
-   * of {@link #next}.
+   * Reserves consecutive unique numbers. This always makes a request, and does not use the block of
+   * {@link #next}.
    *
    * @param count how many numbers; 1 to {@link SequenceOptions#BLOCK_SIZE_MAX}
    * @throws InvalidArgumentException if {@code count} is not within its bounds

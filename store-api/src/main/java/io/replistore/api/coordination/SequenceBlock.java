@@ -3,13 +3,13 @@ package io.replistore.api.coordination;
 import java.util.stream.LongStream;
 
 /**
- * Consecutive numbers.
+ * A block of consecutive numbers reserved from a {@link Sequence}.
  *
  * @param first the lowest number, inclusive
  * @param last the highest number, inclusive
  */
 public record SequenceBlock(long first, long last) {
-  /** How many there are. */
+  /** The size of the block. */
   public long size() {
     return last - first + 1;
   }

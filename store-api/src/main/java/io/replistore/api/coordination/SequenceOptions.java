@@ -3,7 +3,7 @@ package io.replistore.api.coordination;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * How a {@link Sequence} reserves its numbers.
+ * Options for a {@link Sequence}.
  *
  * <pre>{@code
  * store.coordination().sequence("orders", o -> o.blockSize(1_000));
@@ -13,14 +13,14 @@ import io.replistore.api.error.InvalidArgumentException;
  *     a process ends; 1 to {@link #BLOCK_SIZE_MAX}, by default 100
  */
 public record SequenceOptions(int blockSize) {
-  /** The largest block. */
+  /** The maximum block size. */
   public static final int BLOCK_SIZE_MAX = 1_000_000;
 
   /** Reserves 100 numbers at a time. */
   public static final SequenceOptions DEFAULT = new SequenceOptions(100);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if {@code blockSize} is not within its bounds
    */

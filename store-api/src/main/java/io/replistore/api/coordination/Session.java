@@ -6,24 +6,23 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A lease that is renewed automatically until the session is closed. Locks and everything else that
- * is held with a session are released when it ends. It also ends if this process dies, or cannot
- * renew the lease within its time to live.
+ * A lease that is renewed automatically until the session is closed. Locks and all other resources
+ * that are held with a session are released when it ends. It also ends if this process dies, or
+ * cannot renew the lease within its TTL.
  *
- * <p><b>What is guaranteed.</b> The lease is renewed about three times within its time to live.
- * When it has ended, or may have ended, listeners are called exactly once ({@link #onLost}), and
- * the session stays lost. {@link #isAlive} returns false no later than one time to live after the
- * last acknowledged renewal was <em>sent</em>. The leader only begins to count when it receives the
- * renewal, so {@code isAlive} is false before the lease can end.
+ * <p><b>Guarantees.</b> The lease is renewed about three times per TTL. When it has ended, or may
+ * have ended, listeners are called exactly once ({@link #onLost}), and the session stays lost.
+ * {@link #isAlive} returns false no later than one TTL after the last acknowledged renewal was
+ * <em>sent</em>. The leader only starts counting when it receives the renewal, so {@code isAlive}
+ * is false before the lease can expire.
  *
- * <p><b>What cannot be guaranteed.</b> A process may be paused directly after {@code isAlive} has
- * returned true, and continue when the session has already ended. Its changes to the store are then
- * refused if they have a {@link Fenced#guard} as a condition. Changes in other systems are not,
- * unless these systems check a {@link FencingToken}.
+ * <p><b>Limits.</b> A process may be paused directly after {@code isAlive} has returned true, and
+ * resume when the session has already ended. Its writes to the store are then rejected if they have
+ * a {@link Fenced#guard} as a condition. Writes to other systems are not, unless these systems
+ * check a {@link FencingToken}.
  *
- * <p>Safe for use by many threads. A session is not garbage collected while it is open: close it,
- * or the store. To simulate the loss of a session in a test, call {@code
- * store.leases().revoke(session.lease())}.
+ * <p>Thread-safe. A session is not garbage collected while it is open: close it, or the store. To
+ * simulate the loss of a session in a test, call {@code store.leases().revoke(session.lease())}.
  *
  * <pre>{@code
  * try (Session session = store.coordination().openSession(o -> o.ttl(Duration.ofSeconds(5)))) {
@@ -36,11 +35,11 @@ public interface Session extends SessionRecipes, AutoCloseable {
   /** The lease of the session. Keys that are put with it are deleted when the session ends. */
   LeaseId lease();
 
-  /** The time to live that the store has granted. */
+  /** The TTL that the store has granted. */
   Duration ttl();
 
   /**
-   * Whether the lease certainly still exists, judged by the clock of this process. Never blocks.
+   * Whether the lease definitely still exists, judged by the clock of this process. Never blocks.
    * Once false, it stays false.
    */
   boolean isAlive();
@@ -55,10 +54,10 @@ public interface Session extends SessionRecipes, AutoCloseable {
   Subscription onLost(LossListener listener);
 
   /**
-   * Ends the session and revokes its lease. This deletes all its keys in one revision, so others
-   * need not wait for them to expire. Blocks for at most two seconds, and throws nothing: if the
-   * store cannot be reached, the lease is no longer renewed, and ends when its time to live is
-   * over. Does nothing if the session was already closed or lost.
+   * Ends the session and revokes its lease. This deletes all its keys in one revision, so other
+   * clients need not wait for them to expire. Blocks for at most two seconds, and never throws: if
+   * the store cannot be reached, the lease is no longer renewed, and expires after its TTL. Does
+   * nothing if the session was already closed or lost.
    */
   @Override
   void close();

@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How to open a session.
+ * Options for a session.
  *
  * <pre>{@code
  * store.coordination().openSession(o -> o.ttl(Duration.ofSeconds(5)));
  * }</pre>
  *
- * @param ttl how long the lease of the session lives without a renewal. What a process holds
- *     becomes available to others this long after it has died, or has been paused or cut off. A
- *     shorter time than {@link io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that
+ * @param ttl the TTL of the session's lease. What a process holds becomes available to other
+ *     processes this long after it has died, or has been paused or partitioned. A TTL below
+ *     {@link io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that minimum
  */
 public record SessionOptions(Duration ttl) {
-  /** A time to live of 15 seconds. */
+  /** A TTL of 15 seconds. */
   public static final SessionOptions DEFAULT = new SessionOptions(Duration.ofSeconds(15));
 
-  /** Makes options. */
+  /** Checks that {@code ttl} is not null. */
   public SessionOptions {
     Objects.requireNonNull(ttl, "ttl");
   }
 
-  /** Sets how long the lease lives without a renewal. */
+  /** Sets the TTL: how long the lease lives without a renewal. */
   public SessionOptions ttl(Duration ttl) {
     return new SessionOptions(ttl);
   }

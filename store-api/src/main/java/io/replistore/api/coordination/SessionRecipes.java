@@ -4,8 +4,9 @@ import io.replistore.api.error.InvalidArgumentException;
 import java.util.function.UnaryOperator;
 
 /**
- * The recipes in which a process holds something, or takes part, as long as a session exists. Those
- * of {@link Coordination} use the default session, and those of a {@link Session} that one.
+ * The recipes that depend on a session: a process holds a resource, or participates, only as long
+ * as the session exists. The recipes of {@link Coordination} use the default session, and those of
+ * a {@link Session} use that session.
  */
 public interface SessionRecipes {
   /**
@@ -25,7 +26,7 @@ public interface SessionRecipes {
   /**
    * The semaphore with that name; see {@link FencedSemaphore}.
    *
-   * @param permits how many permits there are; must be the same wherever the semaphore is used
+   * @param permits the total number of permits; must be the same wherever the semaphore is used
    * @throws InvalidArgumentException if {@code name} is empty, or {@code permits} is not positive
    */
   FencedSemaphore semaphore(String name, int permits);

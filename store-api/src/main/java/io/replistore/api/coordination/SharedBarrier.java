@@ -8,17 +8,17 @@ import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
 
 /**
- * Makes callers wait until somebody releases all of them at once. The barrier is held as long as
- * its key exists, even if the process that holds it has died. Any member may release it.
+ * Blocks callers until it is released, and then lets all of them continue. The barrier is held as
+ * long as its key exists, even if the process that holds it has died. Any member may release it.
  *
- * <p><b>Threads.</b> Safe for use by many threads. Calls except {@link #await} block for one
- * request, at most for the store's request timeout. All calls throw {@link UnavailableException} if
- * the store could not be reached and nothing has changed, and {@link StoreClosedException} if it is
- * closed. {@link #hold} and {@link #release} throw {@link NotPermittedException} on a read-only
- * view.
+ * <p><b>Threads.</b> Thread-safe. Calls except {@link #await} block for one request, at most for
+ * the store's request timeout. All calls throw {@link UnavailableException} if the store could not
+ * be reached and nothing has changed, and {@link StoreClosedException} if it is closed.
+ * {@link #hold} and {@link #release} throw {@link NotPermittedException} on a read-only view.
  *
- * <p>The semantics are those of etcd's barrier recipe. <b>The key</b> is {@code
- * /coordination/barrier/NAME/held}; it has no lease.
+ * <p>The semantics are those of etcd's barrier recipe.
+ *
+ * <p><b>Keys.</b> {@code /coordination/barrier/NAME/held}, without a lease.
  *
  * <pre>{@code
  * SharedBarrier migration = store.coordination().barrier("migration");
@@ -40,8 +40,8 @@ public interface SharedBarrier {
    * Releases the barrier, so that all waiting callers continue. It does not matter who holds it.
    *
    * @return false if it was not held
-   * @throws IndeterminateException if it is not known whether it was released. Calling again does
-   *     no harm, unless somebody has held the barrier again in the meantime
+   * @throws IndeterminateException if it is not known whether it was released. A retry is safe,
+   *     unless another caller has held the barrier again in the meantime
    */
   boolean release();
 
@@ -49,10 +49,10 @@ public interface SharedBarrier {
   boolean isHeld();
 
   /**
-   * Waits until the barrier is released; returns at once if it is not held. This needs a leader to
-   * begin and to end in vain, but not while it waits. It returns after a release even if the
-   * barrier is held again immediately. If there is no leader by then, or the thread is interrupted,
-   * this throws {@link UnavailableException}; the interrupt flag stays set.
+   * Waits until the barrier is released; returns immediately if it is not held. It returns after a
+   * release even if the barrier is held again immediately. A leader is needed to start waiting and
+   * to return false after the timeout, but not in between. If there is no leader by then, or the
+   * thread is interrupted, this throws {@link UnavailableException}; the interrupt flag stays set.
    *
    * @return false if it was not released within {@code timeout}
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days

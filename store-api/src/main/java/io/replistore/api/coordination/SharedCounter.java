@@ -9,29 +9,28 @@ import io.replistore.api.error.UnavailableException;
 import java.util.function.LongUnaryOperator;
 
 /**
- * A number in the store that all members share. It is zero until it is first changed.
+ * A distributed counter that all members share. Its initial value is zero.
  *
- * <p>Reads and changes are linearizable. A change first reads the counter and then sets it, on
- * condition that nobody else has changed it in between. If somebody has, it tries again after a
- * random pause of up to about 20 ms. So the changes of one counter are made one after the other,
- * and each takes a round trip through the cluster. To create unique ids, {@link Sequence} is
- * faster.
+ * <p>Reads and updates are linearizable. An update reads the counter and then writes it with a
+ * compare-and-swap. On a conflict it retries after a random backoff of up to about 20 ms. So the
+ * updates of one counter are serialized, and each takes a round trip through the cluster. To create
+ * unique IDs, {@link Sequence} is faster.
  *
- * <p><b>Once.</b> A change is never applied twice. If the answer of the store is lost, the call
- * searches the history of the key to find out whether its change was applied. It throws {@link
- * IndeterminateException} only if it cannot find that out either, because of another timeout, an
- * interrupt, a closed store or a compacted history, or because the key does not exist yet: the very
- * first change may still be on its way.
+ * <p><b>At most once.</b> An update is never applied twice. If the response is lost, the call
+ * searches the history of the key to find out whether its update was applied. It throws
+ * {@link IndeterminateException} only if that fails too, because of another timeout, an interrupt,
+ * a closed store or a compacted history, or because the key does not exist yet: the very first
+ * update may still be in flight.
  *
- * <p><b>Threads.</b> Safe for use by many threads. Calls block for at most the store's request
- * timeout for each attempt. They throw {@link UnavailableException} if the store could not be
- * reached and nothing has changed, {@link StoreClosedException} if it is closed, {@link
- * InvalidArgumentException} if the key holds a value that is not a counter, and {@link
- * NotPermittedException} if they would change something through a read-only view.
+ * <p><b>Threads.</b> Thread-safe. Calls block for at most the store's request timeout for each
+ * attempt. They throw {@link UnavailableException} if the store could not be reached and nothing
+ * has changed, {@link StoreClosedException} if it is closed, {@link InvalidArgumentException} if
+ * the key holds a value that is not a counter, and {@link NotPermittedException} if they would
+ * write through a read-only view.
  *
- * <p><b>The key</b> is {@code /coordination/counter/NAME/value}. It holds the number as text,
- * followed by a space and a unique mark of the last change. To begin with another number than zero,
- * put it there as text without a mark. Deleting the key sets the counter to zero.
+ * <p><b>Keys.</b> {@code /coordination/counter/NAME/value} holds the number as text, followed by a
+ * space and a unique ID of the last update. To start at a number other than zero, put it there as
+ * text without an ID. Deleting the key resets the counter to zero.
  *
  * <pre>{@code
  * SharedCounter visits = store.coordination().counter("visits");
@@ -39,7 +38,7 @@ import java.util.function.LongUnaryOperator;
  * }</pre>
  */
 public interface SharedCounter {
-  /** The present value. */
+  /** The current value. */
   CounterValue get();
 
   /**
@@ -48,7 +47,7 @@ public interface SharedCounter {
    * @return the new value
    * @throws ArithmeticException if the result is outside of the range of {@code long}; nothing has
    *     changed
-   * @throws ContendedException if others were faster each time; nothing is changed
+   * @throws ContendedException if every attempt conflicted; nothing has changed
    * @throws IndeterminateException if it is not known whether it was added
    */
   default CounterValue addAndGet(long delta) {
@@ -66,13 +65,13 @@ public interface SharedCounter {
   }
 
   /**
-   * Sets the counter to the result of {@code update}, which is given the present value. The
+   * Sets the counter to the result of {@code update}, which is given the current value. The
    * function is called on the calling thread, once for each attempt, and its result should depend
    * on its argument only. If it throws, this call throws the same exception, and nothing has
-   * changed. If it returns the present value, nothing is written.
+   * changed. If it returns the current value, nothing is written.
    *
    * @return the new value
-   * @throws ContendedException if others were faster each time; nothing is changed
+   * @throws ContendedException if every attempt conflicted; nothing has changed
    * @throws IndeterminateException if it is not known whether it was set
    */
   CounterValue updateAndGet(LongUnaryOperator update);
@@ -81,8 +80,8 @@ public interface SharedCounter {
    * Sets the counter to {@code update} if its value is {@code expected}. It does not matter whether
    * it had other values in between.
    *
-   * @throws ContendedException if others changed the counter during every attempt, and its value
-   *     was still {@code expected} afterwards; this call has changed nothing
+   * @throws ContendedException if other clients wrote the counter during every attempt, and its
+   *     value was still {@code expected} afterwards; this call has changed nothing
    * @throws IndeterminateException if it is not known whether it was set
    */
   CounterSwap compareAndSet(long expected, long update);

@@ -12,22 +12,23 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * Makes callers wait until {@link #countDown} was called a given number of times. The count is set
- * once, goes down to zero and stays there. A latch cannot be reset: for another use, take another
- * name.
+ * A distributed countdown latch: callers wait until {@link #countDown} has been called a given
+ * number of times. The count is set once, goes down to zero and stays there. A latch cannot be
+ * reset; use a new name instead.
  *
- * <p>Each call of {@link #countDown} counts once. If the answer of the store is lost, the call
- * searches the history of the key to find out whether it was counted. If a process dies before it
- * has counted down, the latch stays closed, so choose a suitable timeout for {@link #await}.
+ * <p>Each call of {@link #countDown} counts once. If the response is lost, the call searches the
+ * history of the key to find out whether it was counted. If a process dies before it has counted
+ * down, the latch stays closed, so choose a suitable timeout for {@link #await}.
  *
- * <p><b>Threads.</b> Safe for use by many threads. Calls except {@link #await} block for at most
- * the store's request timeout for each attempt. All calls throw {@link UnavailableException} if the
- * store could not be reached and nothing has changed, {@link StoreClosedException} if it is closed,
- * and {@link InvalidArgumentException} if the key holds a value that is not a count. {@link
- * #trySetCount} and {@link #countDown} throw {@link NotPermittedException} on a read-only view.
+ * <p><b>Threads.</b> Thread-safe. Calls except {@link #await} block for at most the store's request
+ * timeout for each attempt. All calls throw {@link UnavailableException} if the store could not be
+ * reached and nothing has changed, {@link StoreClosedException} if it is closed, and
+ * {@link InvalidArgumentException} if the key holds a value that is not a count.
+ * {@link #trySetCount} and {@link #countDown} throw {@link NotPermittedException} on a read-only
+ * view.
  *
- * <p><b>The key</b> is {@code /coordination/latch/NAME/value}. It has no lease and stays until
- * somebody deletes it.
+ * <p><b>Keys.</b> {@code /coordination/latch/NAME/value}. It has no lease, and stays until it is
+ * deleted explicitly.
  *
  * <pre>{@code
  * SharedLatch loaded = store.coordination().latch("loaded");
@@ -52,8 +53,8 @@ public interface SharedLatch {
    *
    * @return the new count
    * @throws KeyNotFoundException if the count was not set
-   * @throws ContendedException if others changed the count during every attempt; this call has
-   *     changed nothing
+   * @throws ContendedException if other clients changed the count during every attempt; this call
+   *     has changed nothing
    * @throws IndeterminateException if it is not known whether this call was counted
    */
   long countDown();
@@ -62,9 +63,10 @@ public interface SharedLatch {
   OptionalLong count();
 
   /**
-   * Waits until the count is zero. If it was not set yet, this waits for that too. This needs a
-   * leader to begin and to end in vain, but not while it waits. If there is none by then, or the
-   * thread is interrupted, this throws {@link UnavailableException}; the interrupt flag stays set.
+   * Waits until the count is zero. If it was not set yet, this waits for that too. A leader is
+   * needed to start waiting and to return false after the timeout, but not in between. If there is
+   * no leader by then, or the thread is interrupted, this throws {@link UnavailableException}; the
+   * interrupt flag stays set.
    *
    * @return false if it did not become zero within {@code timeout}
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days

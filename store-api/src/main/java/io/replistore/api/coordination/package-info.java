@@ -1,6 +1,6 @@
 /**
- * Locks, elections, queues and other recipes by which members and threads agree on who does what.
- * They are built only on the keys, leases, transactions and watches of the store.
+ * Locks, elections, queues and other coordination recipes. They are built only on the keys, leases,
+ * transactions and watches of the store.
  */
 @NullMarked
 package io.replistore.api.coordination;

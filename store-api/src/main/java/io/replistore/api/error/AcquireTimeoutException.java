@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Others held a lock or a semaphore until the timeout was over. Nothing is held, and the call has
- * left the queue. If nobody can tell whether it was free, because there is no leader or no answer,
- * another {@link UnavailableException} says so.
+ * A lock or semaphore was held by other holders until the timeout expired. The caller holds nothing
+ * and has left the wait queue. If it is not known whether it was free, because there is no leader
+ * or no response, a different {@link UnavailableException} is thrown.
  */
 public final class AcquireTimeoutException extends UnavailableException {
   private static final long serialVersionUID = 1L;
@@ -17,7 +17,7 @@ public final class AcquireTimeoutException extends UnavailableException {
   private final @Nullable String name;
   private final transient @Nullable LeaseId holder;
 
-  /** It was not acquired within {@code timeout}. */
+  /** Reports an acquisition that did not succeed within {@code timeout}. */
   public AcquireTimeoutException(Duration timeout) {
     super("not acquired within " + timeout);
     this.timeout = timeout;
@@ -26,9 +26,9 @@ public final class AcquireTimeoutException extends UnavailableException {
   }
 
   /**
-   * It was not acquired within {@code timeout}.
+   * Reports an acquisition that did not succeed within {@code timeout}, naming the holder.
    *
-   * @param name what was asked for, such as {@code lock jobs/nightly}
+   * @param name what was requested, such as {@code lock jobs/nightly}
    * @param holder the lease of a session that held it; empty if it had just become free
    */
   public AcquireTimeoutException(Duration timeout, String name, Optional<LeaseId> holder) {
@@ -47,14 +47,14 @@ public final class AcquireTimeoutException extends UnavailableException {
     return timeout;
   }
 
-  /** What was asked for, such as {@code lock jobs/nightly}; empty if that was not told. */
+  /** What was requested, such as {@code lock jobs/nightly}; empty if it was not specified. */
   public Optional<String> name() {
     return Optional.ofNullable(name);
   }
 
   /**
-   * The lease of the session that held it when the time was over: compare it with {@link
-   * io.replistore.api.coordination.Session#lease}. Not kept by serialization.
+   * The lease of the session that held it when the timeout expired; compare it with
+   * {@link io.replistore.api.coordination.Session#lease}. Not serialized.
    */
   public Optional<LeaseId> holder() {
     return Optional.ofNullable(holder);

@@ -6,9 +6,9 @@ public final class AddressInUseException extends RequestException {
 
   private final String address;
 
-  /** The {@code address} is taken. */
+  /** Reports that {@code address} is already in use. */
   public AddressInUseException(String address) {
-    super("the address is in use; close what listens there, or choose another: " + address);
+    super("the address is in use; stop the listener on it, or choose another address: " + address);
     this.address = address;
   }
 

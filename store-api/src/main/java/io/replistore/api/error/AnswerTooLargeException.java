@@ -1,10 +1,9 @@
 package io.replistore.api.error;
 
 /**
- * The answer to the request would be larger than {@link
- * io.replistore.api.StoreLimits#answerBytesMax()}. Nothing was changed. Ask for less: use {@code
- * limit} to read page by page, read keys only, read with {@code stream}, or do not ask for previous
- * values.
+ * The response would be larger than {@link io.replistore.api.StoreLimits#answerBytesMax()}, the
+ * maximum response size. Nothing was changed. Request less: paginate with {@code limit}, read keys
+ * only, read with {@code stream}, or do not request previous values.
  */
 public final class AnswerTooLargeException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -12,10 +11,10 @@ public final class AnswerTooLargeException extends RequestException {
   private final long maximumBytes;
   private final long atLeastBytes;
 
-  /** The answer has {@code atLeastBytes} or more where {@code maximumBytes} are allowed. */
+  /** Reports a response of {@code atLeastBytes} or more, where {@code maximumBytes} are allowed. */
   public AnswerTooLargeException(long maximumBytes, long atLeastBytes) {
     super(
-        "the answer exceeds answerBytesMax, page it or stream it: at least "
+        "the response exceeds answerBytesMax; paginate or stream it: at least "
             + atLeastBytes
             + " is over "
             + maximumBytes);
@@ -23,12 +22,12 @@ public final class AnswerTooLargeException extends RequestException {
     this.atLeastBytes = atLeastBytes;
   }
 
-  /** The largest allowed size of an answer, in bytes. */
+  /** The maximum response size, in bytes. */
   public long maximumBytes() {
     return maximumBytes;
   }
 
-  /** The smallest possible size of this answer, in bytes. It was not counted beyond the limit. */
+  /** A lower bound of the size of the response, in bytes. Counting stopped at the limit. */
   public long atLeastBytes() {
     return atLeastBytes;
   }

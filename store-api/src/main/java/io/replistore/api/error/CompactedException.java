@@ -12,17 +12,17 @@ public final class CompactedException extends RequestException {
   private final transient Revision requested;
   private final transient Revision compactRevision;
 
-  /** Revision {@code requested} is below {@code compactRevision}. */
+  /** Reports a request for {@code requested} after a compaction at {@code compactRevision}. */
   public CompactedException(Revision requested, Revision compactRevision) {
     super(
         requested.equals(compactRevision)
-            ? "the store was compacted at revision " + requested + " before"
+            ? "the store was already compacted at revision " + requested
             : "revision " + requested + " has been compacted; the oldest is " + compactRevision);
     this.requested = requested;
     this.compactRevision = compactRevision;
   }
 
-  /** The revision that was asked for. */
+  /** The requested revision. */
   public Revision requested() {
     return requested;
   }

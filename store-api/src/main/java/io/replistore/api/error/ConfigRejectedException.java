@@ -7,7 +7,7 @@ package io.replistore.api.error;
 public final class ConfigRejectedException extends RequestException {
   private static final long serialVersionUID = 1L;
 
-  /** It was refused with {@code cause}. */
+  /** Reports that the reader rejected the configuration by throwing {@code cause}. */
   public ConfigRejectedException(Throwable cause) {
     super("the configuration is not valid: " + reason(cause), cause);
   }

@@ -1,25 +1,24 @@
 package io.replistore.api.error;
 
 /**
- * During every attempt, somebody else changed the keys that the call depends on, until no attempt
- * was left. Nothing of the call was applied, and it can be repeated. If this happens often, too
- * many clients change the same keys.
+ * Every attempt conflicted with a concurrent write to the keys that the call depends on, and no
+ * retries are left. Nothing was applied, so the call is safe to retry. If this happens often, too
+ * many clients contend for the same keys.
  */
 public final class ConflictException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
   private final int attempts;
 
-  /** It was tried {@code attempts} times. */
+  /** Reports that all {@code attempts} conflicted. */
   public ConflictException(int attempts) {
     super(
-        "others changed the same keys during each attempt, so nothing was done and it can be"
-            + " repeated; attempts: "
+        "every attempt conflicted with a concurrent write; nothing was changed; safe to retry;" + " attempts: "
             + attempts);
     this.attempts = attempts;
   }
 
-  /** How often it was tried. */
+  /** The number of attempts. */
   public int attempts() {
     return attempts;
   }

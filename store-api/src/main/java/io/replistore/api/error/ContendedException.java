@@ -1,25 +1,24 @@
 package io.replistore.api.error;
 
 /**
- * During every attempt, somebody else changed the key of a counter, latch or sequence, until no
- * attempt was left. The change was not applied, and the call can be repeated. If this happens
- * often, the key is changed more often than a single key can be.
+ * Every attempt conflicted with a concurrent write to the key of a counter, latch or sequence, and
+ * no retries are left. The write was not applied, so the call is safe to retry. If this happens
+ * often, the update rate exceeds what a single key can sustain.
  */
 public final class ContendedException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
   private final int attempts;
 
-  /** There were {@code attempts}. */
+  /** Reports that all {@code attempts} conflicted. */
   public ContendedException(int attempts) {
     super(
-        "others changed the key during each attempt, so nothing was done and it can be repeated;"
-            + " attempts: "
+        "every attempt conflicted with a concurrent write to the key; nothing was changed;" + " safe to retry; attempts: "
             + attempts);
     this.attempts = attempts;
   }
 
-  /** How often it was tried. */
+  /** The number of attempts. */
   public int attempts() {
     return attempts;
   }

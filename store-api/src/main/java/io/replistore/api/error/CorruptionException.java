@@ -4,18 +4,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data on disk or in memory is not what the store has written, or an invariant of the store is
- * broken. The store has stopped itself, because its answers could be wrong. The other members
+ * violated. The store has stopped itself, because it could return wrong results. The other members
  * continue.
  */
 public sealed class CorruptionException extends StoreException permits DataLostException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what is broken. */
+  /** Reports the corruption described by {@code what}. */
   public CorruptionException(String what) {
     super(what, null);
   }
 
-  /** Says what is broken, and how it was noticed. */
+  /** Reports the corruption described by {@code what}, which was detected through {@code cause}. */
   public CorruptionException(String what, @Nullable Throwable cause) {
     super(what, cause);
   }

@@ -2,13 +2,13 @@ package io.replistore.api.error;
 
 import java.nio.file.Path;
 
-/** Another open store holds the data directory; nothing was opened. */
+/** The data directory is locked by another open store; nothing was opened. */
 public final class DataDirectoryInUseException extends RequestException {
   private static final long serialVersionUID = 1L;
 
   private final transient Path directory;
 
-  /** The {@code directory} is held by another store. */
+  /** Reports that {@code directory} is locked by another store. */
   public DataDirectoryInUseException(Path directory) {
     super(
         "the data directory is in use by another open store; close that one, or choose another"

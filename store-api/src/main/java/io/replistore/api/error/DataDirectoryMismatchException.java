@@ -10,7 +10,7 @@ public final class DataDirectoryMismatchException extends RequestException {
   private final String expected;
   private final String found;
 
-  /** The {@code directory} is not the one of {@code expected}. */
+  /** Reports that {@code directory} belongs to {@code found} instead of {@code expected}. */
   public DataDirectoryMismatchException(Path directory, String expected, String found) {
     super("the data directory belongs to " + found + ", not to " + expected + ": " + directory);
     this.directory = directory;
@@ -23,12 +23,12 @@ public final class DataDirectoryMismatchException extends RequestException {
     return directory;
   }
 
-  /** Whose it should be. */
+  /** The cluster or member that the directory should belong to. */
   public String expected() {
     return expected;
   }
 
-  /** Whose it is. */
+  /** The cluster or member that the directory belongs to. */
   public String found() {
     return found;
   }

@@ -1,11 +1,11 @@
 package io.replistore.api.error;
 
 /**
- * The data directory of a member no longer contains something that the member has confirmed to
- * others: a vote, or entries of the log. Somebody has deleted or replaced files in it, or the disk
- * has lost them. If the member took part again with what is left, the cluster could lose
- * acknowledged changes. So move the directory away, and open the member with an empty one: the
- * others take it back. If the missing files still exist, restoring them solves the problem as well.
+ * The data directory of a member no longer contains something that the member has acknowledged to
+ * other members: a vote, or log entries. Files in it were deleted or replaced, or the disk has lost
+ * them. If the member rejoined with what is left, the cluster could lose acknowledged writes. Move
+ * the directory away and open the member with an empty one; it then rejoins the cluster. If the
+ * missing files still exist, restoring them also solves the problem.
  *
  * <pre>{@code
  * try {
@@ -18,11 +18,10 @@ package io.replistore.api.error;
 public final class DataLostException extends CorruptionException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what is missing. */
+  /** Reports the loss described by {@code what}; the message adds the remedy. */
   public DataLostException(String what) {
     super(
         what
-            + "; move the directory away and open the member with an empty one: the others take it"
-            + " back");
+            + "; move the directory away and open the member with an empty one; it then rejoins" + " the cluster");
   }
 }

@@ -3,18 +3,18 @@ package io.replistore.api.error;
 import java.time.Duration;
 
 /**
- * A read, or a call that waits, got no answer within its timeout. (A change in the same situation
- * throws {@link IndeterminateException}, or another {@link UnavailableException} if it was
- * certainly not applied.)
+ * A read, or a call that waits, timed out without a response. (A write in the same situation throws
+ * {@link IndeterminateException}, or another {@link UnavailableException} if it was definitely not
+ * applied.)
  */
 public final class DeadlineExceededException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
   private final Duration timeout;
 
-  /** There was no answer within {@code timeout}. */
+  /** Reports that there was no response within {@code timeout}. */
   public DeadlineExceededException(Duration timeout) {
-    super("no answer within " + timeout);
+    super("timed out: no response within " + timeout);
     this.timeout = timeout;
   }
 

@@ -11,9 +11,9 @@ public final class DuplicateKeyException extends RequestException {
 
   private final transient Bytes key;
 
-  /** The transaction changes {@code key} more than once. */
+  /** Reports that the transaction writes {@code key} more than once. */
   public DuplicateKeyException(Bytes key) {
-    super("a transaction may change a key only once, so nothing was changed: " + key);
+    super("a transaction may write a key only once; nothing was changed: " + key);
     this.key = key;
   }
 

@@ -4,7 +4,7 @@ package io.replistore.api.error;
 public final class EmptyKeyException extends RequestException {
   private static final long serialVersionUID = 1L;
 
-  /** A key was empty. */
+  /** Reports an empty key. */
   public EmptyKeyException() {
     super("the key is empty; it needs at least 1 byte");
   }

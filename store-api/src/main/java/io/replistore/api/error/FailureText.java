@@ -12,9 +12,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Puts failures into words. */
+/** Formats exceptions for error messages. */
 final class FailureText {
-  /** Their messages are only the name of the file. */
+  /** Reasons for the exceptions whose message is only a file name. */
   private static final Map<Class<?>, String> OF_FILES =
       Map.of(
           AccessDeniedException.class, "Permission denied",
@@ -43,7 +43,7 @@ final class FailureText {
     return isClear ? message : failure.getClass().getSimpleName() + ": " + message;
   }
 
-  /** {@code what} has failed, and why. */
+  /** Appends the description of {@code cause}, if there is one, to {@code what}. */
   static String of(String what, @Nullable Throwable cause) {
     return cause == null ? what : what + ": " + of(cause);
   }

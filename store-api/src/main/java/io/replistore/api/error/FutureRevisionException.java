@@ -3,7 +3,7 @@ package io.replistore.api.error;
 import io.replistore.api.Revision;
 
 /**
- * The revision asked for does not exist yet (etcd: {@code required revision is a future revision}).
+ * The requested revision does not exist yet (etcd: {@code required revision is a future revision}).
  */
 public final class FutureRevisionException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -11,19 +11,19 @@ public final class FutureRevisionException extends RequestException {
   private final transient Revision requested;
   private final transient Revision current;
 
-  /** Revision {@code requested} is above {@code current}. */
+  /** Reports that {@code requested} is above the {@code current} revision. */
   public FutureRevisionException(Revision requested, Revision current) {
-    super("revision " + requested + " is in the future; the newest is " + current);
+    super("revision " + requested + " is in the future; the current revision is " + current);
     this.requested = requested;
     this.current = current;
   }
 
-  /** The revision that was asked for. */
+  /** The requested revision. */
   public Revision requested() {
     return requested;
   }
 
-  /** The newest revision. */
+  /** The current revision of the store. */
   public Revision current() {
     return current;
   }

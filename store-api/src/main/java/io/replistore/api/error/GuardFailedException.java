@@ -1,11 +1,11 @@
 package io.replistore.api.error;
 
-/** A condition of a change, such as the guard of a lock, does not hold. Nothing was changed. */
+/** A condition of a write, such as the guard of a lock, does not hold. Nothing was changed. */
 public final class GuardFailedException extends RequestException {
   private static final long serialVersionUID = 1L;
 
-  /** A condition does not hold. */
+  /** Reports a failed condition. */
   public GuardFailedException() {
-    super("a condition of the change does not hold, so nothing was changed");
+    super("a condition of the write does not hold; nothing was changed");
   }
 }

@@ -1,9 +1,9 @@
 package io.replistore.api.error;
 
 /**
- * An instance of a service could not be registered, because its id is in use. Nothing was changed.
- * The id may still belong to a process that has just died; it becomes free when the lease of that
- * process ends.
+ * A service instance could not be registered, because its ID is in use. Nothing was changed. The ID
+ * may still belong to a process that has just died; it becomes free when the lease of that process
+ * expires.
  */
 public final class InstanceExistsException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -11,11 +11,10 @@ public final class InstanceExistsException extends RequestException {
   private final String service;
   private final String id;
 
-  /** There is an instance {@code id} of {@code service}. */
+  /** Reports that {@code service} already has an instance {@code id}. */
   public InstanceExistsException(String service, String id) {
     super(
-        "the instance is registered already; use another id, or wait until the process that has"
-            + " registered it is gone: "
+        "the instance is already registered; use another id, or wait until the existing" + " registration is closed or expires: "
             + service
             + "/"
             + id);
@@ -23,12 +22,12 @@ public final class InstanceExistsException extends RequestException {
     this.id = id;
   }
 
-  /** Which service. */
+  /** The name of the service. */
   public String service() {
     return service;
   }
 
-  /** Which instance of it. */
+  /** The ID of the instance. */
   public String id() {
     return id;
   }

@@ -8,7 +8,10 @@ public final class InvalidArgumentException extends RequestException {
   private final String actual;
   private final String requirement;
 
-  /** The argument {@code name} is {@code actual}, against a constant {@code requirement}. */
+  /**
+   * Reports that argument {@code name} has the value {@code actual}, which violates
+   * {@code requirement}, a constant text such as "must be at least 1".
+   */
   public InvalidArgumentException(String name, String actual, String requirement) {
     super(name + " " + requirement + ": " + actual);
     this.name = name;
@@ -16,17 +19,17 @@ public final class InvalidArgumentException extends RequestException {
     this.requirement = requirement;
   }
 
-  /** Which argument it is. */
+  /** The name of the argument. */
   public String name() {
     return name;
   }
 
-  /** What was given. */
+  /** The value that was given. */
   public String actual() {
     return actual;
   }
 
-  /** What it must be. */
+  /** The requirement that the value violates. */
   public String requirement() {
     return requirement;
   }

@@ -11,13 +11,13 @@ public final class InvalidBackupException extends RequestException {
 
   /** What is wrong with a backup. */
   public enum Problem {
-    /** The file is no backup at all. */
-    NO_BACKUP("is no backup"),
-    /** Its end is missing, for example because copying it was interrupted. Copy it again. */
-    CUT_OFF("is cut off"),
-    /** It is not as it was written. Use another copy, or another backup. */
+    /** The file is not a backup. */
+    NO_BACKUP("is not a backup"),
+    /** The backup is truncated, for example by an interrupted copy. Copy it again. */
+    CUT_OFF("is truncated"),
+    /** The backup is corrupt or was modified. Use another copy, or another backup. */
     CHANGED("was changed after it was written"),
-    /** A newer release has written it, in a format that this one does not know. */
+    /** The backup was written by a newer release, in a format that this release cannot read. */
     NEWER("was written by a newer release");
 
     private final String text;
@@ -28,15 +28,15 @@ public final class InvalidBackupException extends RequestException {
   }
 
   /**
-   * The {@code backup}, named by its path, has a {@code problem}.
+   * Reports a {@code problem} with {@code backup}, which is named by its path.
    *
-   * @param detail what was found, for people
+   * @param detail a human-readable description of what was found
    */
   public InvalidBackupException(String backup, Problem problem, String detail) {
     this(backup, problem, detail, null);
   }
 
-  /** The same, with how it was noticed. */
+  /** As {@link #InvalidBackupException(String, Problem, String)}, with a cause. */
   public InvalidBackupException(
       String backup, Problem problem, String detail, @Nullable Throwable cause) {
     super("the backup " + backup + " " + problem.text + ": " + detail, cause);
@@ -44,12 +44,12 @@ public final class InvalidBackupException extends RequestException {
     this.problem = problem;
   }
 
-  /** Which backup; its path if it is a file. */
+  /** The name of the backup; its path if it is a file. */
   public String backup() {
     return backup;
   }
 
-  /** What is wrong with it. */
+  /** What is wrong with the backup. */
   public Problem problem() {
     return problem;
   }

@@ -1,6 +1,6 @@
 package io.replistore.api.error;
 
-/** An option of a configuration has an invalid value. Nothing was opened or changed. */
+/** A configuration option has an invalid value. Nothing was opened or changed. */
 public final class InvalidConfigException extends RequestException {
   private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,9 @@ public final class InvalidConfigException extends RequestException {
   private final String value;
   private final String reason;
 
-  /** The {@code option} with this {@code value} cannot be used, for a constant {@code reason}. */
+  /**
+   * Reports that {@code option} cannot have this {@code value}; {@code reason} is a constant text.
+   */
   public InvalidConfigException(String option, String value, String reason) {
     super(option + " " + reason + ": " + value);
     this.option = option;
@@ -16,17 +18,17 @@ public final class InvalidConfigException extends RequestException {
     this.reason = reason;
   }
 
-  /** The option that is wrong. */
+  /** The name of the invalid option. */
   public String option() {
     return option;
   }
 
-  /** Its value. */
+  /** The value that was given. */
   public String value() {
     return value;
   }
 
-  /** Why it cannot be used. */
+  /** Why the value is invalid. */
   public String reason() {
     return reason;
   }

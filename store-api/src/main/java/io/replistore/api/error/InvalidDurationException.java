@@ -10,7 +10,7 @@ public final class InvalidDurationException extends RequestException {
   private final Duration actual;
   private final Duration maximum;
 
-  /** The duration called {@code name} is not in (0, {@code maximum}]. */
+  /** Reports that the duration called {@code name} is not in (0, {@code maximum}]. */
   public InvalidDurationException(String name, Duration actual, Duration maximum) {
     super(name + " must be positive and at most " + maximum + ": " + actual);
     this.name = name;
@@ -18,7 +18,7 @@ public final class InvalidDurationException extends RequestException {
     this.maximum = maximum;
   }
 
-  /** Which duration it is. */
+  /** The name of the parameter or option. */
   public String name() {
     return name;
   }
@@ -28,7 +28,7 @@ public final class InvalidDurationException extends RequestException {
     return actual;
   }
 
-  /** The longest that is allowed. */
+  /** The maximum allowed duration. */
   public Duration maximum() {
     return maximum;
   }

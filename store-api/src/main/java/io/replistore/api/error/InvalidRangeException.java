@@ -9,7 +9,7 @@ public final class InvalidRangeException extends RequestException {
   private final transient Bytes start;
   private final transient Bytes end;
 
-  /** The range from {@code start} to {@code end} is inverted or empty. */
+  /** Reports that the range from {@code start} to {@code end} is inverted or empty. */
   public InvalidRangeException(Bytes start, Bytes end) {
     super("the range is inverted or empty: from " + start + " to " + end);
     this.start = start;

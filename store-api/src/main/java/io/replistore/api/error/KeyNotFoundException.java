@@ -3,17 +3,17 @@ package io.replistore.api.error;
 import io.replistore.api.Bytes;
 
 /**
- * A put should have kept the value or the lease of a key, but the key does not exist (etcd: {@code
- * key not found}).
+ * A put was to keep the value or the lease of a key, but the key does not exist (etcd: {@code key
+ * not found}).
  */
 public final class KeyNotFoundException extends RequestException {
   private static final long serialVersionUID = 1L;
 
   private final transient Bytes key;
 
-  /** There is no {@code key}. */
+  /** Reports that {@code key} does not exist. */
   public KeyNotFoundException(Bytes key) {
-    super("the key is not found: " + key);
+    super("key not found: " + key);
     this.key = key;
   }
 

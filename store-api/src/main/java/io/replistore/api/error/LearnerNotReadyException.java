@@ -4,9 +4,8 @@ import io.replistore.api.cluster.MemberId;
 
 /**
  * The learner has not caught up with the leader yet (etcd: {@code can only promote a learner member
- * which is in sync with leader}). If it voted now, the quorum would be larger, but the learner
- * could not contribute to it. Nothing was changed; it is still a learner, and can be promoted
- * later.
+ * which is in sync with leader}). Promoting it now would enlarge the quorum with a voter that
+ * cannot contribute to it. Nothing was changed; it is still a learner, and can be promoted later.
  */
 public final class LearnerNotReadyException extends UnavailableException {
   private static final long serialVersionUID = 1L;
@@ -15,9 +14,7 @@ public final class LearnerNotReadyException extends UnavailableException {
   private final long matchedIndex;
   private final long leaderIndex;
 
-  /**
-   * {@code member} has the log up to {@code matchedIndex}, the leader up to {@code leaderIndex}.
-   */
+  /** Reports that {@code member} is at {@code matchedIndex}, the leader at {@code leaderIndex}. */
   public LearnerNotReadyException(MemberId member, long matchedIndex, long leaderIndex) {
     super(
         "the learner has not caught up: "
@@ -26,23 +23,23 @@ public final class LearnerNotReadyException extends UnavailableException {
             + matchedIndex
             + " of "
             + leaderIndex
-            + (matchedIndex == 0 ? "; start it if it does not run" : ""));
+            + (matchedIndex == 0 ? "; start it if it is not running" : ""));
     this.member = member;
     this.matchedIndex = matchedIndex;
     this.leaderIndex = leaderIndex;
   }
 
-  /** Which learner it is. */
+  /** The learner that was to be promoted. */
   public MemberId member() {
     return member;
   }
 
-  /** The last log entry that the learner has; 0 if it has not answered the leader yet. */
+  /** The index of the learner's last log entry; 0 if it has not responded to the leader yet. */
   public long matchedIndex() {
     return matchedIndex;
   }
 
-  /** The last log entry that the leader has. */
+  /** The index of the leader's last log entry. */
   public long leaderIndex() {
     return leaderIndex;
   }

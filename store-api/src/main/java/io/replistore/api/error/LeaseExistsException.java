@@ -2,19 +2,19 @@ package io.replistore.api.error;
 
 import io.replistore.api.lease.LeaseId;
 
-/** A lease with this id already exists (etcd: {@code lease already exists}). */
+/** A lease with this ID already exists (etcd: {@code lease already exists}). */
 public final class LeaseExistsException extends RequestException {
   private static final long serialVersionUID = 1L;
 
   private final transient LeaseId lease;
 
-  /** A lease with the id {@code lease} exists. */
+  /** Reports that the ID {@code lease} is already in use. */
   public LeaseExistsException(LeaseId lease) {
-    super("the lease exists already: " + lease);
+    super("lease already exists: " + lease);
     this.lease = lease;
   }
 
-  /** The id that was given. */
+  /** The ID that was given. */
   public LeaseId lease() {
     return lease;
   }

@@ -13,14 +13,14 @@ public final class LeaseKeysOutsideException extends RequestException {
   private final transient LeaseId lease;
   private final transient KeyRange within;
 
-  /** A key that is attached to {@code lease} is not in {@code within}. */
+  /** Reports that a key attached to {@code lease} is outside the range {@code within}. */
   public LeaseKeysOutsideException(LeaseId lease, KeyRange within) {
     super("the lease " + lease + " has keys outside " + within);
     this.lease = lease;
     this.within = within;
   }
 
-  /** The id that was given. */
+  /** The ID that was given. */
   public LeaseId lease() {
     return lease;
   }

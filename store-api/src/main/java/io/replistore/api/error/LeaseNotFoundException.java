@@ -3,7 +3,7 @@ package io.replistore.api.error;
 import io.replistore.api.lease.LeaseId;
 
 /**
- * No lease has this id: it was never granted, was revoked, or has expired (etcd: {@code requested
+ * No lease has this ID: it was never granted, was revoked, or has expired (etcd: {@code requested
  * lease not found}).
  */
 public final class LeaseNotFoundException extends RequestException {
@@ -11,13 +11,13 @@ public final class LeaseNotFoundException extends RequestException {
 
   private final transient LeaseId lease;
 
-  /** No lease has the id {@code lease}. */
+  /** Reports that {@code lease} does not exist. */
   public LeaseNotFoundException(LeaseId lease) {
-    super("the lease is not found: it has ended, or was never granted: " + lease);
+    super("lease not found; it has expired, was revoked, or was never granted: " + lease);
     this.lease = lease;
   }
 
-  /** The id that was given. */
+  /** The ID that was given. */
   public LeaseId lease() {
     return lease;
   }

@@ -8,7 +8,7 @@ public final class LimitExceededException extends RequestException {
   private final long actual;
   private final long maximum;
 
-  /** The request has {@code actual} where {@code limit} allows {@code maximum}. */
+  /** Reports a request of size {@code actual}, where {@code limit} allows {@code maximum}. */
   public LimitExceededException(String limit, long actual, long maximum) {
     super(
         "the request exceeds "
@@ -17,7 +17,7 @@ public final class LimitExceededException extends RequestException {
             + actual
             + " is over "
             + maximum
-            + "; nothing was changed, so ask for less, or raise the limit if it is an option");
+            + "; nothing was changed; send a smaller request, or raise the limit if it is configurable");
     this.limit = limit;
     this.actual = actual;
     this.maximum = maximum;

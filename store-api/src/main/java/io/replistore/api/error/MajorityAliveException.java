@@ -5,21 +5,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A cluster is not to be founded anew from the data of one member, because others have that data
- * too. Nothing was changed. The message says which members answered, and what to do instead.
+ * Bootstrapping a new cluster from the data of one member was rejected, because other members still
+ * have that data. Nothing was changed. The message lists the members that responded, and what to do
+ * instead.
  */
 public final class MajorityAliveException extends RequestException {
   private static final long serialVersionUID = 1L;
 
   private final transient Set<MemberId> answering;
 
-  /** The members {@code answering} have the data, and {@code reason} says what follows from it. */
+  /**
+   * Reports that the members in {@code answering} have the data; {@code reason} is the consequence.
+   */
   public MajorityAliveException(Set<MemberId> answering, String reason) {
-    super(reason + "; members that answer: " + new TreeSet<>(answering));
+    super(reason + "; members that responded: " + new TreeSet<>(answering));
     this.answering = Set.copyOf(answering);
   }
 
-  /** The members that answer. */
+  /** The members that responded. */
   public Set<MemberId> answering() {
     return answering;
   }

@@ -8,9 +8,9 @@ public final class MemberNotFoundException extends RequestException {
 
   private final transient MemberId member;
 
-  /** No member is called {@code member}. */
+  /** Reports that {@code member} is not in the cluster. */
   public MemberNotFoundException(MemberId member) {
-    super("the member is not found: " + member);
+    super("member not found: " + member);
     this.member = member;
   }
 

@@ -3,17 +3,17 @@ package io.replistore.api.error;
 import io.replistore.api.cluster.MemberId;
 
 /**
- * Another change of the members is under way, and only one can be made at a time. Nothing was
- * changed. Repeat the request when the other change is done.
+ * Another membership change is in progress, and only one can be made at a time. Nothing was
+ * changed. Retry when the other change has completed.
  */
 public final class MembershipChangeInProgressException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
   private final transient MemberId member;
 
-  /** A change of {@code member} is under way. */
+  /** Reports that a membership change for {@code member} is in progress. */
   public MembershipChangeInProgressException(MemberId member) {
-    super("another change of the members is in progress: " + member);
+    super("another membership change is in progress: " + member);
     this.member = member;
   }
 

@@ -1,15 +1,15 @@
 package io.replistore.api.error;
 
-/** No leader is known. Until there is one, changes and linearizable reads are impossible. */
+/** No leader is known. Until there is one, writes and linearizable reads are unavailable. */
 public final class NoLeaderException extends UnavailableException {
   private static final long serialVersionUID = 1L;
 
-  /** No leader is known. */
+  /** Reports that no leader is known. */
   public NoLeaderException() {
     super("no leader is known");
   }
 
-  /** No leader is known, and {@code reason} is why. */
+  /** Reports that no leader is known, and why. */
   public NoLeaderException(String reason) {
     super("no leader is known: " + reason);
   }

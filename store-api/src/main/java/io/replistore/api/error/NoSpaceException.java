@@ -3,8 +3,8 @@ package io.replistore.api.error;
 /**
  * The request would exceed the quota of the store, or the store has reached its quota before and is
  * still too full (etcd: {@code database space exceeded}). The request was not applied. Reads,
- * deletes, compactions, and renewing or revoking leases still work; see {@link
- * io.replistore.api.StoreLimits.Builder#quotaBytes}.
+ * deletes, compactions, and renewing or revoking leases still work; see
+ * {@link io.replistore.api.StoreLimits.Builder#quotaBytes}.
  */
 public final class NoSpaceException extends UnavailableException {
   private static final long serialVersionUID = 1L;
@@ -12,14 +12,14 @@ public final class NoSpaceException extends UnavailableException {
   private final long usedBytes;
   private final long quotaBytes;
 
-  /** The store holds {@code usedBytes}. */
+  /** Reports that the store uses {@code usedBytes} of its {@code quotaBytes}. */
   public NoSpaceException(long usedBytes, long quotaBytes) {
     super(
         "the store is full: "
             + usedBytes
             + " of "
             + quotaBytes
-            + " bytes; nothing was changed, so delete something and compact, or raise quotaBytes");
+            + " bytes; nothing was changed; delete keys and compact, or raise quotaBytes");
     this.usedBytes = usedBytes;
     this.quotaBytes = quotaBytes;
   }

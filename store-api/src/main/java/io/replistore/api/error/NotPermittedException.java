@@ -1,10 +1,10 @@
 package io.replistore.api.error;
 
 /**
- * The call is not allowed on a namespace or a read-only view; see {@link
- * io.replistore.api.ReplicatedStore#namespace} and {@link
- * io.replistore.api.ReplicatedStore#readOnly}. Nothing was changed. It can be made on the store
- * itself.
+ * The call is not allowed on a namespace or a read-only view; see
+ * {@link io.replistore.api.ReplicatedStore#namespace} and
+ * {@link io.replistore.api.ReplicatedStore#readOnly}. Nothing was changed. Make the call on the
+ * underlying store instead.
  */
 public final class NotPermittedException extends RequestException {
   private static final long serialVersionUID = 1L;
@@ -12,19 +12,19 @@ public final class NotPermittedException extends RequestException {
   private final String operation;
   private final String scope;
 
-  /** The call {@code operation} is not allowed in {@code scope}. */
+  /** Reports that {@code operation} is not allowed in {@code scope}. */
   public NotPermittedException(String operation, String scope) {
     super(operation + " is not permitted in the " + scope);
     this.operation = operation;
     this.scope = scope;
   }
 
-  /** Which call it was, by the name of its method. */
+  /** The name of the rejected method. */
   public String operation() {
     return operation;
   }
 
-  /** What kind of view it was made on: "namespace" and its prefix, or "read-only view". */
+  /** The kind of view that rejected it: "namespace" and its prefix, or "read-only view". */
   public String scope() {
     return scope;
   }

@@ -1,8 +1,9 @@
 package io.replistore.api.error;
 
 /**
- * The request was refused, because too many others are waiting. It was not applied, and can be
- * repeated when there are fewer. Some limits grow with the heap; their names say so.
+ * The request was rejected, because too many requests are pending. It was not applied, and is safe
+ * to retry when the load has dropped. Some limits scale with the heap size, which their names
+ * indicate.
  */
 public final class OverloadedException extends UnavailableException {
   private static final long serialVersionUID = 1L;
@@ -10,24 +11,24 @@ public final class OverloadedException extends UnavailableException {
   private final String limit;
   private final long maximum;
 
-  /** The {@code limit} is reached. */
+  /** Reports that {@code limit}, whose value is {@code maximum}, was reached. */
   public OverloadedException(String limit, long maximum) {
     super(
-        "too much at once: "
+        "overloaded: "
             + limit
             + " is "
             + maximum
-            + "; nothing was done, so try again later, or with less at once");
+            + "; the request was not applied; retry later, or reduce concurrency");
     this.limit = limit;
     this.maximum = maximum;
   }
 
-  /** The name of the limit that is reached. */
+  /** The name of the limit that was reached. */
   public String limit() {
     return limit;
   }
 
-  /** Its value. */
+  /** The value of the limit. */
   public long maximum() {
     return maximum;
   }

@@ -1,13 +1,15 @@
 package io.replistore.api.error;
 
-/** The semaphore was first used with another number of permits. */
+/** The semaphore was first used with a different number of permits. */
 public final class PermitsMismatchException extends RequestException {
   private static final long serialVersionUID = 1L;
 
   private final String requested;
   private final String stored;
 
-  /** The caller says {@code requested}, the store has {@code stored}. */
+  /**
+   * Reports that the caller specified {@code requested} permits, but the store has {@code stored}.
+   */
   public PermitsMismatchException(String requested, String stored) {
     super("the semaphore has " + stored + " permits, not " + requested);
     this.requested = requested;

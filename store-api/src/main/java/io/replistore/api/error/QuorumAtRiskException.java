@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Too few members answer to make a quorum after the change. Nothing could then be written any more,
- * and the change could not be undone (etcd: {@code unhealthy cluster}, {@code re-configuration
- * failed due to not enough started members}). Nothing was changed. Repeat the request when more
- * members answer.
+ * Too few members are reachable to form a quorum after the membership change. The cluster would
+ * then accept no writes, and the change could not be undone (etcd: {@code unhealthy cluster},
+ * {@code re-configuration failed due to not enough started members}). Nothing was changed. Retry
+ * when more members are reachable.
  */
 public final class QuorumAtRiskException extends UnavailableException {
   private static final long serialVersionUID = 1L;
@@ -18,35 +18,31 @@ public final class QuorumAtRiskException extends UnavailableException {
   private final transient Set<MemberId> silent;
 
   /**
-   * After the change {@code quorum} voting members would be needed. Of those that would vote,
-   * {@code answering} answer the leader, and {@code silent} do not, or have lost their data.
+   * Reports that {@code quorum} voters would be needed after the change. Of the future voters,
+   * {@code answering} respond to the leader, and {@code silent} do not, or have lost their data.
    */
   public QuorumAtRiskException(int quorum, Set<MemberId> answering, Set<MemberId> silent) {
     super(
-        "the change would need "
-            + quorum
-            + " members, of which "
-            + answering.size()
-            + " answer: "
+        "the membership change would need a quorum of " + quorum + ", with " + answering.size() + " reachable: "
             + new TreeSet<>(answering)
-            + "; silent or without their data: "
+            + "; unreachable or without their data: "
             + new TreeSet<>(silent));
     this.quorum = quorum;
     this.answering = Set.copyOf(answering);
     this.silent = Set.copyOf(silent);
   }
 
-  /** How many voting members would be needed. */
+  /** The quorum size after the change. */
   public int quorum() {
     return quorum;
   }
 
-  /** The voting members after the change that answer. */
+  /** The voters after the change that respond to the leader. */
   public Set<MemberId> answering() {
     return answering;
   }
 
-  /** The voting members after the change that do not answer, or have lost their data. */
+  /** The voters after the change that do not respond, or have lost their data. */
   public Set<MemberId> silent() {
     return silent;
   }

@@ -3,8 +3,8 @@ package io.replistore.api.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request is invalid, or does not fit the state of the store. Nothing was changed. Repeating it
- * gives the same result, until the request is corrected or the state of the store changes.
+ * The request is invalid, or conflicts with the state of the store. Nothing was changed. A retry
+ * gives the same result until the request is corrected or the state of the store changes.
  */
 public abstract non-sealed class RequestException extends StoreException {
   private static final long serialVersionUID = 1L;

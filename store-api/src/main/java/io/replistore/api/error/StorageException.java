@@ -3,16 +3,16 @@ package io.replistore.api.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk or the file system has failed, for example because it is full. The data on it may still
- * be intact; if it is known to be damaged, a {@link CorruptionException} is thrown instead. A store
- * that could not write has stopped itself, as {@link io.replistore.api.ReplicatedStore#status()}
- * reports, while the other members continue. It can be opened again from its directory when the
- * disk works again.
+ * The disk or the file system has failed, for example because the disk is full. The data on it may
+ * still be intact; if it is known to be damaged, a {@link CorruptionException} is thrown instead. A
+ * store that could not write has stopped itself, as
+ * {@link io.replistore.api.ReplicatedStore#status()} reports, while the other members continue. It
+ * can be reopened from its directory once the disk works again.
  */
 public sealed class StorageException extends StoreException permits MemoryExhaustedException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what failed, and how. */
+  /** Reports the failure described by {@code what}; the message includes that of {@code cause}. */
   public StorageException(String what, @Nullable Throwable cause) {
     super(FailureText.of(what, cause), cause);
   }

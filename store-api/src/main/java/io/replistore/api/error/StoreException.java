@@ -3,18 +3,14 @@ package io.replistore.api.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of all exceptions of the store. The subclass says whether the request may have
- * been applied:
- *
- * <table>
- * <caption>The classes</caption>
- * <tr><th>class</th><th>was the request applied?</th><th>what to do</th></tr>
+ * The base class of all exceptions of the store. The subclass indicates whether the request may
+ * have been applied: <table> <caption>Exception categories</caption> <tr><th>class</th><th>was the
+ * request applied?</th><th>what to do</th></tr>
  * <tr><td>{@link RequestException}</td><td>no</td><td>correct the request</td></tr>
- * <tr><td>{@link UnavailableException}</td><td>no</td><td>try again later</td></tr>
- * <tr><td>{@link IndeterminateException}</td><td>perhaps</td><td>read to find out</td></tr>
- * <tr><td>{@link StoreClosedException}</td><td>no</td><td>open the store again</td></tr>
- * <tr><td>{@link StorageException}</td><td>no</td><td>look at the disk, open the store
- * again</td></tr>
+ * <tr><td>{@link UnavailableException}</td><td>no</td><td>retry later</td></tr>
+ * <tr><td>{@link IndeterminateException}</td><td>unknown</td><td>read to find out</td></tr>
+ * <tr><td>{@link StoreClosedException}</td><td>no</td><td>reopen the store</td></tr>
+ * <tr><td>{@link StorageException}</td><td>no</td><td>check the disk, reopen the store</td></tr>
  * <tr><td>{@link CorruptionException}</td><td>no</td><td>the store has stopped itself</td></tr>
  * </table>
  *
@@ -22,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * try {
  *   store.kv().put("a", "1");
  * } catch (UnavailableException e) {
- *   // certainly not written: safe to repeat
+ *   // definitely not written: safe to retry
  * } catch (IndeterminateException e) {
- *   // look before writing again
+ *   // outcome unknown: read before retrying
  * }
  * }</pre>
  */
@@ -42,11 +38,11 @@ public abstract sealed class StoreException extends RuntimeException implements 
   }
 
   /**
-   * What to throw because of a failure that nobody expected: {@code cause} itself if it is an
-   * exception of the store, {@link MemoryExhaustedException} if memory was lacking, and otherwise
-   * {@link CorruptionException}, because an invariant of the store is broken.
+   * Converts an unexpected failure to the exception to throw: {@code cause} itself if it is a
+   * {@code StoreException}, {@link MemoryExhaustedException} if memory ran out, and otherwise
+   * {@link CorruptionException}, because an invariant of the store is violated.
    *
-   * @param what what has failed
+   * @param what a description of what failed
    */
   public static StoreException unexpected(String what, @Nullable Throwable cause) {
     if (cause instanceof StoreException known) {
@@ -58,10 +54,10 @@ public abstract sealed class StoreException extends RuntimeException implements 
   }
 
   /**
-   * The same failure for one more caller, with the same cause and stack trace. A store calls it
-   * when several threads wait for one thing that has failed: each needs an exception of its own,
-   * because whoever catches it may add suppressed ones. So the one that is copied must be kept from
-   * callers: what it has suppressed before is common to all copies, and so is what they add then.
+   * Returns a copy of this exception with the same cause and stack trace. A store uses it when
+   * several threads wait for one failed operation: each needs its own instance, because a caller
+   * may add suppressed exceptions. The original must not be exposed to callers: once it has a
+   * suppressed exception, all copies share its list, including what is added to them later.
    */
   public final StoreException copy() {
     try {
@@ -72,9 +68,9 @@ public abstract sealed class StoreException extends RuntimeException implements 
   }
 
   /**
-   * What a failure of any kind says, for people: its message, without the name of its class where
-   * the message is enough. {@link #getMessage()} of a {@link StorageException} ends with that of
-   * its cause, such as {@code No space left on device}.
+   * A human-readable description of any failure: its message, without the class name if the message
+   * is clear by itself. {@link #getMessage()} of a {@link StorageException} ends with the
+   * description of its cause, such as {@code No space left on device}.
    */
   public static String describe(Throwable failure) {
     return FailureText.of(failure);

@@ -9,13 +9,13 @@ public final class TooManyParticipantsException extends RequestException {
 
   private final int participants;
 
-  /** The barrier is for {@code participants}. */
+  /** Reports that the barrier already has all its {@code participants}. */
   public TooManyParticipantsException(int participants) {
     super("the barrier has all its participants: " + participants);
     this.participants = participants;
   }
 
-  /** How many participants the barrier waits for. */
+  /** The number of participants that the barrier waits for. */
   public int participants() {
     return participants;
   }

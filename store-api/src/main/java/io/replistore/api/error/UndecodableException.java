@@ -15,27 +15,25 @@ public final class UndecodableException extends RequestException {
 
   /** Which part of an entry cannot be decoded. */
   public enum Part {
-    /** Its key. */
+    /** The key of the entry. */
     KEY,
-    /** Its value. */
+    /** The value of the entry. */
     VALUE
   }
 
-  /**
-   * The {@code part} of the entry under {@code key} is refused by its codec, with {@code cause}.
-   */
+  /** Reports that a codec threw {@code cause} for {@code part} of the entry under {@code key}. */
   public UndecodableException(Bytes key, Part part, Throwable cause) {
     super("the " + (part == Part.KEY ? "key" : "value") + " cannot be decoded: " + key, cause);
     this.key = key;
     this.part = part;
   }
 
-  /** The key of the entry, as the store has it. Not kept by serialization. */
+  /** The full key of the entry in the store. Not serialized. */
   public Bytes key() {
     return key;
   }
 
-  /** What cannot be decoded. */
+  /** The part that cannot be decoded. */
   public Part part() {
     return part;
   }

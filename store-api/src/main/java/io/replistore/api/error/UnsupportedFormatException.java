@@ -13,7 +13,7 @@ public final class UnsupportedFormatException extends RequestException {
   private final int found;
   private final int supported;
 
-  /** The {@code directory} holds format {@code found}. */
+  /** Reports that {@code directory} has format version {@code found}. */
   public UnsupportedFormatException(Path directory, int found, int supported) {
     super(
         "the data has format version "
@@ -27,7 +27,7 @@ public final class UnsupportedFormatException extends RequestException {
     this.supported = supported;
   }
 
-  /** A part of the data, called {@code what}, has format {@code found}. */
+  /** Reports that the part of the data called {@code what} has format version {@code found}. */
   public UnsupportedFormatException(String what, int found, int supported) {
     super(
         what

@@ -1,4 +1,4 @@
-/** The exceptions of the store. Their classes say whether a request may have been applied. */
+/** The exceptions of the store. Their classes indicate whether a request may have been applied. */
 @NullMarked
 package io.replistore.api.error;
 

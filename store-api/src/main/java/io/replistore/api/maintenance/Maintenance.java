@@ -25,14 +25,13 @@ import java.util.function.UnaryOperator;
  */
 public interface Maintenance {
   /**
-   * Computes a hash of all data that can be read up to {@code revision}, by which members can be
-   * compared. It only uses the data of this member, and needs no quorum. This reads all the data on
-   * the calling thread, so it can take long; other calls are not blocked meanwhile.
+   * Computes a hash of all data that can be read up to {@code revision}, for consistency checks
+   * between members. It only uses the local data of this member, and needs no quorum. This reads
+   * all the data on the calling thread, so it can take long; other calls are not blocked meanwhile.
    *
    * @throws CompactedException if {@code revision} is below the compact revision
    * @throws FutureRevisionException if this member has not reached {@code revision} yet
-   * @throws UnavailableException if this member had to replace its data by that of the leader
-   *     meanwhile
+   * @throws UnavailableException if this member had to install a snapshot from the leader meanwhile
    * @throws StoreClosedException if the store is closed, also while the hash is being computed
    */
   StoreHash hash(Revision revision);
@@ -43,22 +42,22 @@ public interface Maintenance {
   }
 
   /**
-   * Writes a backup of the whole store into {@code file}. It holds the store as it was at one
-   * revision, which the answer names. That revision is linearizable: every change that was
+   * Writes a backup of the whole store to {@code file}. It holds the store as it was at one
+   * revision, which the result reports. That revision is linearizable: every write that was
    * acknowledged before this call is in the backup, whichever member makes it.
    *
    * <p>This runs on the calling thread, and can take long. Other calls are not blocked meanwhile,
-   * and the memory that it needs does not depend on the amount of data. If the thread is
-   * interrupted, the backup ends with {@link BackupFailedException}, or with {@link
-   * UnavailableException} if it still waits for the leader.
+   * and its memory use does not depend on the amount of data. If the thread is interrupted, the
+   * backup fails with {@link BackupFailedException}, or with {@link UnavailableException} if it is
+   * still waiting for the leader.
    *
-   * <p>The backup is written under another name in the same directory, which must exist, and gets
-   * the name {@code file} when it is complete and synced to the disk. So a backup that was there
-   * before is only replaced by a good one.
+   * <p>The backup is written to a temporary file in the same directory, which must exist, and is
+   * renamed to {@code file} when it is complete and synced to disk. So an existing backup is only
+   * replaced by a complete one.
    *
    * @throws BackupFailedException if the file cannot be written
    * @throws UnavailableException if this member cannot make a backup now, for example because there
-   *     is no leader, or because it had to replace its data by that of the leader meanwhile
+   *     is no leader, or because it had to install a snapshot from the leader meanwhile
    * @throws StoreClosedException if the store is closed, also while the backup is being made
    */
   default BackupResult backup(Path file, UnaryOperator<BackupOptions> options) {
@@ -66,9 +65,9 @@ public interface Maintenance {
   }
 
   /**
-   * Writes a backup to {@code out}, which the caller closes, and syncs if it needs that. Only a
-   * backup that this has returned for is complete. Apart from that, it is like {@link #backup(Path,
-   * UnaryOperator)}. A stream can encrypt the backup, or send it elsewhere.
+   * Writes a backup to {@code out}, which the caller closes, and syncs if necessary. The backup is
+   * only complete if this method returns normally. Otherwise it behaves like {@link #backup(Path,
+   * UnaryOperator)}. Use a stream to encrypt the backup, or to send it elsewhere.
    *
    * @throws BackupFailedException if {@code out} throws
    */
@@ -77,15 +76,15 @@ public interface Maintenance {
   }
 
   /**
-   * Makes backups by itself from now on, while this member leads. Call this on every member, with
-   * the same schedule, and the backups go on whoever leads. Members may share the {@code target},
-   * which is the best place to find the newest one.
+   * Schedules automatic backups, which this member makes while it is the leader. Call this on every
+   * member with the same schedule, so that backups continue after a failover. Members may share the
+   * {@code target}, which makes the newest backup easiest to find.
    *
-   * <p>Each backup is read again after it was written. Only then are older ones deleted that the
-   * schedule does not keep, so the last good one stays. If a backup fails or is late, {@link
-   * io.replistore.api.cluster.Alarm#NO_BACKUP} is raised, and it is tried again.
+   * <p>Each backup is verified by reading it back. Only then are older ones deleted according to
+   * the retention policy, so the last good backup is never deleted. If a backup fails or is late,
+   * {@link io.replistore.api.cluster.Alarm#NO_BACKUP} is raised, and the backup is retried.
    *
-   * @return says how they are going, and ends them when it is closed
+   * @return a handle that reports the status, and stops the backups when it is closed
    * @throws StoreClosedException if the store is closed
    */
   default ScheduledBackups scheduleBackups(

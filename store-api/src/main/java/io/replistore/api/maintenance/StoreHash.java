@@ -8,12 +8,13 @@ import java.util.Optional;
 /**
  * A hash of the data of a member up to a revision.
  *
- * @param header which member answered, and when
+ * @param header the response header
  * @param at the revision up to which the data was hashed
  * @param compactRevision the compact revision of that member; empty if the store was never
  *     compacted
  * @param hash the hash. Members with equal {@code at} and {@code compactRevision} must have equal
- *     hashes, even if they use different storages or have not removed all compacted versions yet
+ *     hashes, even if they use different storage engines or have not removed all compacted versions
+ *     yet
  */
 public record StoreHash(Header header, Revision at, Optional<Revision> compactRevision, long hash)
     implements Result {

@@ -8,7 +8,7 @@ package io.replistore.api.stm;
  */
 public enum Isolation {
   /**
-   * Reads are answered from the data of this member, so they may be stale. The commit checks
+   * Reads are served from the local data of this member, so they may be stale. The commit checks
    * nothing: the keys that were read may have changed before the writes take effect.
    */
   READ_COMMITTED,

@@ -238,7 +238,7 @@ class BackupJobTest {
 
     target.isLocked = true;
     clock.advance(HOUR);
-    assertThat(lastFailure()).contains("is cut off");
+    assertThat(lastFailure()).contains("is truncated");
   }
 
   /** Whoever looks for the newest one would take it for good. */

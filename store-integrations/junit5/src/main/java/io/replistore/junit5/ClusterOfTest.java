@@ -5,7 +5,7 @@ import io.replistore.raft.testing.TestClusterOptions;
 import io.replistore.raft.testing.TestMember;
 import java.util.function.UnaryOperator;
 
-/** The cluster of a test; apart, so that the other classes load without store-raft. */
+/** The cluster of a test; a separate class, so that the others load without store-raft. */
 final class ClusterOfTest implements TestObject {
   private final String owner;
   private final TestCluster cluster;
@@ -24,7 +24,7 @@ final class ClusterOfTest implements TestObject {
     return owner;
   }
 
-  /** What each member knows, and the content of each that runs. */
+  /** The state of each member, and the content of each running one. */
   @Override
   public String report() {
     StringBuilder text = new StringBuilder();

@@ -9,23 +9,23 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives the tests of a class, or one test, what they ask for by the types of their parameters:
+ * Injects parameters into the tests of a class, or into one test, by type:
  *
  * <ul>
- *   <li>{@code ReplicatedStore}: a new store in memory
- *   <li>{@code ManualTicker}: the clock of that store, which then only the test moves. Without this
- *       parameter the store uses the system clock
- *   <li>{@code TestCluster}: a new cluster of three members in memory, which has stores of its own;
+ *   <li>{@code ReplicatedStore}: a new in-memory store
+ *   <li>{@code ManualTicker}: the clock of that store, which then only the test advances. Without
+ *       this parameter the store uses the system clock
+ *   <li>{@code TestCluster}: a new in-memory cluster of three members, which has its own stores;
  *       needs store-raft
  * </ul>
  *
  * <p>Everything is closed after the test. If the test has failed, the content of the store and the
- * state of each member are printed to the standard error stream first. Tests may run in parallel.
+ * state of each member are first printed to standard error. Tests may run in parallel.
  *
- * <p>Constructors and methods such as {@code @BeforeEach} get the objects of their test. What
- * {@code @BeforeAll} asks for is shared by all tests of the class.
+ * <p>Constructors and methods such as {@code @BeforeEach} receive the objects of their test.
+ * Objects that are injected into {@code @BeforeAll} are shared by all tests of the class.
  *
- * <p>To choose options, register a {@link ReplistoreExtension} instead.
+ * <p>To set options, register a {@link ReplistoreExtension} instead.
  *
  * <pre>{@code
  * @ReplistoreTest

@@ -30,8 +30,8 @@ final class StoreOfTest implements TestObject {
   ManualTicker clock() {
     if (clock == null) {
       throw new IllegalStateException(
-          "@BeforeAll has already made a store with the system clock;"
-              + " let it ask for a ManualTicker as well");
+          "@BeforeAll has already created a store with the system clock;"
+              + " add a ManualTicker parameter to it");
     }
     return clock;
   }

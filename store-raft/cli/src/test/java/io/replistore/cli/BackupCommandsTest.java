@@ -90,7 +90,7 @@ class BackupCommandsTest {
     CommandRun run = CommandRun.of("verify", monday, tuesday);
 
     assertThat(run.status()).isEqualTo(1);
-    assertThat(run.errors()).startsWith("replistore: the backup " + monday + " is cut off");
+    assertThat(run.errors()).startsWith("replistore: the backup " + monday + " is truncated");
     assertThat(run.out()).startsWith(tuesday + ": valid");
   }
 

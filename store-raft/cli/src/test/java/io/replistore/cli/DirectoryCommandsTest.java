@@ -80,7 +80,7 @@ class DirectoryCommandsTest {
   void restore_damagedBackup_canBeRetriedWithAValidOne() throws IOException {
     byte[] whole = Files.readAllBytes(backup);
     Files.write(backup, java.util.Arrays.copyOf(whole, whole.length - 50));
-    assertRejected(restore(), "is cut off");
+    assertRejected(restore(), "is truncated");
 
     Files.write(backup, whole);
     assertThat(restore().status()).isZero();
