@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
  * <p><b>Threads.</b> A future may complete on one of the store's callback threads, which then runs
  * its dependent actions. Up to 256 blocked callback threads are replaced; run an action that blocks
  * for long on your own executor ({@code thenApplyAsync}). If 50,000 completed futures are waiting
- * for a thread, further requests are rejected with
- * {@link io.replistore.api.error.OverloadedException}.
+ * for a thread, further requests are rejected with {@link
+ * io.replistore.api.error.OverloadedException}.
  *
  * <pre>{@code
  * store.async().kv().put("a", "1")

@@ -25,19 +25,19 @@ import java.util.concurrent.Executor;
  * <p><b>Threads.</b> A store and everything obtained from it is thread-safe, unless documented
  * otherwise. A call blocks the calling thread until it returns or throws; this is suitable for
  * virtual threads. {@link #async()} offers the same calls with futures. If the thread is
- * interrupted while a call waits, the call throws
- * {@link io.replistore.api.error.IndeterminateException} if the write may have been applied,
- * otherwise {@link io.replistore.api.error.UnavailableException}; the interrupt flag stays set.
+ * interrupted while a call waits, the call throws {@link
+ * io.replistore.api.error.IndeterminateException} if the write may have been applied, otherwise
+ * {@link io.replistore.api.error.UnavailableException}; the interrupt flag stays set.
  *
  * <p><b>Consistency.</b> Writes are linearizable, and so are reads unless their options specify
  * otherwise.
  *
  * <p><b>Errors.</b> Every failure is a {@link io.replistore.api.error.StoreException}, whose
  * subclass indicates whether the write was definitely not applied, or may have been. Arguments are
- * validated first: an invalid request changes nothing and throws a
- * {@link io.replistore.api.error.RequestException}. After {@link #close()} every call that needs
- * the store throws {@link StoreClosedException}. If the store has stopped itself because of a
- * failure, every such call throws that failure, which {@link #status()} reports as well.
+ * validated first: an invalid request changes nothing and throws a {@link
+ * io.replistore.api.error.RequestException}. After {@link #close()} every call that needs the store
+ * throws {@link StoreClosedException}. If the store has stopped itself because of a failure, every
+ * such call throws that failure, which {@link #status()} reports as well.
  *
  * <p><b>Null.</b> No parameter may be null ({@link NullPointerException}), and only what is marked
  * {@code @Nullable} can be null in a result. Collections in results are unmodifiable.
@@ -120,9 +120,9 @@ public interface ReplicatedStore extends AutoCloseable {
    * Returns a namespace: the keys of this store that begin with {@code prefix}, as a store of their
    * own. In every request, response, event, view and error of the namespace, keys appear without
    * the prefix. No call on it reads, counts, compares, watches or modifies a key outside of it,
-   * whatever range it is given: {@link KeyRange#all()} means all keys of the namespace, and
-   * {@link KeyRange#atLeast} ends where the namespace ends. The key that equals the prefix is not
-   * part of the namespace, because it would be empty there.
+   * whatever range it is given: {@link KeyRange#all()} means all keys of the namespace, and {@link
+   * KeyRange#atLeast} ends where the namespace ends. The key that equals the prefix is not part of
+   * the namespace, because it would be empty there.
    *
    * <p><b>Shared state.</b> Revisions, history, leases, limits, the quota, {@link #status()} and
    * {@link #metrics()} are those of the whole store. So the revision also grows with writes outside
@@ -132,8 +132,8 @@ public interface ReplicatedStore extends AutoCloseable {
    * every lease can be kept alive and have keys attached to it. Of the keys that are attached to a
    * lease, only those in the namespace are returned.
    *
-   * <p><b>Rejected calls.</b> Calls that affect the whole store throw
-   * {@link NotPermittedException}: {@code compact}, {@code transferLeadership}, {@code membership}
+   * <p><b>Rejected calls.</b> Calls that affect the whole store throw {@link
+   * NotPermittedException}: {@code compact}, {@code transferLeadership}, {@code membership}
    * changes, {@code hash}, {@code backup}, and {@code revoke} of a lease that has a key outside of
    * the namespace at that moment. (Such a lease can still expire, which deletes all its keys,
    * inside and outside.)
@@ -142,8 +142,8 @@ public interface ReplicatedStore extends AutoCloseable {
    * other keys by mistake. It does not protect against malicious code, which can obtain the
    * underlying store within the same JVM.
    *
-   * <p>A namespace costs nothing to create or to keep. Namespaces can be nested. Calling
-   * {@code close()} on a namespace does nothing: it ends when this store is closed.
+   * <p>A namespace costs nothing to create or to keep. Namespaces can be nested. Calling {@code
+   * close()} on a namespace does nothing: it ends when this store is closed.
    *
    * <pre>{@code
    * ReplicatedStore team = store.namespace("/team-a/");
@@ -160,17 +160,16 @@ public interface ReplicatedStore extends AutoCloseable {
   }
 
   /**
-   * Returns a view of this store that rejects every write. Reads,
-   * {@link io.replistore.api.kv.TxnRequest#onlyReads read-only} transactions, watches, views,
-   * {@code timeToLive}, {@code hash} and {@code backup} work as usual. {@code put}, {@code touch},
-   * {@code delete}, transactions that have a put or a delete in any branch at any depth,
-   * {@code compact}, {@code grant}, {@code revoke}, {@code keepAlive}, {@code transferLeadership}
-   * and {@code membership} changes throw {@link NotPermittedException} before anything is sent,
-   * regardless of their other arguments; the calls of {@link #async()} return a future that has
-   * failed with it.
+   * Returns a view of this store that rejects every write. Reads, {@link
+   * io.replistore.api.kv.TxnRequest#onlyReads read-only} transactions, watches, views, {@code
+   * timeToLive}, {@code hash} and {@code backup} work as usual. {@code put}, {@code touch}, {@code
+   * delete}, transactions that have a put or a delete in any branch at any depth, {@code compact},
+   * {@code grant}, {@code revoke}, {@code keepAlive}, {@code transferLeadership} and {@code
+   * membership} changes throw {@link NotPermittedException} before anything is sent, regardless of
+   * their other arguments; the calls of {@link #async()} return a future that has failed with it.
    *
-   * <p>As with {@link #namespace(Bytes)}, this does not protect against malicious code, and
-   * {@code close()} on the view does nothing. The two can be combined in either order:
+   * <p>As with {@link #namespace(Bytes)}, this does not protect against malicious code, and {@code
+   * close()} on the view does nothing. The two can be combined in either order:
    *
    * <pre>{@code
    * ReplicatedStore report = store.namespace("/team-a/").readOnly();
@@ -185,15 +184,15 @@ public interface ReplicatedStore extends AutoCloseable {
    *
    * <p>The sessions of {@link #coordination()} are closed first. Their leases are revoked if that
    * succeeds within two seconds, so that other members need not wait for what this member held.
-   * Other leases are left as they are. Then pending calls fail: with
-   * {@link io.replistore.api.error.IndeterminateException} if their write may still be applied,
-   * otherwise with {@link StoreClosedException}. Watchers receive
-   * {@link io.replistore.api.watch.WatchSignal.Closed}. A second call has no further effect, but
-   * also returns only when the store is closed.
+   * Other leases are left as they are. Then pending calls fail: with {@link
+   * io.replistore.api.error.IndeterminateException} if their write may still be applied, otherwise
+   * with {@link StoreClosedException}. Watchers receive {@link
+   * io.replistore.api.watch.WatchSignal.Closed}. A second call has no further effect, but also
+   * returns only when the store is closed.
    *
    * <p>This waits up to 15 seconds for running listeners and dependent actions. One that is still
-   * running then is interrupted, and its thread ends when it returns. One that has called
-   * {@code System.exit} is not waited for, so a shutdown hook can close the store. If a listener or
+   * running then is interrupted, and its thread ends when it returns. One that has called {@code
+   * System.exit} is not waited for, so a shutdown hook can close the store. If a listener or
    * dependent action calls this method, the call does not wait for that listener or action, nor for
    * another thread that is closing the store. An interrupt does not abort the shutdown; the
    * interrupt flag stays set.

@@ -9,9 +9,9 @@ import java.util.function.Function;
  * delete. It loads its elements lazily from the store, and holds only a few at a time. Thread-safe.
  *
  * <p>It can be read as long as its revision is in the history. After that revision is compacted it
- * throws {@link io.replistore.api.error.CompactedException}, and after the store is closed
- * {@link io.replistore.api.error.StoreClosedException}. To keep the elements for longer, copy the
- * list, provided that it fits in memory.
+ * throws {@link io.replistore.api.error.CompactedException}, and after the store is closed {@link
+ * io.replistore.api.error.StoreClosedException}. To keep the elements for longer, copy the list,
+ * provided that it fits in memory.
  *
  * <pre>{@code
  * for (Event event : signal.events()) { // loaded lazily

@@ -31,8 +31,8 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup, to look at without a store. It is read anew by each call, so the file must stay as long
- * as this is used; nothing has to be closed but streams.
+ * Reads a backup without a store. Each call reads the file again, so it must exist as long as this
+ * object is used. Only the returned streams need to be closed.
  *
  * <pre>{@code
  * Backup backup = Backup.open(Path.of("/backup/orders"));
@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * System.out.println(backup.get("/config/rate").map(KeyValue::valueUtf8));
  * }</pre>
  *
- * <p>Its methods throw {@link InvalidBackupException} if they find that the backup is damaged, and
- * {@link StorageException} if it cannot be read. Any number of threads may use it.
+ * <p>The methods throw {@link InvalidBackupException} if they detect that the backup is damaged,
+ * and {@link StorageException} if it cannot be read. Thread-safe.
  */
 public final class Backup {
   private final BackupSource source;
@@ -52,17 +52,18 @@ public final class Backup {
     this.contents = BackupContents.open(source);
   }
 
-  /** Opens a backup wherever it is, for example one that is encrypted. */
+  /** Provides the bytes of a backup that is not a plain file, for example an encrypted one. */
   @FunctionalInterface
   public interface Source {
-    /** A new stream over the backup from its beginning, as it was written. It will be closed. */
+    /** Opens a new stream over the original bytes of the backup. The caller closes it. */
     InputStream open() throws IOException;
   }
 
   /**
    * Opens the backup in {@code file}.
    *
-   * @throws InvalidBackupException if it is no backup, cut off, or written by a newer release
+   * @throws InvalidBackupException if it is not a backup, is truncated, or was written by a newer
+   *     release
    * @throws StorageException if it cannot be read
    */
   public static Backup open(Path file) {
@@ -70,10 +71,10 @@ public final class Backup {
   }
 
   /**
-   * Opens the backup that {@code source} gives. To find a key, it must be read from its beginning.
+   * Opens the backup that {@code source} provides. Each key lookup reads it from the beginning.
    *
-   * @param name what to call it in errors
-   * @throws InvalidBackupException if it is no backup, or written by a newer release
+   * @param name the name of the backup in error messages
+   * @throws InvalidBackupException if it is not a backup, or was written by a newer release
    * @throws StorageException if it cannot be read
    */
   public static Backup open(String name, Source source) {
@@ -83,11 +84,10 @@ public final class Backup {
   }
 
   /**
-   * Reads all of a file that only holds the changes since another one, as schedules with {@code
-   * changesEvery} write them, and checks that it is as it was written. {@link BackupArchive} makes
-   * backups of them.
+   * Reads a whole incremental backup, as written by schedules with {@code changesEvery}, and
+   * verifies its integrity. {@link BackupArchive} assembles full backups from such files.
    *
-   * @throws InvalidBackupException also if it holds something else
+   * @throws InvalidBackupException if it is damaged, or is not an incremental backup
    */
   public static BackupSummary verifyChanges(Path file) {
     try (BackupReader reader = BackupReader.openChanges(BackupSource.file(file))) {
@@ -95,36 +95,36 @@ public final class Backup {
     }
   }
 
-  /** Where it can be read. */
+  /** The source of the backup's bytes. */
   BackupSource source() {
     return source;
   }
 
-  /** Where and when it was made, and which revisions it holds. */
+  /** The header: where and when the backup was made, and which revisions it holds. */
   public BackupHeader header() {
     return contents.header();
   }
 
-  /** Reads all of it, and checks that it is as it was written. */
+  /** Reads the whole backup, and verifies its integrity. */
   public BackupSummary verify() {
     return contents.verify();
   }
 
-  /** The key {@code key}; empty if it did not exist. */
+  /** The entry of {@code key} at the revision of the backup; empty if it did not exist. */
   public Optional<KeyValue> get(Bytes key) {
     return get(key, header().revision());
   }
 
-  /** The same for the UTF-8 encoding of a text. */
+  /** As {@link #get(Bytes)}, for the UTF-8 encoding of {@code key}. */
   public Optional<KeyValue> get(String key) {
     return get(Bytes.utf8(key));
   }
 
   /**
-   * The key {@code key} as it was at {@code revision}; empty if it did not exist.
+   * The entry of {@code key} at {@code revision}; empty if it did not exist.
    *
-   * @throws CompactedException if that revision is not in the history of the backup any more
-   * @throws FutureRevisionException if that revision is not in the backup yet
+   * @throws CompactedException if that revision is older than the history of the backup
+   * @throws FutureRevisionException if that revision is newer than the backup
    */
   public Optional<KeyValue> get(Bytes key, Revision revision) {
     try (KeysAt keys = contents.keys(key, revision)) {
@@ -145,8 +145,8 @@ public final class Backup {
   /**
    * The keys in {@code range} as they were at {@code revision}, in order. Close the stream.
    *
-   * @throws CompactedException if that revision is not in the history of the backup any more
-   * @throws FutureRevisionException if that revision is not in the backup yet
+   * @throws CompactedException if that revision is older than the history of the backup
+   * @throws FutureRevisionException if that revision is newer than the backup
    */
   public Stream<KeyValue> entries(KeyRange range, Revision revision) {
     KeysAt keys = contents.keys(range.start(), revision);
@@ -159,8 +159,8 @@ public final class Backup {
   }
 
   /**
-   * The keys that are not the same in {@code later}, in order. A key is the same if its value, its
-   * revisions and its lease are. Close the stream.
+   * The keys that differ in {@code later}, in order. A key differs if its value, its revisions or
+   * its lease do. Close the stream.
    */
   public Stream<BackupDifference> differences(Backup later) {
     KeysAt before = contents.keys(Bytes.empty(), header().revision());
@@ -175,8 +175,8 @@ public final class Backup {
   }
 
   /**
-   * What {@code next} returns until it is null, in order, each element when it is asked for. It is
-   * never split, as a part for another thread would have to be read into memory before.
+   * A lazy, ordered stream of what {@code next} returns until it returns null. It is never split,
+   * because the part for another thread would first have to be read into memory.
    */
   private static <T> Stream<T> stream(Supplier<@Nullable T> next) {
     return StreamSupport.stream(

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What scheduled backups have kept of a cluster. It makes one backup of it, as the cluster was at a
- * revision, from the backup before and the changes that follow.
+ * The files that scheduled backups have written for a cluster, for point-in-time restore. It
+ * assembles a full backup at a chosen revision from the preceding full backup and the incremental
+ * ones that follow it.
  *
  * <pre>{@code
  * BackupArchive archive = new BackupArchive(new BackupFolder(Path.of("/backup")), "orders");
@@ -30,14 +31,14 @@ public final class BackupArchive {
   private final BackupTarget target;
   private final String cluster;
 
-  /** What {@code target} has of the cluster named {@code cluster}. */
+  /** Refers to the files in {@code target} that belong to the cluster named {@code cluster}. */
   public BackupArchive(BackupTarget target, String cluster) {
     this.target = target;
     this.cluster = cluster;
   }
 
   /**
-   * Writes a backup of the newest revision that was kept into {@code file}.
+   * Writes a backup of the latest archived revision to {@code file}.
    *
    * @throws InvalidArgumentException if there is no backup of the cluster
    * @throws StorageException if the target cannot be read
@@ -49,9 +50,10 @@ public final class BackupArchive {
   }
 
   /**
-   * The same as of {@code time}: with all that was kept by the files that were begun until then.
+   * Writes a backup as of {@code time} to {@code file}. It contains everything in the archive files
+   * that were started up to that time. Throws the exceptions of {@link #assemble(Path)}.
    *
-   * @throws InvalidArgumentException also if there is no backup that is so old
+   * @throws InvalidArgumentException also if no backup is that old
    */
   public BackupSummary assemble(Path file, Instant time) {
     for (ArchiveFiles files : read()) {
@@ -64,13 +66,15 @@ public final class BackupArchive {
   }
 
   /**
-   * The same as of {@code revision}.
+   * Writes a backup as of {@code revision} to {@code file}. Throws the exceptions of {@link
+   * #assemble(Path)}.
    *
-   * <p>Keys on a lease only come back if it is in the last file before that revision, or in the
-   * first one after it. So those are missing whose lease began and ended between the two.
+   * <p>Keys attached to a lease are only included if the lease is in the last file before that
+   * revision, or in the first one after it. So keys whose lease was granted and ended between the
+   * two are missing.
    *
-   * @throws FutureRevisionException if that was not kept yet
-   * @throws CompactedException if that was not kept, or not for so long
+   * @throws FutureRevisionException if that revision has not been archived yet
+   * @throws CompactedException if that revision was not archived, or is no longer retained
    */
   public BackupSummary assemble(Path file, Revision revision) {
     return assemble(file, read().get(0), revision);

@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Keeps backups in a folder, which may be one that all members share. It is created if it is not
- * there.
+ * Stores backups in a directory, which all members may share. It is created if it does not exist.
  *
  * <pre>{@code
  * store.maintenance().scheduleBackups(new BackupFolder(Path.of("/backup")), o -> o);
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
 public final class BackupFolder implements BackupTarget {
   private final Path directory;
 
-  /** Keeps them in {@code directory}. */
+  /** Stores backups in {@code directory}. */
   public BackupFolder(Path directory) {
     this.directory = directory;
   }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The options of a store in memory.
+ * The options of an in-memory store.
  *
  * <pre>{@code
  * InMemoryStore.create(o -> o.ticker(new ManualTicker()));
@@ -16,11 +16,11 @@ import java.util.Optional;
  *
  * @param ticker the clock of the store; empty for the system clock
  * @param limits the limits of the store
- * @param autoCompaction which part of the history is kept by automatic compaction
+ * @param autoCompaction the retention policy for automatic compaction
  */
 public record InMemoryOptions(
     Optional<Ticker> ticker, StoreLimits limits, AutoCompaction autoCompaction) {
-  /** Makes options. */
+  /** Checks that no component is null. */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
     Objects.requireNonNull(limits, "limits");
@@ -39,22 +39,22 @@ public record InMemoryOptions(
 
   /**
    * Sets the clock, usually to a {@link io.replistore.core.time.ManualTicker}. The store then has
-   * no threads of its own: listeners are called on the thread that makes a change or moves the
-   * clock, before that call returns. Closing the store does not close the ticker.
+   * no threads of its own: listeners run on the thread that writes or advances the clock, before
+   * that call returns. Closing the store does not close the ticker.
    */
   public InMemoryOptions ticker(Ticker changed) {
     return new InMemoryOptions(Optional.of(changed), limits, autoCompaction);
   }
 
   /**
-   * Sets the limits of the store. The limit on waiting changes has no effect, because changes never
-   * wait in this store.
+   * Sets the limits of the store. The limit on pending writes has no effect, because writes are
+   * never queued in this store.
    */
   public InMemoryOptions limits(StoreLimits changed) {
     return new InMemoryOptions(ticker, changed, autoCompaction);
   }
 
-  /** Turns on automatic compaction. With a manual clock, it happens when the clock is moved. */
+  /** Turns on automatic compaction. With a manual clock, it runs when the clock is advanced. */
   public InMemoryOptions autoCompaction(AutoCompaction changed) {
     return new InMemoryOptions(ticker, limits, changed);
   }

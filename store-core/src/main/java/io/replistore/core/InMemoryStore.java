@@ -8,9 +8,9 @@ import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.function.UnaryOperator;
 
 /**
- * Creates stores for unit tests. Such a store has a single member and uses neither disk nor
- * network, but gives the same answers as a replicated one. It is created within milliseconds. All
- * its data is on the heap, and is lost when the store is closed.
+ * Creates in-memory stores for unit tests. Such a store has a single member and uses neither disk
+ * nor network, but returns the same results as a replicated one. It is created within milliseconds.
+ * All its data is on the heap, and is lost when the store is closed.
  *
  * <pre>{@code
  * ManualTicker ticker = new ManualTicker();
@@ -24,12 +24,12 @@ import java.util.function.UnaryOperator;
 public final class InMemoryStore {
   private InMemoryStore() {}
 
-  /** Creates an empty store with the default options, which the caller has to close. */
+  /** Creates an empty store with the default options, which the caller must close. */
   public static ReplicatedStore create() {
     return create(o -> o);
   }
 
-  /** Creates an empty store, which the caller has to close. */
+  /** Creates an empty store, which the caller must close. */
   public static ReplicatedStore create(UnaryOperator<InMemoryOptions> options) {
     InMemoryOptions chosen = options.apply(InMemoryOptions.DEFAULT);
     return LocalStore.open(
@@ -37,8 +37,8 @@ public final class InMemoryStore {
   }
 
   /**
-   * Creates a store with what is in {@code backup}, such as one of a cluster in production. The
-   * caller has to close it.
+   * Creates a store with the content of {@code backup}, for example that of a production cluster.
+   * The caller must close it.
    *
    * @throws io.replistore.api.error.LimitExceededException if the limits are too small for it
    * @throws io.replistore.api.error.InvalidBackupException if the backup is damaged
@@ -48,14 +48,14 @@ public final class InMemoryStore {
   }
 
   /**
-   * The same with options.
+   * As {@link #restore(Backup)}, with options.
    *
-   * @param restored what comes back
+   * @param restored the restore options
    * @param options the options of the store
-   * @throws io.replistore.api.error.CompactedException if the wanted revision is not in the history
-   *     of the backup any more
-   * @throws io.replistore.api.error.FutureRevisionException if the wanted revision is not in the
-   *     backup yet
+   * @throws io.replistore.api.error.CompactedException if the requested revision is older than the
+   *     history of the backup
+   * @throws io.replistore.api.error.FutureRevisionException if the requested revision is newer than
+   *     the backup
    */
   public static ReplicatedStore restore(
       Backup backup,

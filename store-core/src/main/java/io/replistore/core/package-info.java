@@ -1,8 +1,8 @@
 /**
- * The store in memory, for unit tests: {@link io.replistore.core.InMemoryStore}.
+ * The in-memory store for unit tests: {@link io.replistore.core.InMemoryStore}.
  *
- * <p>The packages below this one are the engine and what is built on it. They are not for
- * applications. {@code ArchitectureTest} says which of them may import which.
+ * <p>The subpackages contain the engine and what is built on it. They are not for applications.
+ * {@code ArchitectureTest} enforces the dependencies between them.
  */
 @NullMarked
 package io.replistore.core;

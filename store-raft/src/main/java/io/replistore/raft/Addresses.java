@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the addresses in a configuration. */
+/** Parses and validates the addresses in a configuration. */
 final class Addresses {
   private Addresses() {}
 
@@ -34,7 +34,7 @@ final class Addresses {
     return text.substring(0, text.lastIndexOf(':'));
   }
 
-  /** An address with an IP address, as {@code host:port}. */
+  /** Formats a resolved address as {@code ip:port}. */
   static String text(InetSocketAddress address) {
     String ip = address.getAddress().getHostAddress();
     return (address.getAddress() instanceof Inet6Address ? "[" + ip + "]" : ip)
@@ -42,14 +42,14 @@ final class Addresses {
         + address.getPort();
   }
 
-  /** The port of an address that was checked. */
+  /** The port of an address that has been validated. */
   static int portOf(String address) {
     return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
   }
 
   /**
-   * Parses the list of founding members, which must contain {@code self}. An empty list means
-   * {@code self} alone.
+   * Parses the list of initial members, which must contain {@code self}. An empty list means {@code
+   * self} alone.
    */
   static Map<MemberId, String> parsePeers(List<String> peers, MemberId self, String selfAddress) {
     if (peers.isEmpty()) {
@@ -58,7 +58,7 @@ final class Addresses {
     Map<MemberId, String> members = parse("peers", peers);
     if (!selfAddress.equals(members.get(self))) {
       throw new InvalidConfigException(
-          "peers", String.join(",", peers), "must hold self as " + self + "=" + selfAddress);
+          "peers", String.join(",", peers), "must contain self as " + self + "=" + selfAddress);
     }
     return members;
   }
@@ -90,7 +90,7 @@ final class Addresses {
     Map<MemberId, String> members = parse("join", contacts);
     if (members.isEmpty() || members.containsKey(self) || members.containsValue(selfAddress)) {
       throw new InvalidConfigException(
-          "join", String.join(",", contacts), "must hold other members, and not self");
+          "join", String.join(",", contacts), "must list other members, and not self");
     }
     return members;
   }
@@ -107,7 +107,7 @@ final class Addresses {
     throw new InvalidConfigException(
         option,
         host,
-        "is beyond this machine, where whoever reaches it can change everything; use tls, or call"
-            + " allowPlaintextOutsideLoopback");
+        "is not a loopback address, so any host that reaches it could read and write the store;"
+            + " use tls, or call allowPlaintextOutsideLoopback");
   }
 }

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks of option values. Each throws an {@link InvalidConfigException} that names the option. */
+/**
+ * Validates option values. Each check throws an {@link InvalidConfigException} naming the option.
+ */
 final class ConfigChecks {
   /** The names that the Raft implementation accepts for a group. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,63}");
@@ -24,7 +26,7 @@ final class ConfigChecks {
 
   private ConfigChecks() {}
 
-  /** Checks the options that are numbers and times. */
+  /** Checks the numeric and duration options. */
   static void requireRanges(RaftStoreConfig config) {
     requirePort("bindPort", config.bindPort());
     requireRange(
@@ -41,7 +43,7 @@ final class ConfigChecks {
     requireArranging(config);
   }
 
-  /** Checks the options of clusters that keep their members by themselves. */
+  /** Checks the autopilot options. */
   private static void requireArranging(RaftStoreConfig config) {
     config
         .voters()

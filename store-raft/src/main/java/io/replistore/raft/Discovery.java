@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Says where members may be now, for instances whose addresses nobody writes down. What it says is
- * a hint, and may be wrong or incomplete: it never changes who belongs to the cluster. A member is
- * where it answers with its name.
+ * Finds the current addresses of members, for deployments without static addresses. The result is
+ * only a hint, and may be wrong or incomplete: it never changes the membership. An address is
+ * attributed to a member only when that member responds there with its name.
  *
  * <pre>{@code
  * RaftStoreConfig.builder().discover(Discovery.dns("orders-store.prod.svc", 7400))
@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 @FunctionalInterface
 public interface Discovery {
   /**
-   * Finds addresses of members, each as {@code host:port}; of more than 64 the rest is ignored. It
-   * is asked every few seconds while there is no leader, and otherwise once a minute. It may block,
-   * and throw: then the addresses of before are tried again.
+   * Finds addresses of members, each as {@code host:port}; only the first 64 are used. It is called
+   * every few seconds while there is no leader, and otherwise once a minute. It may block. If it
+   * throws, the previous addresses are tried again.
    */
   List<String> find() throws IOException;
 
-  /** Always the same addresses, each as {@code host:port}. */
+  /** A static list of addresses, each as {@code host:port}. */
   static Discovery of(String... hostAndPort) {
     List<String> all = List.of(hostAndPort);
     all.forEach(address -> Addresses.check("discover", address));
@@ -35,11 +35,11 @@ public interface Discovery {
   }
 
   /**
-   * All addresses that {@code host} has in the DNS, as that of a headless service in Kubernetes. If
-   * members use TLS, their certificates must name these addresses; see {@link #dnsService} for host
-   * names.
+   * All addresses that {@code host} resolves to in the DNS, for example those of a headless service
+   * in Kubernetes. If members use TLS, their certificates must name these IP addresses; see {@link
+   * #dnsService} for host names.
    *
-   * @param port the one by which the others reach each member
+   * @param port the peer port of every member
    */
   static Discovery dns(String host, int port) {
     ConfigChecks.requirePort("discover", port);
@@ -50,9 +50,10 @@ public interface Discovery {
   }
 
   /**
-   * The hosts and ports in the SRV records of a name, as {@code
-   * _raft._tcp.orders-store.prod.svc.cluster.local}. The name must be complete, as search domains
-   * do not count here. Needs the modules {@code java.naming} and {@code jdk.naming.dns} of the JDK.
+   * The hosts and ports in the SRV records of a name, such as {@code
+   * _raft._tcp.orders-store.prod.svc.cluster.local}. The name must be fully qualified, because
+   * search domains are not applied. Needs the JDK modules {@code java.naming} and {@code
+   * jdk.naming.dns}.
    */
   static Discovery dnsService(String name) {
     if (ModuleLayer.boot().findModule("jdk.naming.dns").isEmpty()) {
@@ -63,8 +64,8 @@ public interface Discovery {
   }
 
   /**
-   * The lines of a file, each as {@code host:port}, which somebody else writes. It is read each
-   * time. Empty lines and those that begin with {@code #} are passed over.
+   * The lines of an externally maintained file, each as {@code host:port}. The file is read on
+   * every call. Empty lines and lines that begin with {@code #} are ignored.
    */
   static Discovery file(Path path) {
     return () ->

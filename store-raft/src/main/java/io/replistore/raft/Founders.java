@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds out which members found the cluster, also if nobody has written them down with their
- * addresses. They are always named and never counted: both halves of a divided network can count to
- * three.
+ * Determines the initial members that bootstrap the cluster, even if their addresses are not
+ * configured. They are always named and never counted: both sides of a network partition could
+ * count to three.
  *
- * @param peers all of them with their addresses; empty if they are not written down
- * @param contacts members of the cluster that this one joins; empty if it names none
- * @param names all of them without addresses; empty if the application has not named them
- * @param voters the wished number of voters
- * @param isDiscovered whether the others can be found without an address
- * @param neverVotes whether this member does not vote, and so founds nothing
+ * @param peers the initial members with their addresses; empty if not configured
+ * @param contacts members of the cluster that this one joins; empty if not configured
+ * @param names the initial members without addresses; empty if not configured
+ * @param voters the target number of voters
+ * @param isDiscovered whether other members can be found without an address
+ * @param neverVotes whether this member never votes, and so never bootstraps a cluster
  */
 record Founders(
     List<String> peers,
@@ -30,18 +30,18 @@ record Founders(
     OptionalInt voters,
     boolean isDiscovered,
     boolean neverVotes) {
-  /** As the pods of a StatefulSet are called. */
+  /** The naming scheme of the pods of a StatefulSet. */
   private static final Pattern NUMBERED = Pattern.compile("(.*?)(0|[1-9][0-9]{0,8})");
 
   /**
-   * How a member comes to its cluster.
+   * Whether a member bootstraps its cluster or joins it.
    *
-   * @param founders those that it founds the cluster with, itself among them; empty if it joins one
-   * @param contacts where it finds the cluster that it joins, as far as that is known
+   * @param founders the initial members, including itself; empty if it joins a cluster
+   * @param contacts the known addresses of the cluster that it joins
    */
   record Origin(Map<MemberId, String> founders, Map<MemberId, String> contacts) {}
 
-  /** How {@code self}, which is reached at {@code address}, comes to its cluster. */
+  /** Decides whether {@code self}, with the peer address {@code address}, bootstraps or joins. */
   Origin originOf(MemberId self, String address) {
     if (!contacts.isEmpty()) {
       if (!peers.isEmpty()) {
@@ -70,8 +70,8 @@ record Founders(
   }
 
   /**
-   * The founders that are named or numbered, with their addresses as far as those follow from the
-   * own one; empty if they cannot be told in this way.
+   * The named or numbered initial members, with their addresses where those can be derived from
+   * this member's; empty if they cannot be determined in this way.
    */
   private Optional<Map<MemberId, String>> find(MemberId self, String selfAddress) {
     List<String> all = names.isEmpty() ? numbered(self) : names;

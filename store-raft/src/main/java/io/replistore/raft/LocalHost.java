@@ -9,18 +9,18 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Collections;
 
-/** What this machine or container is called, and where others reach it. */
+/** The name and the externally reachable address of this machine or container. */
 final class LocalHost {
   private LocalHost() {}
 
-  /** Its name without a domain, as that of a pod. */
+  /** The host name without a domain, such as the name of a pod. */
   static String name() {
     String name = address().getHostName();
     int domain = name.indexOf('.');
     return domain < 0 ? name : name.substring(0, domain);
   }
 
-  /** Its address with {@code port}. */
+  /** The address of this machine, with {@code port}. */
   static String reachedAt(int port) {
     InetAddress address = address();
     return Addresses.text(
@@ -36,7 +36,7 @@ final class LocalHost {
     }
   }
 
-  /** Some systems have their own name resolve to the loopback address. */
+  /** Finds a non-loopback address: some systems resolve their own host name to loopback. */
   private static InetAddress outside(InetAddress loopback) {
     try {
       for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
@@ -49,7 +49,7 @@ final class LocalHost {
         }
       }
     } catch (SocketException e) {
-      // Then nobody outside can reach it either.
+      // Without a usable interface, other machines cannot reach this one anyway.
     }
     return loopback;
   }

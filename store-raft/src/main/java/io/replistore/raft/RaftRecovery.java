@@ -17,17 +17,18 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
 /**
- * Founds a new cluster from data: from a backup, or from what is left when most members are lost
- * for good. All of this works on directories of members that are not open.
+ * Disaster recovery: bootstraps a new cluster from a backup, or from a surviving member after
+ * permanent quorum loss. All methods work on the data directories of members that are not open.
  *
  * <pre>{@code
- * RaftRecovery.restore(config, backup); // on each founder, with the same backup
+ * RaftRecovery.restore(config, backup); // on each initial member, with the same backup
  * ReplicatedStore store = RaftStore.open(config);
  * }</pre>
  *
- * <p>In both cases the new cluster goes on at a much higher revision, and everything before counts
- * as compacted. So no revision and no fencing token is given out twice, and whoever resumes a watch
- * is told to read again. Members of the old cluster that still have its data are refused.
+ * <p>In both cases the new cluster continues at a much higher revision, and all earlier revisions
+ * count as compacted. So no revision and no fencing token is issued twice, and a client that
+ * resumes a watch has to read its range again. Members of the old cluster that still have its data
+ * are rejected.
  */
 public final class RaftRecovery {
   private RaftRecovery() {}
@@ -38,21 +39,23 @@ public final class RaftRecovery {
   }
 
   /**
-   * Restores a backup into the data directory of a member that founds a new cluster. Do this with
-   * the same backup and options for every founder, each with an empty directory, and then open
-   * them; they compare what they have before they begin. Members that join later need no backup.
+   * Restores a backup into the data directory of an initial member (a founder) of a new cluster. Do
+   * this with the same backup and options for every initial member, each with an empty directory,
+   * and then open them; they verify that they have the same data before they bootstrap. Members
+   * that join later need no backup.
    *
-   * <p>If this fails or the process ends, do it once more: a directory that is half restored is
-   * recognised, and never opened.
+   * <p>If this fails or the process dies, run it again: a partially restored directory is detected,
+   * and never opened.
    *
-   * @param config that of the member
-   * @param options what comes back
-   * @return what is in the backup
-   * @throws InvalidBackupException if the backup is damaged, or not complete
-   * @throws InvalidConfigException if the directory has data, or the member founds no cluster
+   * @param config the configuration of the member
+   * @param options the restore options
+   * @return a summary of the backup
+   * @throws InvalidBackupException if the backup is damaged or incomplete
+   * @throws InvalidConfigException if the directory has data, or the member is not an initial
+   *     member
    * @throws LimitExceededException if the limits in {@code config} are too small for the backup
-   * @throws CompactedException if the wanted revision is not in the backup any more
-   * @throws FutureRevisionException if the wanted revision is not in the backup yet
+   * @throws CompactedException if the requested revision is older than the history of the backup
+   * @throws FutureRevisionException if the requested revision is newer than the backup
    */
   public static BackupSummary restore(
       RaftStoreConfig config, Path backup, UnaryOperator<RestoreOptions> options) {
@@ -60,12 +63,13 @@ public final class RaftRecovery {
   }
 
   /**
-   * Makes a backup of a member that is not open. It has all that this member ever got, also what it
-   * does not know to be committed; what only other members have is not in it. While a cluster runs,
-   * use {@link io.replistore.api.maintenance.Maintenance#backup(Path)} instead.
+   * Makes an offline backup of a member that is not open. It contains everything that this member
+   * has received, including entries that it does not know to be committed; it lacks what only other
+   * members have. While a cluster runs, use {@link
+   * io.replistore.api.maintenance.Maintenance#backup(Path)} instead.
    *
-   * @param directory the data directory of the member; it stays as it is
-   * @param file as for a backup of a store that is open
+   * @param directory the data directory of the member; it is not modified
+   * @param file the target file, as for an online backup
    * @throws BackupFailedException if {@code file} cannot be written
    * @throws InvalidConfigException if there is no data
    */
@@ -75,7 +79,7 @@ public final class RaftRecovery {
   }
 
   /**
-   * Says what the data directory of a member holds, which must not be open.
+   * Summarizes the data directory of a member, which must not be open.
    *
    * @throws InvalidConfigException if there is no data
    */
@@ -84,19 +88,21 @@ public final class RaftRecovery {
   }
 
   /**
-   * The last resort, if a majority of the members has lost its data for good: founds a new cluster
-   * from the data of one that is left. It has all that this member ever got, also what it does not
-   * know to be committed. <b>What only the lost members had is gone</b>, even if it was
+   * The last resort after a majority of the members has permanently lost its data: bootstraps a new
+   * cluster from the data of a surviving member, like etcd's {@code --force-new-cluster}. The new
+   * cluster contains everything that this member has received, including entries that it does not
+   * know to be committed. <b>Writes that only the lost members had are gone</b>, even if they were
    * acknowledged.
    *
-   * <p>The new cluster begins with the member in {@code config} alone. The others are taken back
+   * <p>The new cluster starts with the member in {@code config} alone. The other members rejoin
    * under their names when they are opened with empty directories.
    *
-   * @param config that of the new member; its data directory must be empty
-   * @param left the directory of a member that is closed; it stays as it is
-   * @return what was in it
-   * @throws MajorityAliveException if a majority answers with its data, or a member that has more,
-   *     or somebody has already founded a new cluster
+   * @param config the configuration of the new member; its data directory must be empty
+   * @param left the data directory of the surviving member, which must be closed; it is not
+   *     modified
+   * @return a summary of the data in {@code left}
+   * @throws MajorityAliveException if a majority responds with its data, a more up-to-date member
+   *     responds, or a new cluster has already been bootstrapped
    * @throws InvalidConfigException if the directory in {@code config} has data, or {@code left} has
    *     none
    */

@@ -16,7 +16,7 @@ import io.replistore.raft.internal.RaftMember;
 import java.util.Optional;
 
 /**
- * Opens stores that are replicated by Raft and kept on disk.
+ * Opens stores that are replicated by Raft and persisted on disk.
  *
  * <pre>{@code
  * try (ReplicatedStore store = RaftStore.open(config)) {
@@ -45,28 +45,30 @@ public final class RaftStore {
    * @throws AddressInUseException if the address of this member is in use
    * @throws UnavailableException if the calling thread is interrupted; its flag stays set
    * @throws DataLostException if a part of the data directory is missing or was replaced by an
-   *     older version, so that this member no longer knows what it has confirmed to others
+   *     older version, so that this member no longer knows what it has acknowledged to other
+   *     members
    * @throws CorruptionException if the data directory is damaged in another way
    * @throws StorageException if the disk fails, or if the native library of RocksDB cannot be
-   *     loaded; the message names the directory and what helps
+   *     loaded; the message names the directory and the remedy
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
     return RaftMember.open(config);
   }
 
   /**
-   * Finds out what the cluster of a member is called, whatever {@code config} calls it. For
-   * programs that are told where the others are, but not always that name: give it to {@link
-   * RaftStoreConfig.Builder#clusterName}. The member must not be open.
+   * Looks up the name of a member's cluster, regardless of the name in {@code config}. For programs
+   * that are configured with peer addresses, but not always with the cluster name: pass the result
+   * to {@link RaftStoreConfig.Builder#clusterName}. The member must not be open.
    *
-   * <p>If the member has been in a cluster, its data directory knows the name. Otherwise this asks
-   * the others in {@link RaftStoreConfig.Builder#peers} or {@link RaftStoreConfig.Builder#join},
-   * and waits for some seconds if a machine does not answer at all.
+   * <p>If the member has been in a cluster, the name is read from its data directory. Otherwise
+   * this queries the members in {@link RaftStoreConfig.Builder#peers} or {@link
+   * RaftStoreConfig.Builder#join}, and waits for a few seconds if a machine does not respond at
+   * all.
    *
-   * @return empty if the member has been in no cluster yet, and none of the others tells the name
+   * @return empty if the member has not been in a cluster yet, and no other member reports the name
    * @throws InvalidConfigException if the data directory or the certificates cannot be used, if the
-   *     address to listen on cannot be resolved or does not belong to this machine, or if the
-   *     others tell different names
+   *     address to listen on cannot be resolved or does not belong to this machine, or if other
+   *     members report different names
    * @throws UnsupportedFormatException if a newer release has written the data directory
    * @throws AddressInUseException if the address of this member is in use
    * @throws CorruptionException if the data directory is damaged

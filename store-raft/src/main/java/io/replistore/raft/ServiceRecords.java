@@ -11,8 +11,8 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
-/** Asks the DNS for the SRV records of a name (RFC 2782). */
-// JNDI wants a Hashtable. It is dangerous where it reads objects; this provider knows text alone.
+/** Looks up the DNS SRV records of a name (RFC 2782). */
+// JNDI requires a Hashtable. It is unsafe when it deserializes objects; DNS returns only text.
 @SuppressWarnings({"BanJNDI", "JdkObsolete"})
 final class ServiceRecords implements Discovery {
   private static final String FACTORY = "com.sun.jndi.dns.DnsContextFactory";
@@ -22,9 +22,9 @@ final class ServiceRecords implements Discovery {
   private final String name;
 
   /**
-   * Makes it.
+   * Creates a lookup of {@code name}.
    *
-   * @param server as a URL; {@code dns:} for those that this machine uses
+   * @param server the DNS server as a URL; {@code dns:} for the resolvers of this machine
    */
   ServiceRecords(String server, String name) {
     this.server = server;
@@ -44,7 +44,7 @@ final class ServiceRecords implements Discovery {
         dns.close();
       }
     } catch (NamingException e) {
-      throw new IOException("no SRV records of " + name + ", " + e.getMessage(), e);
+      throw new IOException("SRV lookup failed for " + name + ": " + e.getMessage(), e);
     }
   }
 

@@ -1,4 +1,4 @@
-/** A store that is replicated by Raft: how to configure one, and how to open it. */
+/** The Raft-replicated store: configuration, opening a member, and disaster recovery. */
 @NullMarked
 package io.replistore.raft;
 

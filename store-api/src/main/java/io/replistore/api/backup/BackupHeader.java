@@ -17,9 +17,9 @@ import java.util.Optional;
  * @param member the member that wrote the backup
  * @param revision the revision of the backup: it contains every write up to this one, and none
  *     after it
- * @param compactRevision the oldest revision that can be read from the backup. It equals
- *     {@code revision} if the history was omitted; it is empty if the history is included and the
- *     store was never compacted
+ * @param compactRevision the oldest revision that can be read from the backup. It equals {@code
+ *     revision} if the history was omitted; it is empty if the history is included and the store
+ *     was never compacted
  * @param liveBytes the amount of data at its revision, without the history, as the quota of a store
  *     counts it
  * @param createdAt when the backup was started, by the clock of the member

@@ -40,8 +40,8 @@ public record BackupSchedule(
   /**
    * Validates the schedule.
    *
-   * @throws InvalidDurationException if an interval is not positive, or longer than
-   *     {@link #EVERY_MAX}
+   * @throws InvalidDurationException if an interval is not positive, or longer than {@link
+   *     #EVERY_MAX}
    * @throws InvalidArgumentException if {@code keepLast} is not positive, or another number is
    *     negative
    */

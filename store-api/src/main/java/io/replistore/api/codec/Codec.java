@@ -23,9 +23,9 @@ public interface Codec<T> {
   /**
    * Encodes {@code value}.
    *
-   * @throws RuntimeException if {@code value} cannot be encoded, for example
-   *     {@link InvalidArgumentException}. The store call that needed the bytes throws the same
-   *     exception, and has changed nothing
+   * @throws RuntimeException if {@code value} cannot be encoded, for example {@link
+   *     InvalidArgumentException}. The store call that needed the bytes throws the same exception,
+   *     and has changed nothing
    */
   Bytes encode(T value);
 

@@ -11,9 +11,9 @@ import java.util.List;
 
 /**
  * A queue item that a consumer is working on. Until the claim is completed or released, no other
- * consumer receives the item. The claim is held with the session of the consumer (see
- * {@link Fenced}): if the session ends, the item becomes available to other consumers, and
- * {@link #complete} is rejected.
+ * consumer receives the item. The claim is held with the session of the consumer (see {@link
+ * Fenced}): if the session ends, the item becomes available to other consumers, and {@link
+ * #complete} is rejected.
  *
  * <p>If the work for an item consists of writes to the store, make them in the transaction that
  * completes the item. They are then applied exactly once:

@@ -38,9 +38,9 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Scopes.</b> In a {@link io.replistore.api.ReplicatedStore#namespace namespace} the keys of
  * recipes belong to the namespace, so the same name means a different recipe in each namespace. The
- * default session is that of the whole store. In a
- * {@link io.replistore.api.ReplicatedStore#readOnly read-only} store, opening a session and every
- * call that would write throw {@link NotPermittedException}.
+ * default session is that of the whole store. In a {@link
+ * io.replistore.api.ReplicatedStore#readOnly read-only} store, opening a session and every call
+ * that would write throw {@link NotPermittedException}.
  *
  * <p>This object and the recipes cost nothing to create or to keep; only holding and waiting do.
  * Everything here is thread-safe unless documented otherwise, and ends when the store is closed.
@@ -79,8 +79,8 @@ public interface Coordination extends SessionRecipes {
 
   /**
    * The keys that begin with {@code prefix}, with keys and values of the application's own types;
-   * see {@link KeySpace}. It works directly on these keys, and has none under
-   * {@code /coordination/}.
+   * see {@link KeySpace}. It works directly on these keys, and has none under {@code
+   * /coordination/}.
    *
    * @param prefix may be empty, for all keys
    */

@@ -22,16 +22,16 @@ import java.time.Duration;
  * process is still running, it gets a {@link HoldLostException}.
  *
  * <p><b>Threads.</b> Each object is one participant, and may be used by one thread at a time. Calls
- * of {@code enter} and {@code leave} must alternate, otherwise they throw
- * {@link IllegalStateException}. Calls block. They need a leader when they begin to wait and when
- * they stop waiting, but not in between.
+ * of {@code enter} and {@code leave} must alternate, otherwise they throw {@link
+ * IllegalStateException}. Calls block. They need a leader when they begin to wait and when they
+ * stop waiting, but not in between.
  *
  * <p><b>Errors.</b> Both calls throw {@link UnavailableException} if nothing was changed because
  * the store could not be reached, or because the thread was interrupted (the interrupt flag stays
  * set). They throw {@link IndeterminateException} if other participants may have counted this one,
  * for example when either happens while {@link #enter} waits. In both cases it no longer counts as
- * soon as the store can be reached, at the latest when its session ends. They also throw
- * {@link StoreClosedException}, and {@link NotPermittedException} on a read-only view.
+ * soon as the store can be reached, at the latest when its session ends. They also throw {@link
+ * StoreClosedException}, and {@link NotPermittedException} on a read-only view.
  *
  * <p><b>Cost.</b> Every waiting participant is notified of each one that enters or leaves. So a
  * barrier is meant for hundreds of participants rather than tens of thousands.

@@ -10,8 +10,8 @@ import io.replistore.api.kv.Compare;
  * one (for a semaphore, at most as many as there are permits). A transaction with {@link #guard} as
  * a condition succeeds only if the resource is still held <em>at the revision of that
  * transaction</em>, regardless of the holder's local state. So once there is a new holder, no
- * guarded transaction of a former one can succeed. Each later holder has a larger fencing
- * {@link #token}.
+ * guarded transaction of a former one can succeed. Each later holder has a larger fencing {@link
+ * #token}.
  *
  * <p><b>Limits.</b> Nothing can stop a former holder from running. A process that was paused, for
  * example by garbage collection, may resume without knowing that its session has ended, even

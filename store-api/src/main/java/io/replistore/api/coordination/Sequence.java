@@ -16,12 +16,12 @@ import io.replistore.api.error.UnavailableException;
  * is lost when its process ends, and a whole block if a response is lost.
  *
  * <p><b>Errors.</b> After any exception the call is safe to retry: numbers may have been skipped,
- * but none is returned twice. Calls throw {@link UnavailableException} or
- * {@link io.replistore.api.error.IndeterminateException} if no block could be reserved,
- * {@link ContendedException} if other members reserved one during every attempt,
- * {@link StoreClosedException} if the store is closed, {@link NotPermittedException} on a read-only
- * view, {@link ArithmeticException} if the range of {@code long} is exhausted, and
- * {@link InvalidArgumentException} if the key holds a value that is not a number.
+ * but none is returned twice. Calls throw {@link UnavailableException} or {@link
+ * io.replistore.api.error.IndeterminateException} if no block could be reserved, {@link
+ * ContendedException} if other members reserved one during every attempt, {@link
+ * StoreClosedException} if the store is closed, {@link NotPermittedException} on a read-only view,
+ * {@link ArithmeticException} if the range of {@code long} is exhausted, and {@link
+ * InvalidArgumentException} if the key holds a value that is not a number.
  *
  * <p><b>Threads.</b> Thread-safe; while one thread reserves a block, the other threads wait for it.
  * A thread that is interrupted while it waits gets an {@code UnavailableException}, and its

@@ -11,8 +11,8 @@ import java.util.Objects;
  * }</pre>
  *
  * @param ttl the TTL of the session's lease. What a process holds becomes available to other
- *     processes this long after it has died, or has been paused or partitioned. A TTL below
- *     {@link io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that minimum
+ *     processes this long after it has died, or has been paused or partitioned. A TTL below {@link
+ *     io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that minimum
  */
 public record SessionOptions(Duration ttl) {
   /** A TTL of 15 seconds. */

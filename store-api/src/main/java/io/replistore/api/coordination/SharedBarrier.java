@@ -13,8 +13,8 @@ import java.time.Duration;
  *
  * <p><b>Threads.</b> Thread-safe. Calls except {@link #await} block for one request, at most for
  * the store's request timeout. All calls throw {@link UnavailableException} if the store could not
- * be reached and nothing has changed, and {@link StoreClosedException} if it is closed.
- * {@link #hold} and {@link #release} throw {@link NotPermittedException} on a read-only view.
+ * be reached and nothing has changed, and {@link StoreClosedException} if it is closed. {@link
+ * #hold} and {@link #release} throw {@link NotPermittedException} on a read-only view.
  *
  * <p>The semantics are those of etcd's barrier recipe.
  *

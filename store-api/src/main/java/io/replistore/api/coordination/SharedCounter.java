@@ -17,10 +17,10 @@ import java.util.function.LongUnaryOperator;
  * unique IDs, {@link Sequence} is faster.
  *
  * <p><b>At most once.</b> An update is never applied twice. If the response is lost, the call
- * searches the history of the key to find out whether its update was applied. It throws
- * {@link IndeterminateException} only if that fails too, because of another timeout, an interrupt,
- * a closed store or a compacted history, or because the key does not exist yet: the very first
- * update may still be in flight.
+ * searches the history of the key to find out whether its update was applied. It throws {@link
+ * IndeterminateException} only if that fails too, because of another timeout, an interrupt, a
+ * closed store or a compacted history, or because the key does not exist yet: the very first update
+ * may still be in flight.
  *
  * <p><b>Threads.</b> Thread-safe. Calls block for at most the store's request timeout for each
  * attempt. They throw {@link UnavailableException} if the store could not be reached and nothing

@@ -22,10 +22,9 @@ import java.util.OptionalLong;
  *
  * <p><b>Threads.</b> Thread-safe. Calls except {@link #await} block for at most the store's request
  * timeout for each attempt. All calls throw {@link UnavailableException} if the store could not be
- * reached and nothing has changed, {@link StoreClosedException} if it is closed, and
- * {@link InvalidArgumentException} if the key holds a value that is not a count.
- * {@link #trySetCount} and {@link #countDown} throw {@link NotPermittedException} on a read-only
- * view.
+ * reached and nothing has changed, {@link StoreClosedException} if it is closed, and {@link
+ * InvalidArgumentException} if the key holds a value that is not a count. {@link #trySetCount} and
+ * {@link #countDown} throw {@link NotPermittedException} on a read-only view.
  *
  * <p><b>Keys.</b> {@code /coordination/latch/NAME/value}. It has no lease, and stays until it is
  * deleted explicitly.

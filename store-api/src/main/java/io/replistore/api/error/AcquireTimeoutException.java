@@ -53,8 +53,8 @@ public final class AcquireTimeoutException extends UnavailableException {
   }
 
   /**
-   * The lease of the session that held it when the timeout expired; compare it with
-   * {@link io.replistore.api.coordination.Session#lease}. Not serialized.
+   * The lease of the session that held it when the timeout expired; compare it with {@link
+   * io.replistore.api.coordination.Session#lease}. Not serialized.
    */
   public Optional<LeaseId> holder() {
     return Optional.ofNullable(holder);

@@ -13,7 +13,8 @@ public final class ConflictException extends UnavailableException {
   /** Reports that all {@code attempts} conflicted. */
   public ConflictException(int attempts) {
     super(
-        "every attempt conflicted with a concurrent write; nothing was changed; safe to retry;" + " attempts: "
+        "every attempt conflicted with a concurrent write; nothing was changed; safe to retry;"
+            + " attempts: "
             + attempts);
     this.attempts = attempts;
   }

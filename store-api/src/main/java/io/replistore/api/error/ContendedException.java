@@ -13,7 +13,8 @@ public final class ContendedException extends UnavailableException {
   /** Reports that all {@code attempts} conflicted. */
   public ContendedException(int attempts) {
     super(
-        "every attempt conflicted with a concurrent write to the key; nothing was changed;" + " safe to retry; attempts: "
+        "every attempt conflicted with a concurrent write to the key; nothing was changed;"
+            + " safe to retry; attempts: "
             + attempts);
     this.attempts = attempts;
   }

@@ -22,6 +22,7 @@ public final class DataLostException extends CorruptionException {
   public DataLostException(String what) {
     super(
         what
-            + "; move the directory away and open the member with an empty one; it then rejoins" + " the cluster");
+            + "; move the directory away and open the member with an empty one; it then rejoins"
+            + " the cluster");
   }
 }

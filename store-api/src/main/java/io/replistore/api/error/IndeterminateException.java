@@ -39,8 +39,8 @@ public final class IndeterminateException extends StoreException {
   }
 
   /**
-   * Reports a request that was applied at {@code appliedAt}, but whose response is unknown;
-   * {@code reason} is a constant text that explains it.
+   * Reports a request that was applied at {@code appliedAt}, but whose response is unknown; {@code
+   * reason} is a constant text that explains it.
    */
   public IndeterminateException(String reason, Revision appliedAt) {
     this(reason, appliedAt, null);

@@ -14,7 +14,8 @@ public final class InstanceExistsException extends RequestException {
   /** Reports that {@code service} already has an instance {@code id}. */
   public InstanceExistsException(String service, String id) {
     super(
-        "the instance is already registered; use another id, or wait until the existing" + " registration is closed or expires: "
+        "the instance is already registered; use another id, or wait until the existing"
+            + " registration is closed or expires: "
             + service
             + "/"
             + id);

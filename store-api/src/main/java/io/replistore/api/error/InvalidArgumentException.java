@@ -9,8 +9,8 @@ public final class InvalidArgumentException extends RequestException {
   private final String requirement;
 
   /**
-   * Reports that argument {@code name} has the value {@code actual}, which violates
-   * {@code requirement}, a constant text such as "must be at least 1".
+   * Reports that argument {@code name} has the value {@code actual}, which violates {@code
+   * requirement}, a constant text such as "must be at least 1".
    */
   public InvalidArgumentException(String name, String actual, String requirement) {
     super(name + " " + requirement + ": " + actual);

@@ -3,8 +3,8 @@ package io.replistore.api.error;
 import io.replistore.api.cluster.Member;
 
 /**
- * Another member already has this name or address (etcd: {@code member ID already exist},
- * {@code Peer URLs already exists}). Nothing was changed.
+ * Another member already has this name or address (etcd: {@code member ID already exist}, {@code
+ * Peer URLs already exists}). Nothing was changed.
  */
 public final class MemberExistsException extends RequestException {
   private static final long serialVersionUID = 1L;

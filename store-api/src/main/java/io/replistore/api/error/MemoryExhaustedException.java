@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The store ran out of memory. No data is damaged. If it happened while a write was being applied,
  * the store has stopped itself, as {@link io.replistore.api.ReplicatedStore#status()} reports, and
  * the other members continue. Give the JVM more memory, and reopen the store: {@code -Xmx} sets its
- * heap, and {@code -XX:MaxDirectMemorySize} its direct memory. docs/operations/sizing.md lists
- * how much the store needs.
+ * heap, and {@code -XX:MaxDirectMemorySize} its direct memory. docs/operations/sizing.md lists how
+ * much the store needs.
  */
 public final class MemoryExhaustedException extends StorageException {
   private static final long serialVersionUID = 1L;

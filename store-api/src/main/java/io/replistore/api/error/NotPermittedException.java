@@ -1,10 +1,10 @@
 package io.replistore.api.error;
 
 /**
- * The call is not allowed on a namespace or a read-only view; see
- * {@link io.replistore.api.ReplicatedStore#namespace} and
- * {@link io.replistore.api.ReplicatedStore#readOnly}. Nothing was changed. Make the call on the
- * underlying store instead.
+ * The call is not allowed on a namespace or a read-only view; see {@link
+ * io.replistore.api.ReplicatedStore#namespace} and {@link
+ * io.replistore.api.ReplicatedStore#readOnly}. Nothing was changed. Make the call on the underlying
+ * store instead.
  */
 public final class NotPermittedException extends RequestException {
   private static final long serialVersionUID = 1L;

@@ -23,7 +23,11 @@ public final class QuorumAtRiskException extends UnavailableException {
    */
   public QuorumAtRiskException(int quorum, Set<MemberId> answering, Set<MemberId> silent) {
     super(
-        "the membership change would need a quorum of " + quorum + ", with " + answering.size() + " reachable: "
+        "the membership change would need a quorum of "
+            + quorum
+            + ", with "
+            + answering.size()
+            + " reachable: "
             + new TreeSet<>(answering)
             + "; unreachable or without their data: "
             + new TreeSet<>(silent));

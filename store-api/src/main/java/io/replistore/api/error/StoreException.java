@@ -4,7 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of all exceptions of the store. The subclass indicates whether the request may
- * have been applied: <table> <caption>Exception categories</caption> <tr><th>class</th><th>was the
+ * have been applied:
+ *
+ * <table> <caption>Exception categories</caption> <tr><th>class</th><th>was the
  * request applied?</th><th>what to do</th></tr>
  * <tr><td>{@link RequestException}</td><td>no</td><td>correct the request</td></tr>
  * <tr><td>{@link UnavailableException}</td><td>no</td><td>retry later</td></tr>

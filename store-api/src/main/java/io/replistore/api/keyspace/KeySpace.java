@@ -118,9 +118,9 @@ public interface KeySpace<K, V> {
   }
 
   /**
-   * Compare-and-swap: sets the value of a key if its mod revision is {@code expected};
-   * {@link Revision#ZERO} means that the key must not exist. Returns the revision of the new put,
-   * or empty if the condition does not hold, in which case nothing has changed.
+   * Compare-and-swap: sets the value of a key if its mod revision is {@code expected}; {@link
+   * Revision#ZERO} means that the key must not exist. Returns the revision of the new put, or empty
+   * if the condition does not hold, in which case nothing has changed.
    */
   Optional<Revision> compareAndSet(
       K key, Revision expected, V value, UnaryOperator<PutOptions> options);

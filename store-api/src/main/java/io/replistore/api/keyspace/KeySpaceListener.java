@@ -4,9 +4,9 @@ import io.replistore.api.error.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is notified when a {@link KeySpaceView} changes. The contract of
- * {@link io.replistore.api.view.ViewListener} applies: each call reports the net difference since
- * the previous one, there is one call at a time, and exceptions are logged.
+ * Is notified when a {@link KeySpaceView} changes. The contract of {@link
+ * io.replistore.api.view.ViewListener} applies: each call reports the net difference since the
+ * previous one, there is one call at a time, and exceptions are logged.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

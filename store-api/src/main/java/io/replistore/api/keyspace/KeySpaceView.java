@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An in-memory copy of a key space that is kept up to date automatically. This is a
- * {@link LiveView} with the types of the key space, and has the same contract.
+ * An in-memory copy of a key space that is kept up to date automatically. This is a {@link
+ * LiveView} with the types of the key space, and has the same contract.
  *
  * <pre>{@code
  * try (KeySpaceView<String, Long> view = limits.view()) {
@@ -46,8 +46,8 @@ public interface KeySpaceView<K, V> extends AutoCloseable {
   CompletableFuture<KeySpaceSnapshot<K, V>> await(Revision revision);
 
   /**
-   * Calls {@code listener} with the current content and all changes; see
-   * {@link LiveView#addListener}.
+   * Calls {@code listener} with the current content and all changes; see {@link
+   * LiveView#addListener}.
    */
   Subscription addListener(KeySpaceListener<K, V> listener);
 

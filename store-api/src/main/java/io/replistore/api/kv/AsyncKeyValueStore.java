@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * The asynchronous form of {@link KeyValueStore}. The contract of
- * {@link io.replistore.api.AsyncStore} applies.
+ * The asynchronous form of {@link KeyValueStore}. The contract of {@link
+ * io.replistore.api.AsyncStore} applies.
  *
  * <pre>{@code
  * store.async().kv().get("a").thenAccept(result -> System.out.println(result.utf8()));

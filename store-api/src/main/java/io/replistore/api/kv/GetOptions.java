@@ -52,8 +52,8 @@ public record GetOptions(
 
   /**
    * Waits until this member has applied {@code revision}. For read-your-writes consistency, pass
-   * the revision of your write: the read then sees it on any member, even if the read is
-   * {@link #serializable()}.
+   * the revision of your write: the read then sees it on any member, even if the read is {@link
+   * #serializable()}.
    */
   public GetOptions notOlderThan(Revision revision) {
     return new GetOptions(consistency, atRevision, Optional.of(revision), timeout);

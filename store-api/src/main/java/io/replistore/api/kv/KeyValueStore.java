@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@link UnavailableException} if a read timed out, or if a write was definitely not applied;
  *   <li>{@link IndeterminateException} if it is not known whether a write was applied;
- *   <li>{@link LimitExceededException} if a key, or an end of a range, is longer than
- *       {@link io.replistore.api.StoreLimits#keyBytesMax()}; this applies to reads too;
+ *   <li>{@link LimitExceededException} if a key, or an end of a range, is longer than {@link
+ *       io.replistore.api.StoreLimits#keyBytesMax()}; this applies to reads too;
  *   <li>{@link StoreClosedException} if the store is closed.
  * </ul>
  *
@@ -119,9 +119,9 @@ public interface KeyValueStore {
    * limited. To read a large range, use {@link #stream}, or paginate with a limit and read all
    * pages at the revision of the first one.
    *
-   * @throws AnswerTooLargeException if the response is larger than
-   *     {@link io.replistore.api.StoreLimits#answerBytesMax()}. If the options sort by anything but
-   *     the key, all entries that match count, not only those within the limit of the options
+   * @throws AnswerTooLargeException if the response is larger than {@link
+   *     io.replistore.api.StoreLimits#answerBytesMax()}. If the options sort by anything but the
+   *     key, all entries that match count, not only those within the limit of the options
    * @throws CompactedException if the options name a revision below the compact revision
    * @throws FutureRevisionException if the options name a revision above the current one
    */

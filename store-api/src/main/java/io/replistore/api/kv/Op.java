@@ -43,8 +43,8 @@ public sealed interface Op {
   }
 
   /**
-   * Reads a range. Its consistency is that of the whole transaction, see
-   * {@link TxnOptions#consistency()}; the consistency in {@code options} is ignored.
+   * Reads a range. Its consistency is that of the whole transaction, see {@link
+   * TxnOptions#consistency()}; the consistency in {@code options} is ignored.
    *
    * @param range the keys
    * @param options which entries to return, and which of their fields

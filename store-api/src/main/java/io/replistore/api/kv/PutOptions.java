@@ -15,8 +15,8 @@ import java.util.Optional;
  * }</pre>
  *
  * @param leaseMode whether the key is attached to a lease afterwards
- * @param lease the lease to attach to; {@link LeaseId#NONE} unless the mode is
- *     {@link LeaseMode#ATTACH}
+ * @param lease the lease to attach to; {@link LeaseId#NONE} unless the mode is {@link
+ *     LeaseMode#ATTACH}
  * @param previous whether to return the previous entry
  * @param timeout the request timeout; empty for the store's default
  */

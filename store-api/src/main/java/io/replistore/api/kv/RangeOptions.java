@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param read the consistency, revision and timeout of the read
  * @param sort the order of the entries; the limit applies after sorting
  * @param limit the maximum number of entries; positive, or {@link #UNLIMITED}
- * @param filter bounds on the revisions of the entries; it does not affect
- *     {@link RangeResult#count()}
+ * @param filter bounds on the revisions of the entries; it does not affect {@link
+ *     RangeResult#count()}
  * @param projection which part of each entry to return
  */
 public record RangeOptions(
@@ -78,8 +78,8 @@ public record RangeOptions(
   }
 
   /**
-   * Waits until this member has applied {@code revision}; see
-   * {@link GetOptions#notOlderThan(Revision)}.
+   * Waits until this member has applied {@code revision}; see {@link
+   * GetOptions#notOlderThan(Revision)}.
    */
   public RangeOptions notOlderThan(Revision revision) {
     return with(read.notOlderThan(revision));

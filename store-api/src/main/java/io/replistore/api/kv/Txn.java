@@ -13,10 +13,10 @@ import io.replistore.api.error.UnavailableException;
 import java.util.function.UnaryOperator;
 
 /**
- * Collects the conditions and operations of a transaction, and commits it. {@link #when},
- * {@link #then} and {@link #orElse} append to what was given before, and return this object. A
- * commit does not modify the object, so a second commit executes the same transaction again. Not
- * thread-safe; {@link TxnRequest} is the immutable alternative.
+ * Collects the conditions and operations of a transaction, and commits it. {@link #when}, {@link
+ * #then} and {@link #orElse} append to what was given before, and return this object. A commit does
+ * not modify the object, so a second commit executes the same transaction again. Not thread-safe;
+ * {@link TxnRequest} is the immutable alternative.
  *
  * <pre>{@code
  * TxnResult done = store.txn()

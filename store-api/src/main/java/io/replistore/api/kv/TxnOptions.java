@@ -30,8 +30,8 @@ public record TxnOptions(ReadConsistency consistency, Optional<Duration> timeout
       new TxnOptions(ReadConsistency.LINEARIZABLE, Optional.empty());
 
   /**
-   * Allows a read-only transaction to be served from the local data of this member; see
-   * {@link ReadConsistency#SERIALIZABLE}.
+   * Allows a read-only transaction to be served from the local data of this member; see {@link
+   * ReadConsistency#SERIALIZABLE}.
    */
   public TxnOptions serializable() {
     return new TxnOptions(ReadConsistency.SERIALIZABLE, timeout);

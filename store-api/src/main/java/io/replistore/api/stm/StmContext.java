@@ -18,11 +18,11 @@ import java.util.function.UnaryOperator;
  * only be used by the thread that runs the function, while the function runs; afterwards every call
  * throws {@link IllegalStateException}.
  *
- * <p>Reads block like those of the store, and can throw {@link UnavailableException} and
- * {@link StoreClosedException}; the function should not catch these. A function may read and write
- * at most {@link io.replistore.api.StoreLimits#txnOpsMax()} distinct keys; a call that exceeds this
- * throws {@link LimitExceededException}. Ranges cannot be read, because the commit can only check
- * single keys for changes.
+ * <p>Reads block like those of the store, and can throw {@link UnavailableException} and {@link
+ * StoreClosedException}; the function should not catch these. A function may read and write at most
+ * {@link io.replistore.api.StoreLimits#txnOpsMax()} distinct keys; a call that exceeds this throws
+ * {@link LimitExceededException}. Ranges cannot be read, because the commit can only check single
+ * keys for changes.
  */
 public interface StmContext {
   /**

@@ -12,8 +12,8 @@ import java.util.Objects;
  * }</pre>
  *
  * @param isolation the isolation level
- * @param attemptsMax the maximum number of attempts before the call throws
- *     {@link ConflictException}; at least 1
+ * @param attemptsMax the maximum number of attempts before the call throws {@link
+ *     ConflictException}; at least 1
  */
 public record StmOptions(Isolation isolation, int attemptsMax) {
   /** {@link Isolation#SERIALIZABLE_SNAPSHOT}, and at most 100 attempts. */

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletableFuture;
  * <p><b>Consistency.</b> Every {@link #snapshot} shows the range exactly as it was at one revision,
  * and the revisions of snapshots never decrease. A view shows a change shortly after this member
  * has applied it. To be sure to see a particular write, {@link #await} its revision. While a member
- * is partitioned from the cluster, its views do not change, although they are still
- * {@link State#LIVE}; {@code store.status()} reports whether there is a leader.
+ * is partitioned from the cluster, its views do not change, although they are still {@link
+ * State#LIVE}; {@code store.status()} reports whether there is a leader.
  *
  * <p><b>Without a leader.</b> Listing the range needs a leader, watching it does not. If there is
- * no leader when the range has to be listed, the view stays {@link State#STARTING} or
- * {@link State#RELISTING}, keeps its last content, and retries at least every 5 seconds;
- * {@link #failure} returns the last error.
+ * no leader when the range has to be listed, the view stays {@link State#STARTING} or {@link
+ * State#RELISTING}, keeps its last content, and retries at least every 5 seconds; {@link #failure}
+ * returns the last error.
  *
  * <p><b>Threads.</b> Thread-safe. No call blocks, and reads take no lock. A view is not garbage
  * collected while it is open: end it with {@link #close}, or by closing the store.
@@ -95,8 +95,8 @@ public interface LiveView extends AutoCloseable {
    * If the view is loading its range, it also waits for that, without a time limit.
    *
    * @return a future that fails with {@link UnavailableException} if this member does not reach
-   *     {@code revision} in time. If the view ends first, it fails with
-   *     {@link StoreClosedException} or with the failure of the view
+   *     {@code revision} in time. If the view ends first, it fails with {@link
+   *     StoreClosedException} or with the failure of the view
    */
   CompletableFuture<ViewSnapshot> await(Revision revision);
 

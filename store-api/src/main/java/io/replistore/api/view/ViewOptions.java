@@ -3,10 +3,10 @@ package io.replistore.api.view;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * The limits of a view. If the content of a view exceeds one of them, the view ends with
- * {@link io.replistore.api.error.LimitExceededException}, because showing only a part of its range
- * would be misleading. So does a view that would take more than half of the heap, unless
- * {@code bytesMax} was set.
+ * The limits of a view. If the content of a view exceeds one of them, the view ends with {@link
+ * io.replistore.api.error.LimitExceededException}, because showing only a part of its range would
+ * be misleading. So does a view that would take more than half of the heap, unless {@code bytesMax}
+ * was set.
  *
  * <pre>{@code
  * store.watch().view(range, o -> o.entriesMax(10_000));

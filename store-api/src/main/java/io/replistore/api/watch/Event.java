@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param keyValue the entry after the change. For a delete, only its key and modRevision are set;
  *     the value is empty, and all other numbers are zero
  * @param previous whether the event contains the entry before the change, and if not, why
- * @param previousKeyValue the entry before the change; null unless {@code previous} is
- *     {@link Previous#PRESENT}
+ * @param previousKeyValue the entry before the change; null unless {@code previous} is {@link
+ *     Previous#PRESENT}
  */
 public record Event(
     Type type, KeyValue keyValue, Previous previous, @Nullable KeyValue previousKeyValue) {

@@ -12,8 +12,8 @@ package io.replistore.api.watch;
  *       replaced, so other listeners are not delayed unless more than 256 block at the same time. A
  *       call that takes more than 5 seconds is logged. If a watcher falls so far behind that its
  *       next changes are compacted, it receives {@link WatchSignal.Compacted}.
- *   <li>Exceptions: an exception ends the watcher. Its last signal is then
- *       {@link WatchSignal.Closed} with that exception as the cause.
+ *   <li>Exceptions: an exception ends the watcher. Its last signal is then {@link
+ *       WatchSignal.Closed} with that exception as the cause.
  *   <li>Last call: exactly one {@link WatchSignal.Compacted} or {@link WatchSignal.Closed}.
  * </ul>
  *

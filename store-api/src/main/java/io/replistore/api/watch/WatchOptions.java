@@ -83,8 +83,8 @@ public record WatchOptions(
    * Sends {@link WatchSignal.Progress} whenever the watch has been idle for {@code interval}. An
    * interval below {@link #PROGRESS_INTERVAL_MIN} is raised to that minimum.
    *
-   * @throws InvalidDurationException if {@code interval} is not positive, or longer than
-   *     {@link #PROGRESS_INTERVAL_MAX}
+   * @throws InvalidDurationException if {@code interval} is not positive, or longer than {@link
+   *     #PROGRESS_INTERVAL_MAX}
    */
   public WatchOptions progressEvery(Duration interval) {
     checkInterval(interval);

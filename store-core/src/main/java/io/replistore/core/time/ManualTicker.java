@@ -10,15 +10,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A clock that only moves when a test calls {@link #advance}. Tasks that become due run on the
- * calling thread, in order and each at exactly its own time, before that call returns.
+ * calling thread, in order and each at exactly its scheduled time, before that call returns.
  *
- * <p>Timeouts of calls that wait are among these tasks. So a thread that waits for a lock which the
- * same thread holds, or for an item that nobody adds, waits until another thread moves the clock.
+ * <p>The timeouts of blocking calls are among these tasks. So a thread that waits for a lock that
+ * it already holds, or for an item that is never added, blocks until another thread advances the
+ * clock.
  *
  * <pre>{@code
  * ManualTicker ticker = new ManualTicker();
  * ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker));
- * ticker.advance(Duration.ofSeconds(11)); // leases of 10 s have ended, and watchers were told
+ * ticker.advance(Duration.ofSeconds(11)); // 10 s leases have expired; watchers were notified
  * }</pre>
  */
 public final class ManualTicker implements Ticker {
@@ -36,7 +37,7 @@ public final class ManualTicker implements Ticker {
   // @GuardedBy("lock")
   private long sequence;
 
-  /** A clock that stands at zero. */
+  /** Creates a clock that starts at zero. */
   public ManualTicker() {}
 
   @Override
@@ -72,10 +73,10 @@ public final class ManualTicker implements Ticker {
    */
   public void advance(Duration duration) {
     if (duration.isNegative()) {
-      throw new IllegalArgumentException("time does not go back: " + duration);
+      throw new IllegalArgumentException("duration must not be negative: " + duration);
     }
     if (advancing.isHeldByCurrentThread()) {
-      throw new IllegalStateException("a task cannot move the time that it runs at");
+      throw new IllegalStateException("advance() must not be called from a scheduled task");
     }
     advancing.lock();
     try {

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
  */
 public interface Ticker {
   /**
-   * The present time in nanoseconds. It never goes back, and only differences between two calls
-   * have a meaning.
+   * The current time in nanoseconds. It is monotonic, and only differences between two calls are
+   * meaningful.
    */
   long nanos();
 
   /**
-   * The wall clock time in milliseconds since 1970, for comparisons between processes. It may go
-   * back, and may differ from machine to machine. By default this is the time of {@link #nanos},
-   * for clocks without a time of day.
+   * The wall clock time in milliseconds since 1970, for comparisons between processes. It may move
+   * backwards, and may differ between machines. By default it is derived from {@link #nanos}, for
+   * clocks without a time of day.
    */
   default long epochMillis() {
     return TimeUnit.NANOSECONDS.toMillis(nanos());
@@ -37,12 +37,10 @@ public interface Ticker {
    */
   Timer schedule(Duration delay, Runnable task);
 
-  /** A task that was scheduled. */
+  /** A handle for a scheduled task. */
   @FunctionalInterface
   interface Timer {
-    /**
-     * Prevents the task from running if it has not begun. Does not wait for a task that is running.
-     */
+    /** Cancels the task if it has not started. Does not wait for a running task. */
     void cancel();
   }
 }

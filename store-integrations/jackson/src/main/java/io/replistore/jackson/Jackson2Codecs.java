@@ -14,11 +14,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 
-/** Codecs with a mapper of Jackson 2. */
+/** JSON codecs backed by a Jackson 2 mapper. */
 public final class Jackson2Codecs implements JsonCodecs {
   private final ObjectMapper mapper;
 
-  /** Codecs that write and read as {@code mapper} does. */
+  /** Creates codecs that serialize and deserialize with {@code mapper}. */
   public Jackson2Codecs(ObjectMapper mapper) {
     this.mapper = mapper;
   }
@@ -26,7 +26,7 @@ public final class Jackson2Codecs implements JsonCodecs {
   @Override
   public <T> Codec<T> of(Type type) {
     JavaType javaType = mapper.constructType(type);
-    // Equal values must have equal bytes, and what follows a value was not written by us.
+    // Equal values must have equal bytes, and the encoder never writes trailing tokens.
     ObjectWriter writer =
         mapper.writerFor(javaType).with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
     ObjectReader reader =

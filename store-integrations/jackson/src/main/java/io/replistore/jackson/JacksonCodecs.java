@@ -11,11 +11,11 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 
-/** Codecs with a mapper of Jackson 3. */
+/** JSON codecs backed by a Jackson 3 mapper. */
 public final class JacksonCodecs implements JsonCodecs {
   private final ObjectMapper mapper;
 
-  /** Codecs that write and read as {@code mapper} does. */
+  /** Creates codecs that serialize and deserialize with {@code mapper}. */
   public JacksonCodecs(ObjectMapper mapper) {
     this.mapper = mapper;
   }
@@ -23,7 +23,7 @@ public final class JacksonCodecs implements JsonCodecs {
   @Override
   public <T> Codec<T> of(Type type) {
     JavaType javaType = mapper.constructType(type);
-    // Equal values must have equal bytes, and what follows a value was not written by us.
+    // Equal values must have equal bytes, and the encoder never writes trailing tokens.
     ObjectWriter writer =
         mapper.writerFor(javaType).with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
     ObjectReader reader =

@@ -4,7 +4,7 @@ import io.replistore.api.codec.Codec;
 import java.lang.reflect.Type;
 
 /**
- * Makes codecs that keep values as JSON, as the application's own mapper writes them.
+ * Creates codecs that store values as JSON, using the application's own mapper.
  *
  * <pre>{@code
  * JsonCodecs json = new JacksonCodecs(mapper);
@@ -12,8 +12,8 @@ import java.lang.reflect.Type;
  *     store.coordination().keySpace("/orders/", Codec.utf8(), json.of(Order.class));
  * }</pre>
  *
- * <p>Members may run different versions of the application while it is updated. So let the mapper
- * accept unknown properties, and add only such that may be missing.
+ * <p>During a rolling upgrade, members may run different versions of the application. So configure
+ * the mapper to accept unknown properties, and add only optional properties.
  */
 public interface JsonCodecs {
   /** A codec for values of {@code type}. */
@@ -24,7 +24,7 @@ public interface JsonCodecs {
   /**
    * A codec for values of a generic type, such as {@code List<Order>}.
    *
-   * @param type must be that of {@code T}
+   * @param type must be the type {@code T}
    */
   <T> Codec<T> of(Type type);
 }

@@ -15,15 +15,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a value of the store looks like in JSON, for both versions of Jackson.
+ * The JSON representation of a store type, for both versions of Jackson.
  *
- * @param type its class; subclasses have the same form
- * @param toJson makes a text, a number or a map of it
- * @param ofText makes it again of the text or the number; null if nobody sends it to a store
+ * @param type the class; subclasses have the same representation
+ * @param toJson converts a value to a string, a number or a map
+ * @param ofText parses a value from the string or the number; null if the type is only serialized
  */
 record JsonForm<T>(
     Class<T> type, Function<T, Object> toJson, @Nullable Function<String, T> ofText) {
-  /** All that Jackson would not write as one expects it, or not completely. */
+  /** All types whose default serialization would be surprising or incomplete. */
   static final List<JsonForm<?>> ALL =
       List.of(
           new JsonForm<>(Bytes.class, JsonText::of, JsonText::toBytes),
@@ -45,7 +45,7 @@ record JsonForm<T>(
     return ends;
   }
 
-  /** The value as the name in an object. */
+  /** The value as a JSON property name. */
   String toName(T value) {
     return String.valueOf(toJson.apply(value));
   }

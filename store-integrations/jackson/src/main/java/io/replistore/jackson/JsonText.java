@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * Bytes as text, without losing any: what is UTF-8 stays as it is, and everything else becomes a
- * data URL (RFC 2397), which says by itself that it is one.
+ * Converts bytes to text losslessly: valid UTF-8 is kept as it is, and everything else becomes a
+ * self-describing data URL (RFC 2397).
  */
 final class JsonText {
   private static final String DATA_URL = "data:;base64,";
@@ -21,7 +21,7 @@ final class JsonText {
         return text;
       }
     } catch (CharacterCodingException e) {
-      // It is not text.
+      // Not valid UTF-8: fall through to the data URL.
     }
     return DATA_URL + Base64.getEncoder().encodeToString(bytes.toByteArray());
   }

@@ -17,13 +17,13 @@ final class Mixins {
 
   private Mixins() {}
 
-  /** Whether it leads would take the place of who leads. */
+  /** Otherwise {@code isLeader()} would replace the {@code leader} property. */
   abstract static class OfStatus {
     @JsonIgnore
     abstract boolean isLeader();
   }
 
-  /** Some have nothing but their names. */
+  /** Some subtypes have no properties, so only the type name identifies them. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
   abstract static class Named {}
 }

@@ -13,23 +13,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has Jackson 2 write answers of a store as one expects them. Jackson finds it by itself if it is
- * asked to:
+ * A Jackson 2 module that serializes the responses of a store as readable JSON. It supports module
+ * auto-discovery:
  *
  * <pre>{@code
  * ObjectMapper mapper = new ObjectMapper().findAndRegisterModules();
  * mapper.writeValueAsString(store.kv().get("/config/rate"));
  * }</pre>
  *
- * <p>Keys and values are texts. What is not UTF-8 becomes {@code data:;base64,...}, so that nothing
- * is lost. Revisions and terms are numbers, and leases are texts in hexadecimal. The modules {@code
- * jackson-datatype-jdk8} and {@code jackson-datatype-jsr310} must be there too, as they are with
- * Spring.
+ * <p>Keys and values are strings. Bytes that are not valid UTF-8 become {@code data:;base64,...},
+ * so that nothing is lost. Revisions and terms are numbers, and lease IDs are hexadecimal strings.
+ * The modules {@code jackson-datatype-jdk8} and {@code jackson-datatype-jsr310} must be present
+ * too, as they are with Spring.
  */
 public final class ReplistoreJackson2Module extends SimpleModule {
   private static final long serialVersionUID = 1;
 
-  /** Makes it. */
+  /** Creates the module with the serializers and deserializers of the store's types. */
   public ReplistoreJackson2Module() {
     super("replistore");
     JsonForm.ALL.forEach(this::add);

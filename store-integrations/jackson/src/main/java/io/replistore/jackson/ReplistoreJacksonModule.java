@@ -12,21 +12,21 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Has Jackson 3 write answers of a store as one expects them. Jackson finds it by itself if it is
- * asked to:
+ * A Jackson 3 module that serializes the responses of a store as readable JSON. It supports module
+ * auto-discovery:
  *
  * <pre>{@code
  * JsonMapper mapper = JsonMapper.builder().findAndAddModules().build();
  * mapper.writeValueAsString(store.kv().get("/config/rate"));
  * }</pre>
  *
- * <p>Keys and values are texts. What is not UTF-8 becomes {@code data:;base64,...}, so that nothing
- * is lost. Revisions and terms are numbers, and leases are texts in hexadecimal.
+ * <p>Keys and values are strings. Bytes that are not valid UTF-8 become {@code data:;base64,...},
+ * so that nothing is lost. Revisions and terms are numbers, and lease IDs are hexadecimal strings.
  */
 public final class ReplistoreJacksonModule extends SimpleModule {
   private static final long serialVersionUID = 1;
 
-  /** Makes it. */
+  /** Creates the module with the serializers and deserializers of the store's types. */
   public ReplistoreJacksonModule() {
     super("replistore");
     JsonForm.ALL.forEach(this::add);

@@ -1,6 +1,6 @@
 /**
- * Answers of a store as JSON, and values that are kept as JSON. The classes with a 2 in their names
- * are for Jackson 2, the others for Jackson 3; the other one need not be there.
+ * JSON serialization of store responses, and JSON codecs for values. The classes with a 2 in their
+ * names are for Jackson 2, the others for Jackson 3; only the version in use is required.
  */
 @NullMarked
 package io.replistore.jackson;

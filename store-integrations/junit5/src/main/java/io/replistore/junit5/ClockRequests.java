@@ -13,13 +13,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Finds out whether a test moves the clock. That must be known when its store is created, which may
- * be before it asks for the clock.
+ * Determines whether a test uses the manual clock. That must be known when its store is created,
+ * which may be before the clock parameter is resolved.
  */
 final class ClockRequests {
   private ClockRequests() {}
 
-  /** Whether the test, or what runs before and after it, has a parameter for the clock. */
+  /** Whether the test, its constructors or its lifecycle methods have a clock parameter. */
   static boolean isAny(ExtensionContext context) {
     Stream<Executable> around = context.getTestClass().stream().flatMap(ClockRequests::around);
     return Stream.concat(context.getTestMethod().stream(), around)
@@ -28,7 +28,7 @@ final class ClockRequests {
 
   private static Stream<Executable> around(Class<?> testClass) {
     Stream<Executable> found = Stream.empty();
-    // The instance of a nested class needs one of the class around it.
+    // An instance of a nested class needs an instance of the enclosing class.
     for (Class<?> outer = testClass; outer != null; outer = outer.getEnclosingClass()) {
       found = Stream.concat(found, Arrays.stream(outer.getDeclaredConstructors()));
       for (@Nullable Class<?> type = outer; type != null; type = type.getSuperclass()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Does what {@link ReplistoreTest} says, with options.
+ * The extension behind {@link ReplistoreTest}. Register it directly to set options.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -29,7 +29,7 @@ import org.opentest4j.TestAbortedException;
  *         .build();
  *
  * @Test
- * void put_fullStore_isRefused(ReplicatedStore store) { ... }
+ * void put_fullStore_isRejected(ReplicatedStore store) { ... }
  * }</pre>
  *
  * <p>Works with JUnit Jupiter 5.12 and newer, and with 6. Immutable.
@@ -56,7 +56,7 @@ public final class ReplistoreExtension
     return new Builder(UnaryOperator.identity(), UnaryOperator.identity());
   }
 
-  /** What constructors ask for belongs to one test, and not to the class. */
+  /** Constructor parameters belong to one test, not to the class. */
   @Override
   public ExtensionContextScope getTestInstantiationExtensionContextScope(
       ExtensionContext rootContext) {
@@ -66,7 +66,7 @@ public final class ReplistoreExtension
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
     Class<?> type = parameter.getParameter().getType();
-    // By its name, because store-raft need not be there.
+    // Compared by name, because store-raft is optional.
     return type == ReplicatedStore.class
         || type == ManualTicker.class
         || type.getName().equals("io.replistore.raft.testing.TestCluster");
@@ -93,7 +93,7 @@ public final class ReplistoreExtension
         context, ClusterOfTest.class, owner -> new ClusterOfTest(owner, options.cluster));
   }
 
-  /** That of this test; or of its class, if {@code @BeforeAll} has asked for one. */
+  /** The object of this test, or that of its class if {@code @BeforeAll} has requested one. */
   private static <T extends TestObject> T findOrMake(
       ExtensionContext context, Class<T> type, Function<String, T> factory) {
     return context
@@ -116,7 +116,7 @@ public final class ReplistoreExtension
     closeOwn(objects, context);
   }
 
-  /** An assumption that does not hold ends a test too, but there is nothing to find out. */
+  /** A failed assumption also ends a test, but needs no report. */
   private static boolean isFailure(Throwable end) {
     return !(end instanceof TestAbortedException);
   }
@@ -126,7 +126,7 @@ public final class ReplistoreExtension
     closeOwn(objectsOf(context), context);
   }
 
-  /** Those of this test, and those that it shares with its class. */
+  /** The objects of this test, and those that it shares with its class. */
   private static List<TestObject> objectsOf(ExtensionContext context) {
     return Stream.of(StoreOfTest.class, ClusterOfTest.class)
         .map(type -> (TestObject) context.getStore(NAMESPACE).get(type))
@@ -140,7 +140,7 @@ public final class ReplistoreExtension
         .forEach(TestObject::close);
   }
 
-  /** Collects options. Immutable: each call returns another builder. */
+  /** A builder for the extension. Immutable: each call returns a new builder. */
   public static final class Builder {
     final UnaryOperator<InMemoryOptions> store;
     final UnaryOperator<TestClusterOptions> cluster;
@@ -152,8 +152,8 @@ public final class ReplistoreExtension
     }
 
     /**
-     * Sets the options of stores in memory. Their clock is set after that, if a test asks for a
-     * {@link ManualTicker}.
+     * Sets the options of in-memory stores. If a test requests a {@link ManualTicker}, it overrides
+     * the clock in these options.
      */
     public Builder store(UnaryOperator<InMemoryOptions> options) {
       return new Builder(options, cluster);

@@ -8,13 +8,13 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
 
-/** Describes a store for somebody who has to find out why a test has failed. */
+/** Describes the state of a store, to diagnose a failed test. */
 final class StoreReport {
   private static final int ENTRIES_SHOWN_MAX = 100;
 
   private StoreReport() {}
 
-  /** What the member knows by itself; this needs no leader, and does not wait. */
+  /** Reports the local state of the member; needs no leader, and does not wait. */
   static String of(ReplicatedStore store) {
     StringBuilder text = new StringBuilder();
     try {

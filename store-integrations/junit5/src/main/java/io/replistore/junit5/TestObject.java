@@ -1,14 +1,14 @@
 package io.replistore.junit5;
 
 /**
- * Something that one test has asked for, or that all tests of a class share. Newer versions of
- * JUnit close it by themselves too, if a test ends before its extensions are called.
+ * A resource that is injected into one test, or shared by all tests of a class. Newer versions of
+ * JUnit also close it automatically if a test ends before its extensions are called.
  */
 interface TestObject extends AutoCloseable {
   /** The id of the test, or of the class, that has to close this. */
   String owner();
 
-  /** What is known of it, for somebody who has to find out why a test has failed. */
+  /** A description of its state, to diagnose a failed test. */
   String report();
 
   @Override

@@ -14,9 +14,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Waits until the running members of a cluster agree on something, for a limited time. */
+/**
+ * Waits, with a timeout, until the running members of a cluster agree on a leader or on content.
+ */
 final class Agreement {
-  /** As many as it takes to elect a leader. */
+  /** Stands for a quorum of the voters. */
   static final int MAJORITY = 0;
 
   private static final long LOOK_MILLIS = 1;
@@ -84,7 +86,7 @@ final class Agreement {
     long deadline = System.nanoTime() + patience.toNanos();
     List<StoreHash> unused =
         await(
-            "the members have not come to the same",
+            "the members did not converge",
             () -> tryConverge(Duration.ofNanos(Math.max(1, deadline - System.nanoTime()))));
   }
 
@@ -95,7 +97,7 @@ final class Agreement {
       return Optional.of(List.of());
     }
     try {
-      // A member that has answered a linearizable read has applied everything committed before it.
+      // A member that has served a linearizable read has applied everything committed before it.
       running.forEach(member -> member.store().kv().get("?", o -> o.timeout(left)));
       List<StoreHash> hashes = hashes(running);
       boolean isComparable = hashes.stream().allMatch(hashes.get(0)::isComparableWith);

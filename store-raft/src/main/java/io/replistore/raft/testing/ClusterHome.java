@@ -22,7 +22,7 @@ final class ClusterHome implements AutoCloseable {
   private static final String PREFIX = "test-";
 
   /**
-   * The numbers of open clusters in memory, which are part of their names. They are reused, because
+   * The numbers of open in-memory clusters, which are part of their names. They are reused, because
    * the Raft implementation never frees some of the memory that it keeps for each name.
    */
   private static final BitSet NUMBERS = new BitSet();
@@ -66,7 +66,7 @@ final class ClusterHome implements AutoCloseable {
     String[] found = Files.readString(file).split(" ", 2);
     if (found.length < 2 || !found[1].equals(Integer.toString(size))) {
       throw new InvalidConfigException(
-          "size", Integer.toString(size), "is not that of the cluster in the directory");
+          "size", Integer.toString(size), "differs from the size of the cluster in the directory");
     }
     return new ClusterHome(found[0], root, 0);
   }

@@ -1,8 +1,8 @@
 package io.replistore.raft.testing;
 
 /**
- * A test has asked for something that a member cannot do in its present state, for example to stop
- * a member that does not run. Nothing has changed.
+ * A test has requested something that a member cannot do in its current state, for example to stop
+ * a member that is not running. Nothing has changed.
  */
 public final class MemberStateException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
@@ -13,11 +13,11 @@ public final class MemberStateException extends IllegalStateException {
 
   /** The state of a member. */
   public enum State {
-    /** It is open and runs normally. */
+    /** The member is open and running normally. */
     RUNNING,
-    /** It is open but paused. */
+    /** The member is open but paused. */
     PAUSED,
-    /** It is not open. */
+    /** The member is not open. */
     DOWN
   }
 
@@ -28,17 +28,17 @@ public final class MemberStateException extends IllegalStateException {
     this.required = required;
   }
 
-  /** The member. */
+  /** The name of the member. */
   public String member() {
     return member;
   }
 
-  /** The state that it is in. */
+  /** The actual state of the member. */
   public State actual() {
     return actual;
   }
 
-  /** The state that the call needs. */
+  /** The state that the call requires. */
   public State required() {
     return required;
   }

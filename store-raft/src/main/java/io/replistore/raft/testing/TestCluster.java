@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 
 /**
  * A whole cluster in this JVM, for tests. It has real members that replicate by Raft, but in memory
- * and without opening a port. A test can stop, kill and pause members, and cut them off from each
- * other.
+ * and without opening a port. A test can stop, kill and pause members, and partition the network
+ * between them.
  *
  * <pre>{@code
  * try (TestCluster cluster = TestCluster.open()) {
@@ -29,9 +29,9 @@ import java.util.stream.IntStream;
  * }</pre>
  *
  * <p>It starts and elects a leader in a fraction of a second. The members run the same code as
- * those of {@code RaftStore}; only the disk and the network below them are simulated. So writes
- * take less time than in production, because they do not wait for a disk. With {@link
- * TestClusterOptions#directory}, members use a real disk. Safe for use by many threads.
+ * those of {@code RaftStore}; only the disk and the network are simulated. So writes are faster
+ * than in production, because they do not wait for a disk. With {@link
+ * TestClusterOptions#directory}, members use a real disk. Thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
   /** Longer than the default, so that requests also succeed on a busy machine. */
@@ -86,10 +86,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Opens a cluster, and waits until it has a leader that all members know. The caller has to close
+   * Opens a cluster, and waits until it has a leader that all members know. The caller must close
    * it.
    *
-   * @throws InvalidConfigException if the options do not fit together
+   * @throws InvalidConfigException if the options are inconsistent
    * @throws AssertionError if no leader is found within {@link TestClusterOptions#patience}
    */
   public static TestCluster open(UnaryOperator<TestClusterOptions> options) {
@@ -108,7 +108,7 @@ public final class TestCluster implements AutoCloseable {
       cluster.members.forEach(TestMember::restart);
       int first = new Random(cluster.options.seed()).nextInt(cluster.members.size());
       cluster.members.get(first).campaign(cluster.members);
-      // If one is late, the others may found without it, and it votes only a while after it came.
+      // The others may bootstrap without a late member, which becomes a voter only later.
       cluster.agreement.leader(
           cluster.members.size(),
           leader ->
@@ -123,19 +123,19 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Opens a further instance, which knows all others and joins them. With {@link
-   * RaftStoreConfig.Builder#voters} in the options, the cluster takes it in by itself; otherwise it
-   * waits until it is added by {@link io.replistore.api.cluster.Membership}. It has the options of
-   * the others. To have it go for good, {@link TestMember#stop} it.
+   * Opens an additional instance, which joins the existing members. With {@link
+   * RaftStoreConfig.Builder#voters} in the options, the autopilot adds it; otherwise it waits until
+   * it is added through {@link io.replistore.api.cluster.Membership}. It has the options of the
+   * other members. To simulate its permanent loss, {@link TestMember#stop} it.
    *
-   * @param name a valid name for a member, which no other one has
-   * @param options options of this instance alone, such as its zone
-   * @throws InvalidArgumentException if there is one with the name
+   * @param name a valid member name that is not in use
+   * @param options options for this instance only, such as its zone
+   * @throws InvalidArgumentException if the name is in use
    */
   public TestMember join(String name, UnaryOperator<RaftStoreConfig.Builder> options) {
     List<String> others = members.stream().map(TestMember::name).toList();
     if (others.contains(name)) {
-      throw new InvalidArgumentException("name", name, "must not be that of another member");
+      throw new InvalidArgumentException("name", name, "is already used by another member");
     }
     TestMember joining = newMember(name, config -> options.apply(config.join(list(others))));
     members.add(joining);
@@ -143,14 +143,14 @@ public final class TestCluster implements AutoCloseable {
     return joining;
   }
 
-  /** The same, with no options of its own. */
+  /** As {@link #join(String, UnaryOperator)}, without additional options. */
   public TestMember join(String name) {
     return join(name, options -> options);
   }
 
   /**
-   * All members, whether they run or not: in the order of their names those that the cluster began
-   * with, and then those that have joined.
+   * All members, running or not: first the initial members, sorted by name, and then those that
+   * have joined.
    */
   public List<TestMember> members() {
     return List.copyOf(members);
@@ -169,15 +169,15 @@ public final class TestCluster implements AutoCloseable {
             () -> new InvalidArgumentException("member", name, "must be one of " + members));
   }
 
-  /** The network between them. */
+  /** The simulated network between the members. */
   public TestNetwork network() {
     return network;
   }
 
   /**
    * Waits for a leader, and returns it: the running member with the highest term that a majority of
-   * those that vote follows. A leader that has just been cut off is still returned until the others
-   * have noticed this; to wait for its successor, use {@link #leaderOtherThan}.
+   * the voters follows. A leader that has just been partitioned is still returned until the other
+   * members have detected this; to wait for the failover, use {@link #leaderOtherThan}.
    *
    * @throws AssertionError if there is none within {@link TestClusterOptions#patience}; the message
    *     has the state of each member

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * }</pre>
  */
 public final class TestClusterOptions {
-  /** How many members there can be. */
+  /** The maximum number of members. */
   public static final int SIZE_MAX = 7;
 
   /**
@@ -46,7 +46,7 @@ public final class TestClusterOptions {
   }
 
   /**
-   * Sets how many members there are. They are called {@code a}, {@code b} and so on.
+   * Sets the number of members. They are named {@code a}, {@code b} and so on.
    *
    * @throws InvalidArgumentException if it is not from 1 to {@link #SIZE_MAX}
    */
@@ -68,17 +68,17 @@ public final class TestClusterOptions {
   }
 
   /**
-   * Sets the seed of all random decisions: which messages the network loses or delays, and which
-   * member stands for election first. Default 0. Two runs with the same seed are similar but not
-   * identical, because real threads run in between.
+   * Sets the seed of all random decisions: which messages the network drops or delays, and which
+   * member campaigns first. Default 0. Two runs with the same seed are similar but not identical,
+   * because thread scheduling is not deterministic.
    */
   public TestClusterOptions seed(long number) {
     return new TestClusterOptions(size, directory, number, patience, config);
   }
 
   /**
-   * Sets how long calls such as {@link TestCluster#leader} wait before they fail the test. Default
-   * 30 s.
+   * Sets the timeout of calls such as {@link TestCluster#leader}, after which they fail the test.
+   * Default 30 s. Unrelated to {@link RaftStoreConfig.Builder#patience}.
    *
    * @throws InvalidArgumentException if it is not positive
    */

@@ -28,20 +28,19 @@ import org.jspecify.annotations.Nullable;
  * leader.restart();
  * }</pre>
  *
- * <p>Safe for use by many threads. Calls that open, end, pause or resume the same member run one
- * after the other.
+ * <p>Thread-safe. Calls that open, stop, kill, pause or resume the same member are serialized.
  */
 public final class TestMember {
   private final String name;
   private final RaftStoreConfig config;
   private final InProcessNetwork network;
 
-  /** Empty if it keeps everything on disk. */
+  /** The simulated disk; empty if the member uses a real one. */
   private final Optional<MemoryDisk> memory;
 
   private volatile @Nullable Running running;
 
-  /** What belongs to the member only while it is open. */
+  /** The state that exists only while the member is open. */
   private record Running(RaftMember member, PauseGate gate) {}
 
   TestMember(
@@ -109,8 +108,8 @@ public final class TestMember {
   }
 
   /**
-   * Closes the store in an orderly way: its data is saved, and a leader hands leadership over
-   * first. Blocks until everything is released.
+   * Closes the store gracefully: its data is saved, and a leader transfers leadership first. Blocks
+   * until everything is released.
    *
    * @throws MemberStateException if it is down or paused; a paused member can only be killed or
    *     resumed
@@ -121,16 +120,15 @@ public final class TestMember {
   }
 
   /**
-   * Ends the member as a crash of its process would, even if it is paused. From the beginning of
-   * this call, it sends nothing to other members. Requests that wait fail, because their outcome is
+   * Simulates a crash of the member's process, even if it is paused. From the beginning of this
+   * call, it sends nothing to other members. Pending requests fail, because their outcome is
    * unknown or the store is closed. Everything that was not synced is lost: the log, the term and
-   * the vote are always synced; the data goes back to its last flush, and the rest is applied again
-   * from the log after a {@link #restart}. Unlike in a real crash, threads, files and memory are
+   * the vote are always synced; the data reverts to its last flush, and the rest is replayed from
+   * the log after a {@link #restart}. Unlike in a real crash, threads, files and memory are
    * released when this returns.
    *
-   * <p>Two kinds of crashes are not simulated: writes that reach the disk only in part, and writes
-   * that are lost although they were synced. If the members use a real disk, a write of the log
-   * that has begun is finished.
+   * <p>Two kinds of faults are not simulated: torn writes, and writes that are lost although they
+   * were synced. If the members use a real disk, a log write that is in progress is completed.
    *
    * @throws MemberStateException if it is down
    */
@@ -145,10 +143,10 @@ public final class TestMember {
 
   /**
    * Gives the member an empty disk, as a container without a volume has after each restart. If it
-   * is opened again while the others have a majority with data, it gets everything from them.
+   * is reopened while a majority of the members has data, it recovers everything from them.
    *
-   * <p>If a majority loses its disks while the rest is down, it founds a new cluster. Members with
-   * the old data then refuse to take part, and say so.
+   * <p>If a majority loses its disks while the rest is down, it bootstraps a new cluster. Members
+   * with the old data then do not join it, and report why.
    *
    * @throws MemberStateException if it is open
    */
@@ -189,15 +187,15 @@ public final class TestMember {
    * Pauses the member, as SIGSTOP or a long garbage collection would pause its process. It sends,
    * receives and applies nothing, calls no listener, and its timers do not run, including those of
    * leases. Calls to its store wait until it is resumed or killed. Connections stay open, and
-   * messages of others wait. The clock continues, so after {@link #resume} the member finds that
-   * time has passed.
+   * messages from other members are queued. The clock keeps running, so after {@link #resume} the
+   * member finds that time has passed.
    *
-   * <p>A step that a thread of the member has already begun, such as applying a batch of changes,
-   * is finished, but its results are not visible outside. Calls of the application that already
-   * wait for an answer continue to wait; reads among them fail 5 s after their timeout. The threads
-   * of the application itself are not paused.
+   * <p>A step that a thread of the member has already begun, such as applying a batch of writes, is
+   * completed, but its results are not visible outside. Application calls that are already waiting
+   * for a response continue to wait; reads among them fail 5 s after their timeout. The threads of
+   * the application itself are not paused.
    *
-   * @throws MemberStateException if it does not run
+   * @throws MemberStateException if it is not running
    */
   public synchronized void pause() {
     Running now = require(State.RUNNING, State.RUNNING);
@@ -206,7 +204,7 @@ public final class TestMember {
   }
 
   /**
-   * Ends a {@link #pause}.
+   * Resumes the member after {@link #pause}.
    *
    * @throws MemberStateException if it is not paused
    */
@@ -226,7 +224,7 @@ public final class TestMember {
     }
   }
 
-  /** Makes it stand for election as soon as all of {@code voters} can vote. */
+  /** Makes the member campaign as soon as all of {@code voters} can vote. */
   void campaign(List<TestMember> voters) {
     running().campaign(voters.stream().map(TestMember::running).toList());
   }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simulates faults in the network between the members of a {@link TestCluster}. A fault affects all
- * messages that are sent afterwards. Faults add up, and last until {@link #heal}, even if a member
- * is restarted in between. Messages are lost silently: members get no error for them.
+ * Injects faults into the network between the members of a {@link TestCluster}. A fault affects all
+ * messages that are sent afterwards. Faults accumulate, and last until {@link #heal}, even if a
+ * member is restarted in between. Messages are dropped silently: members get no error for them.
  *
  * <pre>{@code
  * cluster.network().isolate(cluster.leader());
@@ -20,8 +20,8 @@ import java.util.Set;
  * cluster.network().heal();
  * }</pre>
  *
- * <p>Safe for use by many threads; no call blocks. All methods throw {@link
- * InvalidArgumentException} for a member of another cluster.
+ * <p>Thread-safe; no call blocks. All methods throw {@link InvalidArgumentException} for a member
+ * of another cluster.
  */
 public final class TestNetwork {
   private final InProcessNetwork network;
@@ -33,8 +33,9 @@ public final class TestNetwork {
   }
 
   /**
-   * Cuts all connections between different groups. All members that are in none of the given groups
-   * form another group. So with a single group, its members are cut off from all others.
+   * Partitions the network: cuts all connections between different groups. All members that are in
+   * none of the given groups form another group. So with a single group, its members are
+   * partitioned from all others.
    *
    * @throws InvalidArgumentException if a member is in more than one group
    */
@@ -57,7 +58,8 @@ public final class TestNetwork {
   private void take(TestMember member, Set<TestMember> rest) {
     check(member);
     if (!rest.remove(member)) {
-      throw new InvalidArgumentException("groups", member.name(), "must hold a member only once");
+      throw new InvalidArgumentException(
+          "groups", member.name(), "must contain a member only once");
     }
   }
 
@@ -67,8 +69,8 @@ public final class TestNetwork {
   }
 
   /**
-   * Loses all messages from {@code from} to {@code to}, but not those in the other direction. The
-   * two cannot make a new connection either, in whichever direction.
+   * Drops all messages from {@code from} to {@code to}, but not those in the other direction. The
+   * two cannot open a new connection in either direction.
    */
   public void cut(TestMember from, TestMember to) {
     check(from, to);
@@ -76,7 +78,7 @@ public final class TestNetwork {
   }
 
   /**
-   * Loses some of the messages from {@code from} to {@code to}. Replaces the probability of an
+   * Drops some of the messages from {@code from} to {@code to}. Replaces the probability of an
    * earlier call for the same direction.
    *
    * @param probability the probability that a message is lost, from 0 to 1
@@ -101,12 +103,12 @@ public final class TestNetwork {
     check(from, to);
     if (min.isNegative() || min.compareTo(max) > 0) {
       throw new InvalidArgumentException(
-          "delay", min + " to " + max, "must be a range of times that are not negative");
+          "delay", min + " to " + max, "must satisfy 0 <= min <= max");
     }
     network.delay(from.address(), to.address(), min, max);
   }
 
-  /** Ends all network faults. Paused members stay paused. */
+  /** Removes all network faults. Paused members stay paused. */
   public void heal() {
     network.heal();
   }
@@ -121,7 +123,7 @@ public final class TestNetwork {
 
   private void check(TestMember member) {
     if (!members.contains(member)) {
-      throw new InvalidArgumentException("member", member.name(), "must be one of this cluster");
+      throw new InvalidArgumentException("member", member.name(), "must belong to this cluster");
     }
   }
 }

@@ -150,7 +150,7 @@ class TestClusterTest {
 
       assertThatThrownBy(new Agreement(cluster.members(), MOMENT)::converged)
           .isInstanceOf(AssertionError.class)
-          .hasMessageContaining("have not come to the same within PT0.3S")
+          .hasMessageContaining("did not converge within PT0.3S")
           .hasMessageContaining(away.name() + " ")
           .hasMessageContaining("revision 2");
       cluster.network().heal();
