@@ -114,7 +114,7 @@ class ConsoleBrowserTest {
     awaitText(".entry pre", "again");
     awaitText(".versions", "job 250");
     browser.driver().findElements(By.cssSelector(".versions a")).get(1).click();
-    awaitText(".old", "This is how it was");
+    awaitText(".old", "Showing the value at revision");
     awaitText(".entry pre", "job 250");
     browser.driver().navigate().back();
     awaitText(".entry pre", "again");
@@ -160,7 +160,7 @@ class ConsoleBrowserTest {
   @Test
   void watch_interruptedBeforeItHasCaughtUp_goesOnWhereItWas() {
     go("#/");
-    awaitText(".headline", "All is well");
+    awaitText(".headline", "1 of 1 member healthy");
     browser
         .driver()
         .executeScript(
@@ -191,7 +191,7 @@ class ConsoleBrowserTest {
     served.put("config/payment", "{\"retries\":3,\"currencies\":[\"EUR\",\"USD\"]}");
     for (Screen screen : List.of(Screen.WIDE, Screen.DARK, Screen.PHONE)) {
       browser.use(screen);
-      show("#/", ".headline", "All is well", screen);
+      show("#/", ".headline", "1 of 1 member healthy", screen);
       show("#/keys/config/payment", ".entry pre", "\"retries\": 3", screen);
       show("#/leases/", ".leases table", "live/a", screen);
       show("#/watch/", ".watch", "Waiting for a change", screen);
@@ -207,7 +207,7 @@ class ConsoleBrowserTest {
   @Test
   void overview_onAWall_fillsItWithLargeText() throws Exception {
     go("#/");
-    awaitText(".headline", "All is well");
+    awaitText(".headline", "1 of 1 member healthy");
     for (Screen screen : List.of(Screen.LARGE_WALL, Screen.WALL)) {
       browser.use(screen);
       assertFillsWall();
@@ -239,18 +239,18 @@ class ConsoleBrowserTest {
       try (EtcdGateway gateway = EtcdGateway.open(asked.store(), config)) {
         browser.use(Screen.WALL);
         browser.driver().get("http://127.0.0.1:" + gateway.addresses().get(0).getPort());
-        awaitLook(cluster, ".headline.good", "All 3 members are well");
+        awaitLook(cluster, ".headline.good", "3 of 3 members healthy");
         awaitLook(cluster, ".facts dd", " ago");
 
         List<TestMember> others = cluster.members().stream().filter(not(asked::equals)).toList();
         TestMember first = others.get(others.get(0).equals(cluster.leader()) ? 1 : 0);
         first.stop();
-        awaitLook(cluster, ".headline.poor", "answer");
-        awaitLook(cluster, "tr:has(.state.bad)", first.name() + "\tNo answer\t–\t–");
+        awaitLook(cluster, ".headline.poor", "unreachable");
+        awaitLook(cluster, "tr:has(.state.bad)", first.name() + "\tUnreachable\t–\t–");
         browser.picture("overview-wall");
 
         others.stream().filter(TestMember::isUp).forEach(TestMember::stop);
-        awaitLook(cluster, ".headline.bad", "2 voting members must reach each other");
+        awaitLook(cluster, ".headline.bad", "Quorum lost: 2 voters");
         awaitLook(cluster, ".facts dd.poor", " ago");
         assertFillsWall();
       }
@@ -284,7 +284,7 @@ class ConsoleBrowserTest {
     scheduleBackups(served.store(), Files.createFile(folder.resolve("no-folder")));
     await().until(() -> served.get("/console/state").body().contains("NO_BACKUP"));
     go("#/");
-    awaitText(".headline.poor", "The last backup has failed");
+    awaitText(".headline.poor", "The last backup failed");
     awaitText(".facts dd.poor", "no-folder");
   }
 

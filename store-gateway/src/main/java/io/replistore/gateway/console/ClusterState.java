@@ -95,17 +95,17 @@ public record ClusterState(
 
   private static String reason(LeaderAbsence absence) {
     if (absence instanceof LeaderAbsence.NoQuorum missing) {
-      return "To elect one, " + missing.quorum() + " voting members must reach each other";
+      return "Quorum lost: " + missing.quorum() + " voters must be able to reach each other";
     }
     if (absence instanceof LeaderAbsence.Electing) {
-      return "The members are electing one";
+      return "An election is in progress";
     }
     if (absence instanceof LeaderAbsence.NotAdded) {
-      return "This member waits to be added to the cluster";
+      return "This member is waiting to be added to the cluster";
     }
     return absence instanceof LeaderAbsence.Removed
         ? "This member was removed from the cluster"
-        : "This member has stopped itself";
+        : "This member has stopped after a failure";
   }
 
   private static MemberState member(MemberHealth health) {

@@ -49,7 +49,7 @@ async function send(path, options) {
     if (options.signal?.aborted && cause.name !== "TimeoutError") {
       throw cause;
     }
-    throw new Failure("this member does not answer", 14);
+    throw new Failure("this member is unreachable", 14);
   }
   if (response.ok) {
     return response;

@@ -44,10 +44,10 @@ export function chart(title, format) {
     value.textContent = shown(isPointed ? values[index] : values.at(-1));
     note.textContent = isPointed
       ? `at ${TIME.format(Date.now() - (values.length - 1 - index) * seconds * 1000)}`
-      : values.length === 0 ? "in a few seconds"
-      : peak > values.at(-1) ? `at most ${format(peak)}` : "";
+      : values.length === 0 ? "no data yet"
+      : peak > values.at(-1) ? `peak ${format(peak)}` : "";
     marker.setAttribute("d", isPointed ? `M${x(index)} 0V${HEIGHT}` : "");
-    picture.setAttribute("aria-label", `${title}: now ${shown(values.at(-1))}, at most ${format(peak)}`);
+    picture.setAttribute("aria-label", `${title}: now ${shown(values.at(-1))}, peak ${format(peak)}`);
   }
 
   picture.addEventListener("pointermove", event => {

@@ -30,9 +30,9 @@ function facts(found) {
     "dl",
     { class: "line" },
     fact("Size", size(found.value.length)),
-    fact("Changed at revision", number(found.mod_revision)),
-    fact("Created at", number(found.create_revision)),
-    found.lease && fact("Lives on lease", el("a", { href: link("leases", leaseId(found.lease)) }, leaseId(found.lease))),
+    fact("Mod revision", number(found.mod_revision)),
+    fact("Create revision", number(found.create_revision)),
+    found.lease && fact("Lease", el("a", { href: link("leases", leaseId(found.lease)) }, leaseId(found.lease))),
   );
 }
 
@@ -42,7 +42,7 @@ export const leaseId = id => BigInt.asUintN(64, BigInt(id)).toString(16).padStar
 /** The versions of a key from `newest` on, which may have been deleted; older ones are read on demand. */
 function versions(key, newest, isThere, chosen) {
   const list = el("ol", { class: "versions" });
-  const more = el("button", { type: "button", class: "quiet", onclick: read }, "Show older ones");
+  const more = el("button", { type: "button", class: "quiet", onclick: read }, "Show older versions");
   const note = el("p", { class: "note" });
   let last = newest;
 
@@ -73,10 +73,10 @@ function versions(key, newest, isThere, chosen) {
         add(await get(key, before(last)));
       }
       more.hidden = last.version === "1";
-      note.textContent = more.hidden && newest !== last ? "The key was created with this one." : "";
+      note.textContent = more.hidden && newest !== last ? "This is the first version." : "";
     } catch (failure) {
       more.hidden = /compacted/.test(failure.message);
-      note.textContent = more.hidden ? "Older ones were compacted." : failure.message;
+      note.textContent = more.hidden ? "Older versions were compacted." : failure.message;
     }
     more.disabled = false;
   }
@@ -102,7 +102,7 @@ export function entry() {
     if (!found) {
       return [
         ...path(key),
-        el("p", { class: "note" }, isFolder ? "A folder: the keys that begin with this." : "There is no such key."),
+        el("p", { class: "note" }, isFolder ? "A folder: all keys with this prefix." : "Key not found."),
       ];
     }
     const isOld = found.mod_revision !== newest?.mod_revision;
@@ -112,8 +112,8 @@ export function entry() {
         el(
           "p",
           { class: "old" },
-          `This is how it was at revision ${number(revision)}. `,
-          newest ? el("a", { href: link("keys", key) }, "Show how it is now") : "It was deleted since.",
+          `Showing the value at revision ${number(revision)}. `,
+          newest ? el("a", { href: link("keys", key) }, "Show the current value") : "The key has since been deleted.",
         ),
       facts(found),
       value(found.value, older?.value),
@@ -126,7 +126,7 @@ export function entry() {
     asked = question;
     if (key === "") {
       element.replaceChildren(
-        el("p", { class: "empty" }, "Choose a key. With arrows you walk through the tree, with / you go to a name."),
+        el("p", { class: "empty" }, "Select a key. Use the arrow keys to navigate, or press / to jump to a name."),
       );
       return;
     }

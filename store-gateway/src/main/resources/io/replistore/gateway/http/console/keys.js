@@ -1,4 +1,4 @@
-// Keys and what is in them: the tree on one side, the chosen key on the other.
+// The keys page: the tree on one side, the selected key on the other.
 
 import { call, session } from "./api.js";
 import { entry } from "./entry.js";
@@ -44,7 +44,7 @@ export function keys() {
         "form",
         { class: "bar", onsubmit: go },
         path,
-        el("button", { type: "button", class: "quiet", title: "Read the keys again", onclick: reload }, "Reload"),
+        el("button", { type: "button", class: "quiet", title: "Reload the keys", onclick: reload }, "Reload"),
       ),
       problem,
       nodes.element,
@@ -73,7 +73,7 @@ export function keys() {
         throw failure;
       }
       const count = await nodes.load(await permitted());
-      problem.textContent = count === 0 ? "Your roles let you read no keys." : "";
+      problem.textContent = count === 0 ? "Your roles grant no read access." : "";
     }
   }
 

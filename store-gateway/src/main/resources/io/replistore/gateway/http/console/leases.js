@@ -1,4 +1,4 @@
-// Leases: how long they still live, and which keys live on them.
+// The leases page: remaining TTLs and attached keys.
 
 import { call } from "./api.js";
 import { leaseId } from "./entry.js";
@@ -20,7 +20,7 @@ function row({ ID: id, TTL: left = 0, grantedTTL: granted, keys = [] }, isChosen
     el(
       "td",
       { class: "left" },
-      el("meter", { min: 0, max: granted, value: left, "aria-label": "Time left" }),
+      el("meter", { min: 0, max: granted, value: left, "aria-label": "Remaining TTL" }),
       el("span", {}, `${duration(left)} of ${duration(granted)}`),
     ),
     el(
@@ -40,7 +40,7 @@ export function leases() {
   const table = el(
     "table",
     { hidden: true },
-    el("thead", {}, el("tr", {}, ["Lease", "Time left", "Keys"].map(name => el("th", { scope: "col" }, name)))),
+    el("thead", {}, el("tr", {}, ["Lease", "Remaining TTL", "Keys"].map(name => el("th", { scope: "col" }, name)))),
     body,
   );
   const more = el("button", { type: "button", class: "quiet", hidden: true, onclick: showMore }, "Show more");
@@ -70,10 +70,10 @@ export function leases() {
       table.hidden = alive.length === 0;
       more.hidden = ids.length <= limit;
       title.textContent = ids.length === 0 ? "No leases" : plural(ids.length, "lease");
-      note.textContent = ids.length === 0 ? "Keys that live on a lease go away when nobody renews it." : "";
+      note.textContent = ids.length === 0 ? "Keys attached to a lease are deleted when it expires." : "";
     } catch (failure) {
       table.hidden ||= failure.isDenied;
-      note.textContent = failure.isDenied ? "You may not read all the keys that live on leases." : failure.message;
+      note.textContent = failure.isDenied ? "Permission denied: you cannot read all keys attached to leases." : failure.message;
     }
   }
 

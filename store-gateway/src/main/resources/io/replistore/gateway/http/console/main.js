@@ -44,8 +44,8 @@ async function look() {
     } catch (failure) {
       offline.hidden = false;
       offline.textContent = lastSeen
-        ? `What you see is from ${lastSeen.toLocaleTimeString()}: ${failure.message}. Trying again.`
-        : `Nothing to show yet: ${failure.message}. Trying again.`;
+        ? `Last updated at ${lastSeen.toLocaleTimeString()}: ${failure.message}. Retrying.`
+        : `Cannot load the cluster state: ${failure.message}. Retrying.`;
     }
   }
 }

@@ -1,30 +1,30 @@
-// How the cluster is: first what is wrong, then the members, what this one did, and what it has.
+// The overview page: problems first, then the members, this member's metrics, and the store's totals.
 
 import { chart } from "./charts.js";
 import { duration, el, number, plural, short, size } from "./text.js";
 
 const ALARMS = {
-  NO_SPACE: "The store is full: puts are refused until there is room",
-  NO_BACKUP: "The last backup has failed, or is late",
+  NO_SPACE: "Quota exceeded: puts are rejected until space is freed",
+  NO_BACKUP: "The last backup failed or is overdue",
 };
 
 const CONDITIONS = {
-  healthy: "Well",
-  lagging: "Behind",
-  stalled: "Stuck",
+  healthy: "Healthy",
+  lagging: "Lagging",
+  stalled: "Stalled",
   stopped: "Stopped",
-  unreachable: "No answer",
+  unreachable: "Unreachable",
 };
 
-/** What a member said before it fell silent may be over. */
+/** Ignores the alarms of unreachable members, which may be stale. */
 const alarms = state =>
   new Set(state.members.filter(member => member.condition !== "unreachable").flatMap(member => member.alarms));
 
-/** What somebody should look at, in a sentence each; the worst comes first. */
+/** One sentence per problem, most severe first. */
 export function problems(state) {
   const found = [];
   if (!state.leader) {
-    found.push("No leader, so nothing can be changed", state.absence ?? "The reason is not known");
+    found.push("No leader: writes are unavailable", state.absence ?? "Cause unknown");
   }
   for (const member of state.members) {
     if (member.condition !== "healthy") {
@@ -38,14 +38,14 @@ function predicate(member) {
   switch (member.condition) {
     case "unreachable":
       return member.silentMillis === undefined
-        ? "does not answer"
-        : `has not answered for ${duration(member.silentMillis / 1000)}`;
+        ? "is unreachable"
+        : `has been unreachable for ${duration(member.silentMillis / 1000)}`;
     case "stopped":
-      return `has stopped itself${member.error ? `: ${member.error}` : ""}`;
+      return `has stopped${member.error ? `: ${member.error}` : ""}`;
     case "stalled":
-      return `does not catch up: it is ${plural(member.lag, "change")} behind`;
+      return `is stalled, ${plural(member.lag, "log entry", "log entries")} behind`;
     default:
-      return `is ${plural(member.lag, "change")} behind`;
+      return `is ${plural(member.lag, "log entry", "log entries")} behind`;
   }
 }
 
@@ -54,7 +54,7 @@ function headline(state) {
   const isCritical = !state.leader || state.members.some(member => member.condition === "stopped");
   const level = !worst ? "good" : isCritical ? "bad" : "poor";
   const count = state.members.length;
-  const title = worst ?? (count === 1 ? "All is well" : `All ${number(count)} members are well`);
+  const title = worst ?? `${number(count)} of ${plural(count, "member")} healthy`;
   return el(
     "section",
     { class: `headline ${level}` },
@@ -66,9 +66,9 @@ function headline(state) {
 function row(member, state) {
   const isLeader = member.name === state.leader;
   const role = isLeader ? "leader" : member.voter ? undefined : "learner";
-  const isWell = member.condition === "healthy";
-  const level = isWell ? "good" : ["lagging", "stalled"].includes(member.condition) ? "poor" : "bad";
-  // What a silent member last told this one may be from the day on which both were opened.
+  const isHealthy = member.condition === "healthy";
+  const level = isHealthy ? "good" : ["lagging", "stalled"].includes(member.condition) ? "poor" : "bad";
+  // The last report of an unreachable member may be arbitrarily old.
   const { diskBytes, revision } = member.condition === "unreachable" ? {} : member;
   return el(
     "tr",
@@ -78,12 +78,12 @@ function row(member, state) {
       { scope: "row" },
       member.name,
       role && el("span", { class: `badge ${role}` }, role),
-      member.name === state.self && el("span", { class: "badge" }, "this one"),
+      member.name === state.self && el("span", { class: "badge" }, "this member"),
     ),
     el("td", { class: `state ${level}` }, CONDITIONS[member.condition] ?? member.condition),
     el("td", { class: "number" }, diskBytes === undefined ? "–" : size(diskBytes)),
     el("td", { class: "number wide" }, revision === undefined ? "–" : number(revision)),
-    el("td", { class: "address wide", title: member.address }, el("code", {}, member.address || "in this process")),
+    el("td", { class: "address wide", title: member.address }, el("code", {}, member.address || "in-process")),
   );
 }
 
@@ -109,7 +109,7 @@ function members(state) {
 
 const ago = time => `${duration((Date.now() - Date.parse(time)) / 1000)} ago`;
 
-/** The later of `known` and what `state` tells; the leader that told may be gone by the next look. */
+/** The latest backup time seen so far; the leader that reported it may be gone by the next poll. */
 function newestBackup(known, state) {
   const times = [known, state.backupAtLeader, state.backups[0]?.newest].filter(Boolean);
   return times.sort((a, b) => Date.parse(b) - Date.parse(a))[0];
@@ -118,16 +118,16 @@ function newestBackup(known, state) {
 function backup(state, newest) {
   const [status] = state.backups;
   if (status?.isInCharge) {
-    const note = status.lastFailure ? `Failed since: ${status.lastFailure}` : `${number(status.made)} made by this member`;
+    const note = status.lastFailure ? `Last attempt failed: ${status.lastFailure}` : `${number(status.made)} made by this member`;
     return [status.newest ? ago(status.newest) : "None yet", note, status.isLate || status.lastFailure];
   }
   if (status || newest) {
-    const note = state.leader ? `${state.leader} makes them, as it leads` : "none is made without a leader";
-    return [newest ? ago(newest) : "Not known", note, !state.leader || alarms(state).has("NO_BACKUP")];
+    const note = state.leader ? `made by the leader, ${state.leader}` : "paused until there is a leader";
+    return [newest ? ago(newest) : "Unknown", note, !state.leader || alarms(state).has("NO_BACKUP")];
   }
   return state.lastSnapshot
-    ? [ago(state.lastSnapshot), "fetched by a client, from this member"]
-    : ["None", "neither scheduled, nor fetched by a client from this member"];
+    ? [ago(state.lastSnapshot), "snapshot downloaded from this member"]
+    : ["None", "no schedule, and no snapshot downloaded from this member"];
 }
 
 function facts({ store, ...state }, newest) {
@@ -145,13 +145,13 @@ function facts({ store, ...state }, newest) {
       fact(
         "Quota",
         store.quotaBytes === 0 ? "None" : size(store.quotaBytes),
-        store.quotaBytes > 0 && `${share < 1 ? "less than 1" : number(Math.round(share))} % is used`,
+        store.quotaBytes > 0 && `${share < 1 ? "< 1" : number(Math.round(share))} % used`,
         share > 80,
       ),
-      fact("Revision", number(store.revision), `history goes back to ${number(store.oldestRevision ?? 1)}`),
+      fact("Revision", number(store.revision), `history from revision ${number(store.oldestRevision ?? 1)}`),
       fact("Leases", number(store.leases)),
-      fact("Watches", number(store.watchers), "at this member"),
-      fact("Log", size(store.logBytes), "on disk, at this member"),
+      fact("Watches", number(store.watchers), "on this member"),
+      fact("Raft log", size(store.logBytes), "on this member's disk"),
     ),
   );
 }
@@ -159,14 +159,14 @@ function facts({ store, ...state }, newest) {
 export function overview() {
   const millis = value => `${short(value)} ms`;
   const charts = [
-    ["Reads a second", short, sample => sample.reads],
-    ["99 % of reads within", millis, sample => sample.readMillis || null],
-    ["Data", size, sample => sample.bytes],
-    ["Changes a second", short, sample => sample.changes],
-    ["99 % of changes within", millis, sample => sample.changeMillis || null],
-    ["99 % of log syncs within", millis, sample => sample.syncMillis || null],
+    ["Reads/s", short, sample => sample.reads],
+    ["Read latency, p99", millis, sample => sample.readMillis || null],
+    ["Data size", size, sample => sample.bytes],
+    ["Writes/s", short, sample => sample.changes],
+    ["Write latency, p99", millis, sample => sample.changeMillis || null],
+    ["Log fsync latency, p99", millis, sample => sample.syncMillis || null],
   ].map(([title, format, value]) => ({ ...chart(title, format), value }));
-  const top = el("div", { class: "top" }, el("p", { class: "empty" }, "Asking the members …"));
+  const top = el("div", { class: "top" }, el("p", { class: "empty" }, "Loading …"));
   const title = el("h2");
   const grid = el("section", { hidden: true }, title, el("div", { class: "charts" }, charts.map(each => each.element)));
   const bottom = el("div");
@@ -178,7 +178,7 @@ export function overview() {
       top.replaceChildren(headline(state), members(state));
       grid.hidden = false;
       const minutes = Math.max(2, Math.ceil((state.figures.length * state.everySeconds) / 60));
-      title.textContent = `Last ${minutes} minutes` + (state.members.length > 1 ? ` at ${state.self}` : "");
+      title.textContent = `Last ${minutes} minutes` + (state.members.length > 1 ? ` on ${state.self}` : "");
       for (const each of charts) {
         each.update(state.figures.map(each.value), state.everySeconds);
       }

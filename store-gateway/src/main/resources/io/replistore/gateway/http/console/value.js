@@ -105,9 +105,9 @@ export function value(bytes, older) {
   }
 
   if (!isStored) {
-    action("As it is stored", button => {
+    action("Show raw", button => {
       isStored = !isStored;
-      button.textContent = isStored ? "With line breaks" : "As it is stored";
+      button.textContent = isStored ? "Show formatted" : "Show raw";
     });
   }
   if (!isWhole) {

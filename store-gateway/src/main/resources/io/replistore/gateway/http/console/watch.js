@@ -39,7 +39,7 @@ export function watch() {
   const path = el("input", {
     type: "search",
     placeholder: "All keys",
-    "aria-label": "Beginning of the keys to watch",
+    "aria-label": "Key prefix to watch",
     autocapitalize: "off",
     autocomplete: "off",
     spellcheck: "false",
@@ -68,9 +68,9 @@ export function watch() {
   /** Draws what came since the last time, however much that was. */
   function draw() {
     isDrawing = false;
-    pause.textContent = isPaused ? "Go on" : "Pause";
+    pause.textContent = isPaused ? "Resume" : "Pause";
     if (isPaused) {
-      note.textContent = `Paused. ${number(waiting.length)}${waiting.length === EVENTS_MAX ? " or more" : ""} changes since.`;
+      note.textContent = `Paused. ${number(waiting.length)}${waiting.length === EVENTS_MAX ? " or more" : ""} new changes.`;
       return;
     }
     list.prepend(...waiting.reverse().map(row));
@@ -80,8 +80,8 @@ export function watch() {
     }
     note.textContent =
       count === 0 ? "Waiting for a change …"
-      : count > EVENTS_MAX ? `${number(count)} changes; these are the last ${EVENTS_MAX}.`
-      : `${number(count)} ${count === 1 ? "change" : "changes"} since you came.`;
+      : count > EVENTS_MAX ? `${number(count)} changes; showing the last ${EVENTS_MAX}.`
+      : `${number(count)} ${count === 1 ? "change" : "changes"} since the watch started.`;
   }
 
   function take(events) {
@@ -104,7 +104,7 @@ export function watch() {
           if (answer.canceled) {
             const isCompacted = answer.compact_revision !== undefined;
             next = isCompacted ? answer.compact_revision : next;
-            throw new Failure(isCompacted ? "some changes were compacted meanwhile" : answer.cancel_reason);
+            throw new Failure(isCompacted ? "some changes were compacted and are missing" : answer.cancel_reason);
           }
           const following = String(BigInt(answer.header.revision) + 1n);
           // What was missed is still to come when the watch has been created again.
@@ -116,11 +116,11 @@ export function watch() {
         }
       } catch (failure) {
         if (failure.isDenied) {
-          note.textContent = "You may not read all of these keys. Watch a folder that you may read.";
+          note.textContent = "Permission denied. Watch a prefix that your roles can read.";
           return;
         }
         if (!signal.aborted) {
-          note.textContent = `Interrupted: ${failure.message}. Trying again.`;
+          note.textContent = `Interrupted: ${failure.message}. Retrying.`;
         }
       }
       await new Promise(resolve => setTimeout(resolve, RETRY_MILLIS));
