@@ -22,7 +22,6 @@
     <grpc.version>1.85.1</grpc.version>
     <!-- Of the library and of protoc, which makes the messages. -->
     <protobuf.version>4.36.2</protobuf.version>
-    <protobuf-plugin.version>5.1.12</protobuf-plugin.version>
 
     <!-- Foreign and generated code: neither our format nor our rules. -->
     <spotless.check.skip>true</spotless.check.skip>

@@ -21,8 +21,9 @@
     <shaded>io.replistore.raft.shaded</shaded>
 
     <jraft.version>1.4.1</jraft.version>
+    <jsr305.version>3.0.2</jsr305.version>
     <netty.version>4.1.140.Final</netty.version>
-    <!-- src/generated/java is made by the protoc of this version. -->
+    <!-- Of the library and of protoc, which generates jraft's messages. -->
     <protobuf.version>4.36.2</protobuf.version>
 
     <!-- Foreign and generated code: neither our format nor our rules. -->
@@ -55,6 +56,13 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <!-- Annotations in the jraft classes that are compiled again with src/patches. -->
+    <dependency>
+      <groupId>com.google.code.findbugs</groupId>
+      <artifactId>jsr305</artifactId>
+      <version>${jsr305.version}</version>
+      <scope>provided</scope>
     </dependency>
 
     <!-- Go into the jar. Optional: within one build Maven hands this pom to the modules after this one, not
@@ -105,23 +113,68 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unpack-jraft</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifact>com.alipay.sofa:jraft-core:${jraft.version}:jar:sources</artifact>
+              <outputDirectory>${project.build.directory}/jraft-${jraft.version}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>patch-jraft</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <executable>${java.home}/bin/java</executable>
+              <!-- Not arguments: -Dexec.args, which the examples take, would replace those. -->
+              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/ApplyPatches.java src/patches target/jraft-${jraft.version} target/generated-sources/patched</commandlineArgs>
+              <sourceRoot>${project.build.directory}/generated-sources/patched</sourceRoot>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <version>${protobuf-plugin.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <protoc>${protobuf.version}</protoc>
+              <ignoreProjectDependencies>true</ignoreProjectDependencies>
+              <sourceDirectories>
+                <sourceDirectory>${project.build.directory}/jraft-${jraft.version}</sourceDirectory>
+              </sourceDirectories>
+              <excludes>
+                <exclude>cli.proto</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>${build-helper-plugin.version}</version>
         <executions>
-          <execution>
-            <id>add-generated-source</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>src/generated/java</source>
-                <source>src/mended/java</source>
-              </sources>
-            </configuration>
-          </execution>
           <execution>
             <!-- Attaches nothing. IntelliJ IDEA reads it, and resolves the relocated classes of this module
                  from the jar, which each build makes. -->
@@ -297,7 +350,10 @@
                     <exclude>com/alipay/sofa/jraft/util/Recyclers*</exclude>
                     <exclude>com/alipay/sofa/jraft/util/RpcFactoryHelper*</exclude>
                     <exclude>com/alipay/sofa/jraft/util/SignalHelper*</exclude>
-                    <!-- Replaced by src/mended/java. -->
+                    <!-- Compiled again with src/patches. -->
+                    <exclude>com/alipay/sofa/jraft/core/BallotBox*</exclude>
+                    <exclude>com/alipay/sofa/jraft/core/Replicator.class</exclude>
+                    <exclude>com/alipay/sofa/jraft/core/Replicator$*</exclude>
                     <exclude>com/alipay/sofa/jraft/storage/impl/LogManagerImpl*</exclude>
                     <!-- The transport over bolt, which is not here, and what serves it. -->
                     <exclude>META-INF/services/com.alipay.sofa.jraft.rpc.RaftRpcFactory</exclude>
@@ -315,7 +371,7 @@
                     <exclude>com/alipay/sofa/jraft/core/CliServiceImpl*</exclude>
                     <exclude>com/alipay/sofa/jraft/rpc/CliClientService*</exclude>
                     <exclude>com/alipay/sofa/jraft/rpc/impl/cli/**</exclude>
-                    <!-- Replaced by src/generated/java. -->
+                    <!-- Generated again, for our protobuf. -->
                     <exclude>com/alipay/sofa/jraft/entity/*Outter*</exclude>
                     <exclude>com/alipay/sofa/jraft/entity/codec/v2/LogOutter*</exclude>
                     <exclude>com/alipay/sofa/jraft/rpc/CliRequests*</exclude>

@@ -110,6 +110,6 @@ public final class Internals {
         + name
         + " in "
         + owner.getSimpleName()
-        + " that may be read: see Internals.FIELDS, and Upgrading in the README of the kernel";
+        + " that may be read: see Internals.FIELDS, and docs/internals/jraft-patches.md";
   }
 }

@@ -21,11 +21,14 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager.StableClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,8 +38,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log manager of the Raft implementation, where we have mended it. */
+/** The patches to jraft's log manager. */
 class LogManagerTest {
+  private static final Error NO_MEMORY = new OutOfMemoryError("injected");
+
   @TempDir Path root;
 
   private final LogManagerImpl log = new LogManagerImpl();
@@ -52,6 +57,11 @@ class LogManagerTest {
   /** How many entries a failed write has written. */
   private volatile IntSupplier failedWrite;
 
+  /** The method of the log storage that throws. */
+  private volatile String failingMethod = "";
+
+  private volatile boolean failsToTruncateConfigurations;
+
   @BeforeEach
   void open() {
     RaftOptions raft = new RaftOptions();
@@ -60,14 +70,25 @@ class LogManagerTest {
     options.setGroupId("log-manager");
     options.setRaftOptions(raft);
     options.setNodeMetrics(new NodeMetrics(false));
-    options.setConfigurationManager(new ConfigurationManager());
+    options.setConfigurationManager(
+        new ConfigurationManager() {
+          @Override
+          public void truncatePrefix(long firstIndexKept) {
+            if (failsToTruncateConfigurations) {
+              throw NO_MEMORY;
+            }
+            super.truncatePrefix(firstIndexKept);
+          }
+        });
     options.setLogStorage(Proxies.of(LogStorage.class, disk, this::onDisk));
     options.setFsmCaller(Proxies.of(FSMCaller.class, null, (method, args) -> errors.add(args[0])));
     assertThat(log.init(options)).isTrue();
   }
 
   private Object onDisk(Method method, Object[] args) throws Throwable {
-    if (method.getName().equals("getEntry")) {
+    if (method.getName().equals(failingMethod)) {
+      throw NO_MEMORY;
+    } else if (method.getName().equals("getEntry")) {
       Runnable first = beforeRead;
       beforeRead = () -> {};
       first.run();
@@ -138,6 +159,60 @@ class LogManagerTest {
     assertThat(errors).singleElement().isInstanceOf(RaftException.class);
     assertThat(append(1).join().isOk()).isFalse();
     assertThat(OwnThread.call(log::getLastLogIndex)).succeedsWithin(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void appendEntries_afterAFailure_reportsAgain() {
+    failedWrite = () -> 0;
+    assertThat(append(1).join().isOk()).isFalse();
+    errors.clear();
+
+    assertThat(append(2).join().isOk()).isFalse();
+
+    assertThat(errors).hasSize(1);
+  }
+
+  @Test
+  void diskThread_throws_reportsTheCause() {
+    failingMethod = "truncatePrefix";
+
+    snapshot(1);
+
+    await().until(() -> !errors.isEmpty());
+    assertThat((RaftException) errors.get(0)).hasCause(NO_MEMORY);
+  }
+
+  @Test
+  void appendEntries_wakingWaitersThrows_unlocks() throws ReflectiveOperationException {
+    Field waiters = LogManagerImpl.class.getDeclaredField("waitMap");
+    waiters.setAccessible(true);
+    waiters.set(
+        log,
+        new HashMap<Long, Object>() {
+          @Override
+          public Collection<Object> values() {
+            throw NO_MEMORY;
+          }
+        });
+    long waiter = log.wait(0, (argument, errorCode) -> true, null);
+
+    assertThatThrownBy(() -> append(1)).isSameAs(NO_MEMORY);
+
+    log.removeWaiter(waiter);
+    assertUnlocked();
+  }
+
+  @Test
+  void setSnapshot_truncationThrows_unlocks() {
+    failsToTruncateConfigurations = true;
+
+    assertThatThrownBy(() -> snapshot(1)).isSameAs(NO_MEMORY);
+
+    assertUnlocked();
+  }
+
+  private void assertUnlocked() {
+    await("another thread gets the lock").until(OwnThread.call(log::getLastLogIndex)::isDone);
   }
 
   /** By a vote, which has to know what is on the disk. */
