@@ -11,7 +11,8 @@ import java.time.Duration;
  * machine they can take as long as the election timeout itself. Then members that are alive take
  * each other for dead, and no election succeeds. So this class keeps the average of what they took
  * lately, and makes the timeout at least {@link #ROUND_TRIPS} times as long. A leader that is dead
- * does not answer, so it changes nothing; and a single pause hardly changes the average.
+ * does not respond, so it changes nothing. Neither does a single partition or pause, however long:
+ * it counts as one sample of at most {@link #SAMPLE_TIMEOUTS_MAX} timeouts.
  */
 public final class AdaptiveElectionTimeout {
   /** By how much the timeout is longer than a message and its answer. */
@@ -29,6 +30,9 @@ public final class AdaptiveElectionTimeout {
   /** How much of the average the newest measurement makes up. */
   private static final double WEIGHT = 1.0 / 16;
 
+  /** Small enough that one such sample, with its {@link #WEIGHT}, does not raise the timeout. */
+  private static final int SAMPLE_TIMEOUTS_MAX = 2;
+
   private final Ticker ticker;
   private final long configuredNanos;
   private final long heartbeatNanos;
@@ -43,12 +47,14 @@ public final class AdaptiveElectionTimeout {
   private long heardAt;
   private long countedAt;
   private long longestSilence;
+  private long outageEndedAt;
 
   public AdaptiveElectionTimeout(Ticker ticker, Duration electionTimeout) {
     this.ticker = ticker;
     this.configuredNanos = electionTimeout.toNanos();
     this.heartbeatNanos = configuredNanos / HEARTBEATS;
     this.answeredAt = ticker.nanos() - heartbeatNanos;
+    this.outageEndedAt = ticker.nanos();
   }
 
   /** Has {@code changed} called whenever the timeout has changed, on any thread. */
@@ -122,9 +128,18 @@ public final class AdaptiveElectionTimeout {
   private void note(long nanos) {
     Runnable changed;
     synchronized (this) {
-      averageNanos += (nanos - averageNanos) * WEIGHT;
+      long now = ticker.nanos();
+      long sampleMax = SAMPLE_TIMEOUTS_MAX * configuredNanos * stretch;
+      if (nanos > sampleMax) {
+        // A member that resumes responds to its whole backlog late, which is still one outage.
+        if (now - outageEndedAt < nanos) {
+          return;
+        }
+        outageEndedAt = now;
+      }
+      averageNanos += (Math.min(nanos, sampleMax) - averageNanos) * WEIGHT;
       int before = stretch;
-      stretch = next(ticker.nanos());
+      stretch = next(now);
       if (stretch == before) {
         return;
       }

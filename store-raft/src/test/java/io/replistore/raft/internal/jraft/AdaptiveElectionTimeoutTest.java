@@ -84,6 +84,27 @@ class AdaptiveElectionTimeoutTest {
   }
 
   @Test
+  void timeout_followerWasPartitionedOnce_isTheConfiguredOne() {
+    heartbeatsComeEvery(HEARTBEAT, 10);
+    heartbeatsComeEvery(Duration.ofSeconds(20), 1);
+    heartbeatsComeEvery(HEARTBEAT, 10);
+
+    assertThat(timeout.timeout()).isEqualTo(ELECTION);
+  }
+
+  @Test
+  void timeout_pausedFollowerWorksOffItsBacklog_isTheConfiguredOne() {
+    long sentAt = timeout.now();
+    ticker.advance(Duration.ofSeconds(20));
+    for (int i = 0; i < 10; i++) {
+      ticker.advance(HEARTBEAT.multipliedBy(3));
+      timeout.onAnswer(sentAt + i * HEARTBEAT.toNanos());
+    }
+
+    assertThat(timeout.timeout()).isEqualTo(ELECTION);
+  }
+
+  @Test
   void timeout_leaderChangesAfterALongTime_isNotCountedAsSilence() {
     heartbeatsComeEvery(HEARTBEAT, 10);
     ticker.advance(Duration.ofMinutes(1));
