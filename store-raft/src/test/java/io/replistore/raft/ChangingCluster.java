@@ -78,6 +78,11 @@ public final class ChangingCluster implements AutoCloseable {
     return new ChangingCluster(newName(), root, LONG, Duration.ofSeconds(5), names);
   }
 
+  /** One with the given election timeout. */
+  public static ChangingCluster electingAfter(Duration timeout, Path root, String... names) {
+    return new ChangingCluster(newName(), root, LONG, timeout, names);
+  }
+
   /** Another cluster with the same name and the same names of members, elsewhere. */
   public ChangingCluster twin(Path otherRoot) {
     return new ChangingCluster(
@@ -188,6 +193,11 @@ public final class ChangingCluster implements AutoCloseable {
   /** Nothing reaches the member, and nothing leaves it, until {@link #heal}. */
   public void isolate(String member) {
     network.isolate(address(member));
+  }
+
+  /** Delays messages in one direction, until {@link #heal}. */
+  public void delay(String from, String to, Duration delay) {
+    network.delay(address(from), address(to), delay, delay);
   }
 
   public void heal() {

@@ -20,6 +20,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RepeatedTimer;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
@@ -112,6 +113,7 @@ public final class GuardedNode extends NodeImpl {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {
+      evictEntriesIfStuck();
       return super.handleAppendEntriesRequest(request, new Acknowledgement(done));
     }
     // Only the answer to a heartbeat confirms the leader for a read. Answers to entries come later,
@@ -124,6 +126,26 @@ public final class GuardedNode extends NodeImpl {
                 () -> super.handleAppendEntriesRequest(request, done),
                 GuardedNode::isConfirmation)
         : super.handleAppendEntriesRequest(request, done);
+  }
+
+  /**
+   * A follower rejects appends while its unapplied entries exceed their memory limit. That is
+   * backpressure as long as it has committed entries to apply. Otherwise only another append can
+   * commit or truncate them, so they make way for it and are read from disk when needed.
+   */
+  private void evictEntriesIfStuck() {
+    if (Internals.read(this, "logManager") instanceof LogManagerImpl log
+        && !log.hasAvailableCapacityToAppendEntries(1)) {
+      writeLock.lock();
+      try {
+        NodeParts parts = NodeParts.of(this);
+        if (parts.appliedIndex() >= parts.committedIndex()) {
+          log.evictWrittenEntries();
+        }
+      } finally {
+        writeLock.unlock();
+      }
+    }
   }
 
   /**
