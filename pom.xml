@@ -124,10 +124,11 @@
     <!-- `exec:exec`, for store-bench, wants one everywhere too. -->
     <exec.executable>java</exec.executable>
     <exec.mainClass>io.replistore.examples.Demo</exec.mainClass>
-    <!-- The release whose public API lies in src/released of the modules that have one; these set
-         api.phase to package, where it is compared, or recorded. -->
-    <released.version>0.1.0</released.version>
+    <!-- A module with a public API keeps that of each release in src/released, and sets api.phase to
+         package, where it is compared or recorded. One that is newer than 0.1.0 also sets
+         api.phase.0.1.0 to none. -->
     <api.phase>none</api.phase>
+    <api.phase.0.1.0>${api.phase}</api.phase.0.1.0>
     <!-- The tag of tests that only run with the profile outside. -->
     <test.excluded>slow</test.excluded>
     <!-- What a module's tests log; -Dtest.log.level=debug to see more. -->
@@ -530,11 +531,6 @@
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>${japicmp-plugin.version}</version>
           <configuration>
-            <oldVersion>
-              <file>
-                <path>${project.basedir}/src/released/${project.artifactId}-${released.version}-api.jar</path>
-              </file>
-            </oldVersion>
             <parameter>
               <!-- The public packages, without those below them. -->
               <includeExclusively>true</includeExclusively>
@@ -561,6 +557,8 @@
                 <include>io.replistore.raft</include>
                 <include>io.replistore.raft.testing</include>
                 <include>io.replistore.gateway</include>
+                <include>io.replistore.cli.Replistore</include>
+                <include>io.replistore.server.Main</include>
                 <include>io.replistore.jackson</include>
                 <include>io.replistore.junit5</include>
                 <include>io.replistore.micrometer</include>
@@ -578,11 +576,32 @@
           </configuration>
           <executions>
             <execution>
-              <id>keep-api</id>
+              <id>api-0.1.0</id>
+              <phase>${api.phase.0.1.0}</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/released/${project.artifactId}-0.1.0-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
+            <execution>
+              <id>api-0.2.0</id>
               <phase>${api.phase}</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/released/${project.artifactId}-0.2.0-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
             </execution>
           </executions>
         </plugin>
@@ -711,7 +730,7 @@
     </profile>
 
     <!-- At a release, writes its public API to src/released of each module, for the check of all later
-         builds: ./mvnw -Precord-api package -DskipTests, then set released.version. -->
+         builds: ./mvnw -Precord-api package -DskipTests, then add a japicmp execution for it. -->
     <profile>
       <id>record-api</id>
       <build>
@@ -737,6 +756,8 @@
                     <include>io/replistore/raft/*.class</include>
                     <include>io/replistore/raft/testing/*.class</include>
                     <include>io/replistore/gateway/*.class</include>
+                    <include>io/replistore/cli/Replistore.class</include>
+                    <include>io/replistore/server/Main.class</include>
                     <include>io/replistore/jackson/*.class</include>
                     <include>io/replistore/junit5/*.class</include>
                     <include>io/replistore/micrometer/*.class</include>

@@ -19,6 +19,8 @@
   <properties>
     <!-- Where npm has installed one of them. -->
     <test.node.modules/>
+    <api.phase>package</api.phase>
+    <api.phase.0.1.0>none</api.phase.0.1.0>
     <main.class>io.replistore.server.Main</main.class>
     <program>${project.build.directory}/store-server</program>
   </properties>

@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.Backup;
+import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
@@ -23,9 +24,14 @@ import java.util.stream.Stream;
  * docs/reference/compatibility.md tells how.
  */
 final class ReleasedBackup {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
   private ReleasedBackup() {}
 
-  /** Writes the backup {@code args[0]}, and beside it what is in it. */
+  /**
+   * Writes the backup {@code args[0]}. Beside it go a listing of its content, and a folder that
+   * holds the same store as a scheduled backup and a changes file.
+   */
   public static void main(String[] args) throws IOException {
     Path file = Path.of(args[0]);
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
@@ -33,6 +39,18 @@ final class ReleasedBackup {
       store.maintenance().backup(file);
     }
     Files.write(file.resolveSibling(file.getFileName() + ".txt"), content(Backup.open(file)));
+    schedule(file.resolveSibling(file.getFileName() + "-scheduled"));
+  }
+
+  private static void schedule(Path folder) {
+    ManualTicker clock = new ManualTicker();
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock))) {
+      fill(store);
+      store.maintenance().scheduleBackups(new BackupFolder(folder), o -> o.changesEvery(MINUTE));
+      clock.advance(Duration.ZERO);
+      store.coordination().counter("count").addAndGet(1);
+      clock.advance(MINUTE);
+    }
   }
 
   private static void fill(ReplicatedStore store) {

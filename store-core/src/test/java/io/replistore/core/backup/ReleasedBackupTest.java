@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.Backup;
+import io.replistore.core.BackupArchive;
+import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every format that there was can be read, and restored. */
+/** The backups of every release can be read and restored. */
 class ReleasedBackupTest {
   @TempDir Path directory;
 
@@ -25,7 +27,7 @@ class ReleasedBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "backup-1")
+  @ValueSource(strings = {"backup-1", "backup-0.2.0"})
   void backup_ofEachFormat_isRead(String name) throws Exception {
     Backup backup = Backup.open(copied(name));
 
@@ -34,6 +36,19 @@ class ReleasedBackupTest {
     try (ReplicatedStore store = InMemoryStore.restore(backup)) {
       assertThat(store.coordination().counter("count").get().value()).isEqualTo(42);
       assertThat(store.coordination().queue("work").size()).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "backup-0.2.0-scheduled")
+  void assemble_scheduledBackupOfARelease_includesItsChanges(String name) throws Exception {
+    Path folder = Path.of(getClass().getResource("/released/" + name).toURI());
+    Path assembled = directory.resolve("assembled");
+
+    new BackupArchive(new BackupFolder(folder), "local").assemble(assembled);
+
+    try (ReplicatedStore store = InMemoryStore.restore(Backup.open(assembled))) {
+      assertThat(store.coordination().counter("count").get().value()).isEqualTo(43);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.raft.testing.TestCluster;
+import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ public final class ReleasedData {
     try (TestCluster cluster = open(directory)) {
       ReplicatedStore store = cluster.leader().store();
       fill(store);
+      replaceADisk(cluster);
       cluster.awaitConverged();
       Files.write(directory.resolve("content.txt"), content(store, revisions(store)));
       cluster.leader().kill();
@@ -53,6 +55,15 @@ public final class ReleasedData {
   static TestCluster open(Path directory) {
     return TestCluster.open(
         o -> o.directory(directory).config(c -> c.snapshotEntries(SNAPSHOT_ENTRIES)));
+  }
+
+  /** Leaves a member in its second incarnation, whose data came as a snapshot. */
+  private static void replaceADisk(TestCluster cluster) {
+    TestMember member = cluster.followers().get(0);
+    member.kill();
+    member.loseDisk();
+    member.restart();
+    member.store().cluster().awaitReady(Duration.ofMinutes(1));
   }
 
   private static void fill(ReplicatedStore store) {
