@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.replistore</groupId>
     <artifactId>store-integrations</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>store-example-service</artifactId>
   <name>Replistore :: store-example-service</name>
