@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What names of tests refer to, such as S7_14 and D9, stands in docs/SEMANTICS.md. */
+/** Every rule that a test names, such as S7_14 or D9, exists in docs/reference/semantics.md. */
 class SemanticsTest {
   private static final Path ROOT = Path.of("..");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (D?\\d+(?:\\.\\d+)?) \\|");
@@ -28,7 +28,8 @@ class SemanticsTest {
     }
 
     assertThat(used).hasSizeGreaterThan(50);
-    assertThat(rows(Files.readString(ROOT.resolve("docs/SEMANTICS.md")))).containsAll(used);
+    assertThat(rows(Files.readString(ROOT.resolve("docs/reference/semantics.md"))))
+        .containsAll(used);
   }
 
   private static Set<Path> tests() throws IOException {

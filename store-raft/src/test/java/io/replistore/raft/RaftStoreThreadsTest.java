@@ -93,7 +93,7 @@ class RaftStoreThreadsTest {
 
   /** All words of the first column. */
   private static Set<String> documented() throws IOException {
-    return Files.readString(Path.of("../docs/ARCHITECTURE.md"))
+    return Files.readString(Path.of("../docs/internals/threads-and-memory.md"))
         .lines()
         .dropWhile(line -> !line.startsWith("| thread |"))
         .takeWhile(line -> line.startsWith("|"))

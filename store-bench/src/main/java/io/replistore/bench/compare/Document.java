@@ -43,15 +43,15 @@ final class Document {
       }
     }
     Map<String, Double> timesEtcd = ratios(results, Target.ETCD);
-    Path page = root.resolve("docs/PERFORMANCE.md");
+    Path page = root.resolve("docs/reference/performance.md");
     String beside = beside(timesEtcd, ratios(results, Target.ZOOKEEPER));
     Files.writeString(page, replace(Files.readString(page), "BESIDE", beside));
-    Files.writeString(root.resolve("docs/performance.svg"), Chart.svg(timesEtcd));
+    Files.writeString(root.resolve("docs/reference/performance.svg"), Chart.svg(timesEtcd));
   }
 
   private static String beside(Map<String, Double> timesEtcd, Map<String, Double> timesZooKeeper) {
     StringBuilder table =
-        new StringBuilder("| at the leader | times etcd | times ZooKeeper |\n|---|--:|--:|\n");
+        new StringBuilder("| throughput on the leader | x etcd | x ZooKeeper |\n|---|--:|--:|\n");
     timesEtcd.forEach(
         (row, ratio) ->
             table.append(

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What section 7 of docs/SEMANTICS.md says of the store as a whole; the tests of the hub pin the
- * rest.
+ * What section 7 of docs/reference/semantics.md says of the store as a whole; the tests of the hub
+ * pin the rest.
  */
 class WatchSemanticsTest {
   private final ManualTicker ticker = new ManualTicker();

@@ -1,4 +1,4 @@
-/** The bytes of a backup, written and read. {@code docs/BACKUP-FORMAT.md} describes them. */
+/** Reads and writes the backup format, specified in {@code docs/reference/backup-format.md}. */
 @NullMarked
 package io.replistore.core.backup.format;
 
