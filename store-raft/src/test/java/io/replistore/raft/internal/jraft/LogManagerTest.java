@@ -21,6 +21,8 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager.StableClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
+import io.replistore.raft.shaded.disruptor.RingBuffer;
+import io.replistore.raft.shaded.disruptor.dsl.Disruptor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -215,25 +217,36 @@ class LogManagerTest {
     await("another thread gets the lock").until(OwnThread.call(log::getLastLogIndex)::isDone);
   }
 
-  /** By a vote, which has to know what is on the disk. */
+  /** A vote asks for it, because it must know what is on disk. */
   @Test
   void getLastLogId_writeFails_endsWithAnError() {
-    failedWrite = () -> 0;
-    assertEndsWithAnError();
+    assertEndsWithAnError(() -> 0);
   }
 
   @Test
   void getLastLogId_writeThrows_endsWithAnError() {
-    failedWrite =
+    assertEndsWithAnError(
         () -> {
           throw new IllegalStateException("on purpose");
-        };
-    assertEndsWithAnError();
+        });
   }
 
-  private void assertEndsWithAnError() {
-    CompletableFuture<Status> written = append(1);
+  /** Holds the disk thread in an earlier write, so that the request itself triggers the flush. */
+  private void assertEndsWithAnError(IntSupplier write) {
+    CompletableFuture<Integer> firstWrite = new CompletableFuture<>();
+    failedWrite =
+        () -> {
+          failedWrite = write;
+          return firstWrite.join();
+        };
+    var unused = append(1);
+    await().until(() -> failedWrite == write);
+    CompletableFuture<Status> written = append(2);
     CompletableFuture<LogId> last = OwnThread.call(() -> log.getLastLogId(true));
+    RingBuffer<?> queue = ((Disruptor<?>) Internals.read(log, "disruptor")).getRingBuffer();
+    await().until(() -> queue.getCursor() == 2);
+
+    firstWrite.complete(1);
 
     await().until(last::isDone);
     assertThat(last).isCompletedExceptionally();
