@@ -9,38 +9,69 @@ import org.jspecify.annotations.Nullable;
 /**
  * The expired leases whose end has to be proposed. They are proposed in batches, of which only a
  * few are under way at a time, so that the cluster can do other work even if very many leases
- * expire at once. Not thread-safe.
+ * expire at once.
+ *
+ * <p>A leader change gives all leases of the same TTL the same deadline. The expirations of such
+ * {@linkplain LeaseEntry#inherited inherited} leases are also rate-limited, and yield to all
+ * others. The others have no rate limit: they become due as fast as they were granted or renewed,
+ * and a limit below that rate would let the backlog grow without bound.
+ *
+ * <p>Not thread-safe.
  */
 final class ExpiryQueue {
+  private static final long SECOND_NANOS = 1_000_000_000;
+
   private final LessorOptions options;
   private final ArrayDeque<LeaseEntry> over = new ArrayDeque<>();
+  private final ArrayDeque<LeaseEntry> inherited = new ArrayDeque<>();
   private int inFlight;
+
+  /** When the rate limit allows the next batch of inherited leases. */
+  private long inheritedNanos;
 
   ExpiryQueue(LessorOptions options) {
     this.options = options;
   }
 
   void add(LeaseEntry entry) {
-    over.add(entry);
+    (entry.inherited ? inherited : over).add(entry);
   }
 
-  /** The next batch to propose; null if there is none, or if enough are under way. */
-  @Nullable Expiry next() {
-    if (inFlight >= options.expireInFlightMax()) {
+  /** When the rate limit releases the next batch; {@link TimerWheel#NEVER} if it holds none. */
+  long wakeNanos() {
+    return inherited.isEmpty() || isBusy() ? TimerWheel.NEVER : inheritedNanos;
+  }
+
+  private boolean isBusy() {
+    return inFlight >= options.expireInFlightMax();
+  }
+
+  /** The next batch to propose; null if there is none, or if it has to wait. */
+  @Nullable Expiry next(long nowNanos) {
+    if (isBusy()) {
       return null;
     }
-    List<LeaseEntry> entries = new ArrayList<>();
-    while (entries.size() < options.expireIdsMax() && !over.isEmpty()) {
-      LeaseEntry entry = over.remove();
-      if (!entry.ended) {
-        entries.add(entry);
-      }
+    List<LeaseEntry> entries = take(over);
+    if (entries.isEmpty() && nowNanos >= inheritedNanos) {
+      entries = take(inherited);
+      inheritedNanos = nowNanos + entries.size() * SECOND_NANOS / options.inheritedPerSecondMax();
     }
     if (entries.isEmpty()) {
       return null;
     }
     inFlight++;
     return new Expiry(entries);
+  }
+
+  private List<LeaseEntry> take(ArrayDeque<LeaseEntry> queue) {
+    List<LeaseEntry> entries = new ArrayList<>();
+    while (entries.size() < options.expireIdsMax() && !queue.isEmpty()) {
+      LeaseEntry entry = queue.remove();
+      if (!entry.ended) {
+        entries.add(entry);
+      }
+    }
+    return entries;
   }
 
   /** One batch that was under way is over, so another one can be proposed. */

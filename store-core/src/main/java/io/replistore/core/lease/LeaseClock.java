@@ -10,7 +10,6 @@ import io.replistore.core.time.Nanos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,16 +56,11 @@ final class LeaseClock {
 
   /** Begins to count the existing leases, each with its remaining time plus {@code extension}. */
   void start(Collection<LeaseState> states, Duration extension) {
-    List<LeaseEntry> entries = new ArrayList<>(states.size());
     for (LeaseState state : states) {
-      entries.add(entry(state, Nanos.of(extension)));
+      // Record the remaining time soon, so that even a short time in charge is not lost for the
+      // leases.
+      add(entry(state, Nanos.of(extension)), 0);
     }
-    if (entries.size() >= options.spreadLeasesMin()) {
-      spread(entries);
-    }
-    // Record the remaining time soon, so that even a short time in charge is not lost for the
-    // leases.
-    entries.forEach(entry -> add(entry, 0));
   }
 
   private LeaseEntry entry(LeaseState state, long extensionNanos) {
@@ -77,18 +71,8 @@ final class LeaseClock {
         new LeaseEntry(state.lease(), state.ttlMillis(), Nanos.plus(endNanos, extensionNanos));
     entry.putOffNanos = extensionNanos;
     entry.shortened = shortened;
+    entry.inherited = true;
     return entry;
-  }
-
-  private void spread(List<LeaseEntry> entries) {
-    entries.sort(Comparator.comparingLong(entry -> entry.deadlineNanos));
-    long[] deadlines = entries.stream().mapToLong(entry -> entry.deadlineNanos).toArray();
-    ExpirySpread.spread(deadlines, options.spreadPerSecondMax());
-    for (int i = 0; i < deadlines.length; i++) {
-      LeaseEntry entry = entries.get(i);
-      entry.putOffNanos += deadlines[i] - entry.deadlineNanos;
-      entry.deadlineNanos = deadlines[i];
-    }
   }
 
   /**
@@ -160,7 +144,8 @@ final class LeaseClock {
   /** When to call {@link #wake} next; {@link TimerWheel#NEVER} if nothing is to come. */
   long wakeNanos() {
     long tick = wheel.nextTick();
-    return tick > TimerWheel.NEVER / tickNanos ? TimerWheel.NEVER : tick * tickNanos;
+    long wheelNanos = tick > TimerWheel.NEVER / tickNanos ? TimerWheel.NEVER : tick * tickNanos;
+    return Math.min(wheelNanos, expiries.wakeNanos());
   }
 
   /** Handles everything that is due. Returns the answers to give. */
@@ -195,7 +180,7 @@ final class LeaseClock {
   @Nullable Proposal nextProposal() {
     Proposal next = checkpoints.next(nowNanos);
     if (next == null) {
-      next = expiries.next();
+      next = expiries.next(nowNanos);
     }
     if (next != null) {
       scheduleAfter(next, options.proposalTimeout());

@@ -27,6 +27,9 @@ final class LeaseEntry extends TimerWheel.Node {
    */
   long putOffNanos;
 
+  /** Whether its deadline was set by a leader change, and no renewal has moved it since. */
+  boolean inherited;
+
   /** When it was last renewed or granted, or when this member was put in charge. */
   long quietSinceNanos;
 
@@ -66,6 +69,7 @@ final class LeaseEntry extends TimerWheel.Node {
   void refresh(long nowNanos) {
     deadlineNanos = Nanos.plus(nowNanos, Nanos.ofMillis(ttlMillis));
     putOffNanos = 0;
+    inherited = false;
     checkpointDue = false;
   }
 

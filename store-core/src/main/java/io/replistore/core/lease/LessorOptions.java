@@ -20,9 +20,8 @@ import java.time.Duration;
  *     renewed
  * @param checkpointEntriesMax the leases in one checkpoint; one is under way at a time, the rest
  *     wait
- * @param spreadLeasesMin the smallest number of leases at a change of leader for which their ends
- *     are spread over time
- * @param spreadPerSecondMax the leases that end within any second after such a promotion
+ * @param inheritedPerSecondMax the rate limit for expirations of leases that were not renewed since
+ *     the last leader change. It only delays leases that are already due
  * @param waitingRenewalsMax the renewals of one lease that may wait, for its end or for a
  *     checkpoint; the next is refused with {@link io.replistore.api.error.OverloadedException}
  */
@@ -35,11 +34,10 @@ public record LessorOptions(
     Duration checkpointIntervalMin,
     Duration checkpointIntervalMax,
     int checkpointEntriesMax,
-    int spreadLeasesMin,
-    int spreadPerSecondMax,
+    int inheritedPerSecondMax,
     int waitingRenewalsMax) {
 
-  /** What a store takes if it was not given any; the ones that etcd has too are etcd's. */
+  /** The options that a store uses by default. */
   public static final LessorOptions DEFAULT =
       new LessorOptions(
           Duration.ofMillis(100),
@@ -50,8 +48,7 @@ public record LessorOptions(
           Duration.ofSeconds(1),
           Duration.ofMinutes(5),
           1_000,
-          1_000,
-          750,
+          5_000,
           100);
 
   /**
@@ -70,8 +67,7 @@ public record LessorOptions(
     requirePositive("checkpointIntervalMin", checkpointIntervalMin);
     requirePositive("checkpointIntervalMax", checkpointIntervalMax);
     requirePositive("checkpointEntriesMax", checkpointEntriesMax);
-    requirePositive("spreadLeasesMin", spreadLeasesMin);
-    requirePositive("spreadPerSecondMax", spreadPerSecondMax);
+    requirePositive("inheritedPerSecondMax", inheritedPerSecondMax);
     requirePositive("waitingRenewalsMax", waitingRenewalsMax);
   }
 
@@ -86,8 +82,7 @@ public record LessorOptions(
         checkpointIntervalMin,
         checkpointIntervalMax,
         checkpointEntriesMax,
-        spreadLeasesMin,
-        spreadPerSecondMax,
+        inheritedPerSecondMax,
         waitingRenewalsMax);
   }
 
@@ -102,8 +97,7 @@ public record LessorOptions(
         checkpointIntervalMin,
         checkpointIntervalMax,
         checkpointEntriesMax,
-        spreadLeasesMin,
-        spreadPerSecondMax,
+        inheritedPerSecondMax,
         waitingRenewalsMax);
   }
 

@@ -67,8 +67,7 @@ final class LessorHarness implements LeaseProposals {
         Duration.ofSeconds(Long.MAX_VALUE),
         Duration.ofSeconds(Long.MAX_VALUE),
         D.checkpointEntriesMax(),
-        D.spreadLeasesMin(),
-        D.spreadPerSecondMax(),
+        D.inheritedPerSecondMax(),
         D.waitingRenewalsMax());
   }
 

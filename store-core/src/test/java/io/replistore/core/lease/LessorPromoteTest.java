@@ -2,6 +2,7 @@ package io.replistore.core.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** S8_9, D8: changes of who is in charge. */
 class LessorPromoteTest {
+  private static final int MANY = 30_000;
+
   private final LessorHarness h = new LessorHarness(LessorHarness.withoutCheckpoints());
 
   @Test
@@ -135,47 +138,68 @@ class LessorPromoteTest {
   }
 
   @Test
-  void promote_manyLeases_spreadsThoseThatPileUp() {
-    for (int i = 1; i <= 3_000; i++) {
-      h.grant(i, Duration.ofSeconds(10));
+  void promote_manyLeasesThatAreRenewed_doNotDelayOneThatIsNot() {
+    grantMany(Duration.ofSeconds(40));
+    LeaseId abandoned = h.grant(MANY + 1L, Duration.ofSeconds(40));
+    h.promote(Duration.ofSeconds(2));
+    assertThat(h.lessor.remainingMillis(abandoned)).hasValue(42_000);
+
+    h.advanceSeconds(13);
+    for (int i = 1; i <= MANY; i++) {
+      assertThat(h.lessor.renew(LeaseId.of(i))).isCompleted();
     }
-    LeaseId late = h.grant(5_000, Duration.ofSeconds(100));
+    h.advanceSeconds(29);
+
+    assertThat(h.endedAt).containsExactly(entry(abandoned, Duration.ofSeconds(42)));
+  }
+
+  @Test
+  void promote_manyLeasesAreDueTogether_expireAtTheRateLimitAndNeverEarly() {
+    grantMany(Duration.ofSeconds(40));
     h.promote(Duration.ZERO);
-    h.advance(Duration.ofMillis(9_999));
+    h.advance(Duration.ofMillis(39_999));
     assertThat(h.endedAt).isEmpty();
-    for (int second = 0; second < 4; second++) {
+
+    for (int second = 1; second <= 6; second++) {
       h.advanceSeconds(1);
-      assertThat(h.endedAt).hasSize(750 * (second + 1));
+      assertThat(h.endedAt).hasSize(5_000 * second);
     }
-    assertThat(h.lessor.remainingMillis(late).getAsLong()).isEqualTo(100_000 - h.now().toMillis());
+    assertThat(h.ticker.scheduled).isZero();
   }
 
   @Test
-  void promote_fewLeases_spreadsNone() {
-    for (int i = 1; i <= 999; i++) {
-      h.grant(i, Duration.ofSeconds(10));
-    }
+  void promote_leasesGrantedOrRenewedSince_doNotWaitForTheRateLimit() {
+    grantMany(Duration.ofSeconds(10));
     h.promote(Duration.ZERO);
+    h.advanceSeconds(1);
+    LeaseId renewed = LeaseId.of(MANY);
+    assertThat(h.lessor.renew(renewed)).isCompleted();
+    LeaseId granted = h.grant(MANY + 1L, Duration.ofSeconds(10));
+
     h.advanceSeconds(10);
-    assertThat(h.endedAt).hasSize(999);
+
+    assertThat(h.endedAt).containsKeys(renewed, granted).hasSizeLessThan(MANY / 2);
   }
 
   @Test
-  void spread_neverEarlierAndBoundedInEverySecond() {
-    long second = 1_000_000_000;
-    long[] deadlines = {0, 0, 0, 0, 0, second / 2, 10 * second, Long.MAX_VALUE, Long.MAX_VALUE};
-    ExpirySpread.spread(deadlines, 2);
-    assertThat(deadlines)
-        .containsExactly(
-            0,
-            0,
-            second,
-            second,
-            2 * second,
-            2 * second,
-            10 * second,
-            Long.MAX_VALUE,
-            Long.MAX_VALUE);
+  void promote_expirationsCannotCommit_resumeAtTheRateLimit() {
+    grantMany(Duration.ofSeconds(10));
+    h.promote(Duration.ZERO);
+    h.hold = true;
+    h.advanceSeconds(12);
+    assertThat(h.heldCount()).isEqualTo(4);
+
+    h.hold = false;
+    h.applyAll();
+    assertThat(h.endedAt).hasSize(5 * 500);
+    h.advanceSeconds(6);
+    assertThat(h.table).isEmpty();
+  }
+
+  private void grantMany(Duration ttl) {
+    for (int i = 1; i <= MANY; i++) {
+      h.grant(i, ttl);
+    }
   }
 
   private static LeaseProposals recordingIn(List<List<LeaseId>> expired) {

@@ -58,15 +58,15 @@ class LessorScaleTest {
   }
 
   @Test
-  void hundredThousandLeases_promotedAndSpread_endAtTheRate() {
+  void hundredThousandLeases_afterLeaderChange_endAtTheRate() {
     LessorHarness h = new LessorHarness();
     for (int i = 1; i <= LEASES; i++) {
       h.grant(i, Duration.ofSeconds(10));
     }
     h.promote(Duration.ZERO);
-    h.advanceSeconds(19);
-    assertThat(h.endedAt).hasSize(7_500);
-    h.advanceSeconds(LEASES / 750 - 9);
+    h.advance(Duration.ofMillis(19_999));
+    assertThat(h.endedAt).hasSize(LEASES / 2);
+    h.advanceSeconds(10);
     assertThat(h.table).isEmpty();
   }
 
