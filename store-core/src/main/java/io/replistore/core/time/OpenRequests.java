@@ -14,6 +14,12 @@ public final class OpenRequests<T extends OpenRequests.Request> {
   /** Those whose deadlines are closer to each other than this may end together with the last. */
   static final Duration PAUSE = Duration.ofMillis(1);
 
+  /**
+   * Each look scans all requests, so the pause grows with their number. Otherwise thousands that
+   * time out one after the other would keep the ticker's thread busy just when it is needed.
+   */
+  static final long PAUSE_NANOS_PER_REQUEST = 5_000;
+
   private static final long NEVER = Long.MAX_VALUE;
 
   /** Something that waits. */
@@ -91,10 +97,11 @@ public final class OpenRequests<T extends OpenRequests.Request> {
     try {
       open.removeIf(one -> isOver(one, now));
     } finally {
+      long pauseNanos = Math.max(PAUSE.toNanos(), open.size() * PAUSE_NANOS_PER_REQUEST);
       open.stream()
           .mapToLong(this::endOf)
           .min()
-          .ifPresent(first -> lookAt(Math.max(first, now + PAUSE.toNanos())));
+          .ifPresent(first -> lookAt(Math.max(first, now + pauseNanos)));
     }
   }
 

@@ -59,6 +59,18 @@ class OpenRequestsTest {
     }
   }
 
+  @Test
+  void tenThousandTimeOutOneAfterTheOther_areNotScannedEveryMillisecond() {
+    for (int i = 0; i < 10_000; i++) {
+      requests.add(new One(1 + i / 2));
+    }
+
+    ticker.advance(Duration.ofMillis(5_001));
+
+    assertThat(ended).hasSize(10_000);
+    assertThat(counting.timers).isLessThan(1_000);
+  }
+
   private One add(long millis) {
     One one = new One(millis);
     requests.add(one);
