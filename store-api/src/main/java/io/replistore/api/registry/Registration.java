@@ -7,7 +7,9 @@ import java.util.Map;
 /**
  * The registration of an instance, which is kept up automatically until it is closed. If its lease
  * is lost or its key is deleted, the instance is registered again as soon as the store can be
- * reached; this is tried at least every 5 seconds.
+ * reached. A failed attempt is retried within 5 seconds, with exponential backoff and jitter. A
+ * store writes at most 256 registrations at a time, so that thousands that were lost together do
+ * not overload the cluster; the others wait for their turn.
  *
  * <p>Safe for use by many threads. A registration is not garbage collected while it is open: end it
  * with {@link #close}, or by closing the store.

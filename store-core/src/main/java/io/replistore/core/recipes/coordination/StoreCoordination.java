@@ -29,6 +29,7 @@ import io.replistore.core.recipes.keyspace.StoreKeySpace;
 import io.replistore.core.recipes.number.StoreCounter;
 import io.replistore.core.recipes.number.StoreLatch;
 import io.replistore.core.recipes.number.StoreSequence;
+import io.replistore.core.recipes.registry.AttemptQueue;
 import io.replistore.core.recipes.registry.RegistryContext;
 import io.replistore.core.recipes.registry.StoreServiceRegistry;
 import io.replistore.core.recipes.session.BoundSession;
@@ -105,6 +106,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
         new RegistryContext(
             options ->
                 sessions.home().openLater(sessions.part(), options).thenApply(StoreSession::new),
+            sessions.home().common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
             context.listeners(),
             context.own(),
             context.ticker()));

@@ -25,7 +25,7 @@ import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +40,12 @@ import org.jspecify.annotations.Nullable;
  *   done, until it is lost or something else is wanted
  * </pre>
  *
- * <p>There is one step at a time, and no step blocks.
+ * <p>There is one step at a time, and no step blocks. The steps up to success or to the first
+ * failure are one attempt, which waits for its turn in the {@link AttemptQueue}.
  */
 final class Reconciler {
+  private static final CompletableFuture<Void> FINISHED = CompletableFuture.completedFuture(null);
+
   private final ReplicatedStore store;
   private final RegistryContext context;
   private final Bytes key;
@@ -129,47 +132,52 @@ final class Reconciler {
     boolean begins = state.lose();
     listener.onLost();
     if (begins) {
-      step();
+      attempt();
     }
   }
 
   /** The wanted content may have changed. Starts a run if necessary. */
   void reconcile() {
     if (state.begin()) {
-      step();
+      attempt();
     }
+  }
+
+  private void attempt() {
+    context.attempts().submit(this::step);
   }
 
   /**
    * Does the next step of a run, or ends it if nothing is left to do. Called by one thread at a
    * time.
+   *
+   * @return completes when the attempt is over
    */
-  private void step() {
+  private CompletableFuture<Void> step() {
     Desired desired = state.desired(wanted);
     if (!desired.isNeeded()) {
       delay.reset();
       listener.onRegistered();
-    } else if (desired.session().filter(Session::isAlive).isPresent()) {
-      then(() -> store.async().kv().get(key, o -> o), answer -> put(desired, answer.find()));
-    } else {
-      then(() -> context.sessions().apply(options), this::adopt);
+      return FINISHED;
     }
+    return desired.session().filter(Session::isAlive).isPresent()
+        ? then(() -> store.async().kv().get(key, o -> o), answer -> put(desired, answer.find()))
+        : then(() -> context.sessions().apply(options), this::adopt);
   }
 
-  /**
-   * Continues with the result of {@code call}; after a failure, repeats the step a little later.
-   */
-  private <T> void then(Supplier<CompletableFuture<T>> call, Consumer<T> next) {
-    CompletableFuture<?> unused =
-        Futures.of(call)
-            .whenComplete(
-                (answer, failure) -> {
-                  if (failure == null) {
-                    next.accept(answer);
-                  } else {
-                    onFailure(failure);
-                  }
-                });
+  /** Continues with the result of {@code call}; a failure ends the attempt. */
+  private <T> CompletableFuture<Void> then(
+      Supplier<CompletableFuture<T>> call, Function<T, CompletableFuture<Void>> next) {
+    return Futures.of(call)
+        .handle(
+            (answer, failure) -> {
+              if (failure == null) {
+                return next.apply(answer);
+              }
+              onFailure(failure);
+              return FINISHED;
+            })
+        .thenCompose(Function.identity());
   }
 
   private void onFailure(Throwable failure) {
@@ -179,7 +187,7 @@ final class Reconciler {
     } else if (cause instanceof LeaseNotFoundException) {
       replaceSession();
     } else {
-      stepLater();
+      attemptLater();
     }
   }
 
@@ -194,64 +202,63 @@ final class Reconciler {
         () -> {
           dead.ifPresent(Session::close);
           if (atOnce) {
-            step();
+            attempt();
           } else {
-            stepLater();
+            attemptLater();
           }
         });
   }
 
-  private void stepLater() {
-    Ticker.Timer timer = context.ticker().schedule(delay.next(), this::step);
+  private void attemptLater() {
+    Ticker.Timer timer = context.ticker().schedule(delay.next(), this::attempt);
     retry = timer;
     if (state.isEnded()) {
       timer.cancel();
     }
   }
 
-  private void adopt(Session opened) {
-    if (state.adopt(opened)) {
-      follow(opened);
-      step();
-    } else {
+  private CompletableFuture<Void> adopt(Session opened) {
+    if (!state.adopt(opened)) {
       context.callLater(opened::close);
+      return FINISHED;
     }
+    follow(opened);
+    return step();
   }
 
-  private void put(Desired desired, Optional<KeyValue> there) {
+  private CompletableFuture<Void> put(Desired desired, Optional<KeyValue> there) {
     if (state.isEnded()) {
-      return; // another registration may have the key by now
+      return FINISHED; // another registration may have the key by now
     }
     boolean isForeign = there.isPresent() && !state.isOwn(there.get().lease());
     if (isForeign && !state.takesOver()) {
       listener.onTaken();
-      return;
+      return FINISHED;
     }
     LeaseId lease = desired.content().lease();
     Bytes value = InstanceCodec.encode(desired.content().instance());
     if (there.filter(e -> e.lease().equals(lease) && e.value().equals(value)).isPresent()) {
-      confirm(desired, there.get().modRevision());
-      return;
+      return confirm(desired, there.get().modRevision());
     }
     Revision expected = there.map(KeyValue::modRevision).orElse(Revision.ZERO);
     TxnRequest request =
         TxnRequest.when(Compare.modRevision(key).isEqualTo(expected))
             .then(Op.put(key, value, o -> o.lease(lease)));
-    then(() -> store.async().txn(request), result -> onPut(desired, result));
+    return then(() -> store.async().txn(request), result -> onPut(desired, result));
   }
 
-  private void onPut(Desired desired, TxnResult result) {
+  private CompletableFuture<Void> onPut(Desired desired, TxnResult result) {
     if (result.succeeded()) {
-      confirm(desired, result.revision());
-    } else {
-      stepLater(); // The key has changed in the meantime.
+      return confirm(desired, result.revision());
     }
+    attemptLater(); // The key has changed in the meantime.
+    return FINISHED;
   }
 
   /** The key was put, which ends the run unless something has changed in the meantime. */
-  private void confirm(Desired desired, Revision revision) {
+  private CompletableFuture<Void> confirm(Desired desired, Revision revision) {
     state.confirm(desired, revision);
-    step();
+    return step();
   }
 
   /** Ends all activity. The session is not closed. */

@@ -12,12 +12,14 @@ import java.util.function.Function;
  * What the registry needs besides a store.
  *
  * @param sessions opens a session without blocking
+ * @param attempts shared by all registries of the store
  * @param listeners calls listeners of the application
  * @param own runs what the library does besides, and may block for a request
  * @param ticker times new attempts
  */
 public record RegistryContext(
     Function<SessionOptions, CompletableFuture<Session>> sessions,
+    AttemptQueue attempts,
     Executor listeners,
     Executor own,
     Ticker ticker) {
@@ -26,7 +28,7 @@ public record RegistryContext(
       Function<SessionOptions, CompletableFuture<Session>> sessions,
       Executor executor,
       Ticker ticker) {
-    this(sessions, executor, executor, ticker);
+    this(sessions, new AttemptQueue(executor), executor, executor, ticker);
   }
 
   /** Runs {@code task} on a thread that may block; not at all, if the store closes. */

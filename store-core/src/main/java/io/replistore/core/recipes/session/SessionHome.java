@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,8 +31,16 @@ import org.slf4j.LoggerFactory;
 public final class SessionHome implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SessionHome.class);
 
+  /**
+   * How many leases of lost sessions are being revoked at a time. When thousands are lost together,
+   * the rest expire instead, which costs one log entry per batch rather than one per lease.
+   */
+  static final int REVOCATIONS_MAX = 256;
+
   private final ReplicatedStore store;
   private final RecipeContext context;
+  private final SessionGrants grants = new SessionGrants();
+  private final Semaphore revocations = new Semaphore(REVOCATIONS_MAX);
   private final GracePeriod gracePeriod;
   private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
   private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
@@ -105,8 +115,8 @@ public final class SessionHome implements AutoCloseable {
     Duration longest = context.limits().leaseTtlMax();
     Duration usual = SessionOptions.DEFAULT.ttl();
     CompletableFuture<?> unused =
-        leases
-            .grant(usual.compareTo(longest) < 0 ? usual : longest)
+        grants
+            .grant(leases, usual.compareTo(longest) < 0 ? usual : longest)
             .thenApply(lease -> keep(leases, lease, sentNanos))
             .whenComplete(
                 (lease, failure) -> {
@@ -122,9 +132,9 @@ public final class SessionHome implements AutoCloseable {
   public BoundSession open(ReplicatedStore part, SessionOptions options) {
     long sentNanos = context.ticker().nanos();
     try {
-      Lease granted = part.leases().grant(options.ttl());
+      Lease granted = grants.grant(part.leases(), options.ttl()).join();
       return new BoundSession(keep(part.async().leases(), granted, sentNanos), part, this);
-    } catch (IndeterminateException e) {
+    } catch (CompletionException e) {
       throw notOpened(e);
     }
   }
@@ -133,8 +143,8 @@ public final class SessionHome implements AutoCloseable {
   public CompletableFuture<BoundSession> openLater(ReplicatedStore part, SessionOptions options) {
     AsyncLeases leases = part.async().leases();
     long sentNanos = context.ticker().nanos();
-    return leases
-        .grant(options.ttl())
+    return grants
+        .grant(leases, options.ttl())
         .handle(
             (lease, failure) -> {
               if (failure != null) {
@@ -144,7 +154,7 @@ public final class SessionHome implements AutoCloseable {
             });
   }
 
-  /** If it is not known, there may be a lease, but nobody knows it: nothing will live on it. */
+  /** After an unknown outcome there may be a lease, but it has no keys: retrying is safe. */
   private static StoreException notOpened(Throwable failure) {
     StoreException cause = Failures.asStoreException(failure);
     return cause instanceof IndeterminateException
@@ -153,7 +163,7 @@ public final class SessionHome implements AutoCloseable {
   }
 
   private SessionLease keep(AsyncLeases leases, Lease granted, long sentNanos) {
-    SessionLease lease = new SessionLease(leases, context, granted, sentNanos, kept::remove);
+    SessionLease lease = new SessionLease(leases, context, granted, sentNanos, revocations, kept::remove);
     kept.add(lease);
     lease.start();
     if (closed) {

@@ -12,6 +12,7 @@ import io.replistore.core.recipes.request.Failures;
 import io.replistore.core.recipes.session.RecipeKeys.Tickets;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Nanos;
+import io.replistore.core.time.RetryDelay;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionLease {
   private static final int RENEWALS_PER_TTL = 3;
 
-  /** After a failed renewal, the next one follows after the time to live divided by this. */
+  /** After a failed renewal, the next one follows within the TTL divided by this. */
   private static final int RETRIES_PER_TTL = 12;
 
   /** How many places and claims can depend on one lease. */
@@ -49,6 +51,8 @@ public final class SessionLease {
   private final Executor own;
   private final LeaseId id;
   private final Duration ttl;
+  private final long grantSentNanos;
+  private final Semaphore revocations;
   private final Consumer<SessionLease> onEnd;
   private final LossSignal loss;
   private final Set<Dependent> dependents = ConcurrentHashMap.newKeySet();
@@ -74,6 +78,7 @@ public final class SessionLease {
    * A lease that was granted.
    *
    * @param sentNanos when the request for it was sent
+   * @param revocations limits how many lost sessions revoke their leases at a time
    * @param onEnd called once, when it has ended
    */
   SessionLease(
@@ -81,12 +86,15 @@ public final class SessionLease {
       RecipeContext context,
       Lease granted,
       long sentNanos,
+      Semaphore revocations,
       Consumer<SessionLease> onEnd) {
     this.leases = leases;
     this.ticker = context.ticker();
     this.own = context.own();
     this.id = granted.id();
     this.ttl = granted.ttl();
+    this.grantSentNanos = sentNanos;
+    this.revocations = revocations;
     this.onEnd = onEnd;
     this.loss = new LossSignal(context);
     this.deadlineNanos = Nanos.plus(sentNanos, Nanos.of(ttl));
@@ -94,7 +102,8 @@ public final class SessionLease {
 
   /** Begins to renew. Called once. */
   void start() {
-    renewIn(ttl.dividedBy(RENEWALS_PER_TTL));
+    // Counted from the request like the deadline, or a slow grant would never be renewed in time.
+    renewIn(ttl.dividedBy(RENEWALS_PER_TTL).minusNanos(ticker.nanos() - grantSentNanos));
     watchDeadline();
   }
 
@@ -178,7 +187,7 @@ public final class SessionLease {
     } else if (cause instanceof LeaseNotFoundException) {
       end(LossReason.EXPIRED);
     } else if (Failures.mayPass(cause)) {
-      renewIn(ttl.dividedBy(RETRIES_PER_TTL));
+      renewIn(RetryDelay.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);
     }
@@ -265,9 +274,10 @@ public final class SessionLease {
         dependent.onLeaseEnd(why);
       }
     }
-    if (why == LossReason.UNCONFIRMED) {
+    if (why == LossReason.UNCONFIRMED && revocations.tryAcquire()) {
       // The lease may still exist. Revoke it, so that others need not wait for it.
-      CompletableFuture<?> unused = revoke();
+      CompletableFuture<?> unused =
+          Futures.of(this::revoke).whenComplete((done, failure) -> revocations.release());
     }
     loss.tell();
   }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,11 +34,16 @@ class SessionLeaseTest {
   private final ManualTicker clock = new ManualTicker();
   private final List<CompletableFuture<Lease>> renewals = new ArrayList<>();
   private final List<LeaseId> revoked = new ArrayList<>();
+  private final CompletableFuture<LeaseRevoked> revocation = new CompletableFuture<>();
   private final List<LossReason> losses = new ArrayList<>();
   private final List<SessionLease> ended = new ArrayList<>();
-  private final SessionLease lease =
-      new SessionLease(
-          new SlowLeases(), new RecipeContext(Runnable::run, clock), GRANTED, 0, ended::add);
+  private final Semaphore revocations = new Semaphore(1);
+  private final SessionLease lease = grantedAtZero();
+
+  private SessionLease grantedAtZero() {
+    RecipeContext context = new RecipeContext(Runnable::run, clock);
+    return new SessionLease(new SlowLeases(), context, GRANTED, 0, revocations, ended::add);
+  }
 
   @BeforeEach
   void start() {
@@ -136,6 +142,32 @@ class SessionLeaseTest {
   }
 
   @Test
+  void grant_tookMostOfTheTtl_isRenewedAtOnce() {
+    lease.end(LossReason.CLOSED);
+    advanceTo(9);
+    SessionLease late = grantedAtZero();
+    late.start();
+
+    advanceTo(10);
+    renewals.forEach(renewal -> renewal.complete(GRANTED));
+    advanceTo(20);
+
+    assertThat(late.isAlive()).isTrue();
+  }
+
+  @Test
+  void manyAreLostTogether_onlyAFewAreRevokedAtATime() {
+    grantedAtZero().start();
+    advanceTo(12);
+    assertThat(ended).hasSize(2);
+    assertThat(revoked).hasSize(1);
+
+    revocation.completeExceptionally(new DeadlineExceededException(TTL));
+
+    assertThat(revocations.availablePermits()).isOne();
+  }
+
+  @Test
   void dependent_addedAfterTheEnd_isToldAtOnce() {
     lease.end(LossReason.CLOSED);
 
@@ -156,7 +188,7 @@ class SessionLeaseTest {
     @Override
     public CompletableFuture<LeaseRevoked> revoke(LeaseId id) {
       revoked.add(id);
-      return new CompletableFuture<>();
+      return revocation;
     }
 
     @Override
