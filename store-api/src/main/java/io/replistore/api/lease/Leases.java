@@ -28,8 +28,8 @@ import java.util.List;
  * <p><b>How late a lease can expire.</b> The leader proposes an expiration within 100 ms of the
  * deadline. A leader change moves the deadline to the lease's last recorded remaining time (at most
  * its TTL) plus two election timeouts, counted from the election; the number of leases does not
- * affect it. Leases that reach this deadline without a renewal expire at up to 5,000 per second,
- * so if 30,000 are due together, the last is proposed 6 seconds late. A cluster that cannot commit
+ * affect it. Leases that reach this deadline without a renewal expire at up to 5,000 per second, so
+ * if 30,000 are due together, the last is proposed 6 seconds late. A cluster that cannot commit
  * expirations as fast as they become due adds its backlog to these bounds.
  *
  * <p>The store does not renew leases by itself: call {@link #keepAlive} about three times within

@@ -60,8 +60,9 @@ public final class Lessor implements AutoCloseable {
 
   /**
    * Puts this member in charge: begins to count, or begins again if it already does. Each lease
-   * gets its remaining time in the table plus {@code extension}. Those that expire without a renewal
-   * are proposed at {@link LessorOptions#inheritedPerSecondMax} at most. Does nothing after {@link #close}.
+   * gets its remaining time in the table plus {@code extension}. Those that expire without a
+   * renewal are proposed at {@link LessorOptions#inheritedPerSecondMax} at most. Does nothing after
+   * {@link #close}.
    *
    * <p>Must be called by the applying thread between two commands, so that each grant or end is
    * either already in {@code leases} or is reported to this lessor afterwards.

@@ -29,8 +29,7 @@ class LessorOptionsTest {
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.option()).isEqualTo("expireIdsMax"));
     assertThatThrownBy(
-            () ->
-                new LessorOptions(second, 1, 1, Duration.ZERO, second, second, second, 1, 1, 1))
+            () -> new LessorOptions(second, 1, 1, Duration.ZERO, second, second, second, 1, 1, 1))
         .isInstanceOf(InvalidConfigException.class);
   }
 }

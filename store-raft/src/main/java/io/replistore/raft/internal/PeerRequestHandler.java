@@ -78,6 +78,11 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   }
 
   @Override
+  public CompletableFuture<List<Outcome>> keepAliveAll(List<LeaseId> ids, Duration timeout) {
+    return requests.leases().renewAll(ids, timeout);
+  }
+
+  @Override
   public CompletableFuture<Outcome> timeToLive(LeaseId id, Duration timeout) {
     return requests.leases().answer(RpcCodec.Kind.TIME_TO_LIVE, id, timeout);
   }

@@ -163,7 +163,8 @@ public final class SessionHome implements AutoCloseable {
   }
 
   private SessionLease keep(AsyncLeases leases, Lease granted, long sentNanos) {
-    SessionLease lease = new SessionLease(leases, context, granted, sentNanos, revocations, kept::remove);
+    SessionLease lease =
+        new SessionLease(leases, context, granted, sentNanos, revocations, kept::remove);
     kept.add(lease);
     lease.start();
     if (closed) {

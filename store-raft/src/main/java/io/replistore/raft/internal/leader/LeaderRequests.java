@@ -16,6 +16,7 @@ import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderRequests {
   private final MemberContext context;
   private final LeaderTracker leadership;
-  private final OpenRequests<Inquiry> open;
-  private volatile @Nullable StoreException refusal;
+  private final OpenRequests<Inquiry<?>> open;
+  private final CompletableFuture<StoreException> closed = new CompletableFuture<>();
 
   /**
    * What the leader is asked for.
@@ -42,6 +43,13 @@ public final class LeaderRequests {
       RpcCodec.Kind kind,
       Supplier<byte[]> payload,
       Function<Duration, CompletableFuture<Outcome>> here) {}
+
+  /** A {@link Request} that also says how to read the {@code response} of another member. */
+  record Exchange<T>(
+      RpcCodec.Kind kind,
+      Supplier<byte[]> payload,
+      Function<Duration, CompletableFuture<T>> here,
+      Function<RpcCodec.Answer, CompletableFuture<T>> response) {}
 
   public LeaderRequests(MemberContext context) {
     this.context = context;
@@ -58,57 +66,89 @@ public final class LeaderRequests {
    *     UnavailableException} if there was no answer in time
    */
   public CompletableFuture<Outcome> ask(Request request, Duration timeout) {
-    Inquiry inquiry = new Inquiry(request, context.timing().deadlines().after(timeout));
+    return ask(
+        new Exchange<>(
+            request.kind, request.payload, request.here, a -> decode(a, OutcomeCodec::decode)),
+        timeout);
+  }
+
+  /** The same for a request with any type of response. */
+  <T> CompletableFuture<T> ask(Exchange<T> exchange, Duration timeout) {
+    Inquiry<T> inquiry = new Inquiry<>(exchange, context.timing().deadlines().after(timeout));
     open.add(inquiry);
-    CompletableFuture<Outcome> answer = inquiry.begin();
+    CompletableFuture<T> answer = inquiry.begin();
     CompletableFuture<?> unused = answer.whenComplete((done, failure) -> open.remove(inquiry));
     return answer;
   }
 
   /** Fails all requests that wait, and all later ones, with {@code cause}. */
   public void close(StoreException cause) {
-    refusal = cause;
+    closed.complete(cause);
     open.forEach(inquiry -> inquiry.end(null, cause));
   }
 
-  private static CompletableFuture<Outcome> toOutcome(RpcCodec.Answer answer) {
+  /** Calls {@code action} with the cause that {@link #close} is given. */
+  void onClose(Consumer<StoreException> action) {
+    CompletableFuture<?> unused = closed.thenAccept(action);
+  }
+
+  MemberContext context() {
+    return context;
+  }
+
+  /** Also if the leader does not know the outcome: it may have stopped, or is busy. */
+  static boolean isRetryable(StoreException failure) {
+    return failure.getClass() == UnavailableException.class
+        || failure instanceof NoLeaderException
+        || failure instanceof IndeterminateException;
+  }
+
+  /** What a request fails with when its timeout has passed. */
+  StoreException timedOut() {
+    return leadership.view().leader() == null
+        ? leadership.noLeader()
+        : new UnavailableException("the leader did not answer in time");
+  }
+
+  /** The decoded payload of a successful response, or else its failure. */
+  static <T> CompletableFuture<T> decode(RpcCodec.Answer answer, Function<byte[], T> decoder) {
     if (answer instanceof RpcCodec.Answer.Done done) {
-      return CompletableFuture.completedFuture(OutcomeCodec.decode(done.payload().bytes()));
+      return CompletableFuture.completedFuture(decoder.apply(done.payload().bytes()));
     }
     return CompletableFuture.failedFuture(
         answer instanceof RpcCodec.Answer.Failed failed ? failed.reason() : new NotLeaderSignal());
   }
 
   /** A request on its way to another member. */
-  private record SentRequest(MemberId leader, CompletableFuture<Outcome> answer) {}
+  private record SentRequest(MemberId leader, CompletableFuture<?> answer) {}
 
   /** One request. */
-  private final class Inquiry extends LeaderInquiry<Outcome> {
-    private final Request request;
+  private final class Inquiry<T> extends LeaderInquiry<T> {
+    private final Exchange<T> request;
     private volatile @Nullable SentRequest current;
 
-    Inquiry(Request request, long deadlineNanos) {
+    Inquiry(Exchange<T> request, long deadlineNanos) {
       super(context, deadlineNanos);
       this.request = request;
     }
 
     @Override
     protected @Nullable StoreException refusal() {
-      return refusal;
+      return closed.getNow(null);
     }
 
     @Override
-    protected CompletableFuture<Outcome> here(Duration left) {
+    protected CompletableFuture<T> here(Duration left) {
       return request.here.apply(left);
     }
 
     @Override
-    protected CompletableFuture<Outcome> ask(MemberId leader, Duration left) {
-      CompletableFuture<Outcome> answer =
+    protected CompletableFuture<T> ask(MemberId leader, Duration left) {
+      CompletableFuture<T> answer =
           context
               .calls()
               .call(leader, request.kind, request.payload.get(), left)
-              .thenCompose(LeaderRequests::toOutcome);
+              .thenCompose(request.response);
       current = new SentRequest(leader, answer);
       // The leader may have changed before this attempt could be seen.
       onLeadership(leadership.view());
@@ -126,19 +166,14 @@ public final class LeaderRequests {
       }
     }
 
-    /** Also if the leader does not know the outcome: it may have stopped, or is busy. */
     @Override
     protected boolean isWorthAnotherTry(StoreException failure) {
-      return failure.getClass() == UnavailableException.class
-          || failure instanceof NoLeaderException
-          || failure instanceof IndeterminateException;
+      return isRetryable(failure);
     }
 
     @Override
     protected StoreException unanswered() {
-      return leadership.view().leader() == null
-          ? leadership.noLeader()
-          : new UnavailableException("the leader did not answer in time");
+      return timedOut();
     }
   }
 }

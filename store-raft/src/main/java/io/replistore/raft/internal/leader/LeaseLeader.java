@@ -2,6 +2,7 @@ package io.replistore.raft.internal.leader;
 
 import io.replistore.api.Result;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
@@ -14,7 +15,9 @@ import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.read.RaftReadBarrier;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -30,12 +33,17 @@ import java.util.function.Supplier;
 public final class LeaseLeader implements LeaseAuthority {
   static final Duration PATIENCE = Duration.ofMillis(200);
 
+  /** The outcome of a lease that a batch does not wait for. The sender retries it. */
+  private static final Outcome PENDING =
+      new Outcome.Refused(new UnavailableException("the renewal is waiting for a commit"));
+
   private final LeaderTracker leadership;
   private final LeaseAuthority clock;
   private final RaftReadBarrier barrier;
   private final RaftReadBarrier confirmations;
   private final LeaderRequests requests;
   private final Executor reader;
+  private final KeepAliveBatcher keepAlives;
 
   /**
    * Makes it.
@@ -59,11 +67,14 @@ public final class LeaseLeader implements LeaseAuthority {
     this.confirmations = confirmations;
     this.requests = requests;
     this.reader = reader;
+    this.keepAlives =
+        new KeepAliveBatcher(
+            requests, (id, left) -> ask(RpcCodec.Kind.KEEP_ALIVE, id, left), this::renewAll);
   }
 
   @Override
   public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
-    return ask(RpcCodec.Kind.KEEP_ALIVE, id, timeout).thenApply(o -> resultOf(o, Lease.class));
+    return keepAlives.keepAlive(id, timeout).thenApply(o -> resultOf(o, Lease.class));
   }
 
   @Override
@@ -83,38 +94,72 @@ public final class LeaseLeader implements LeaseAuthority {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
     return kind == RpcCodec.Kind.KEEP_ALIVE
-        ? renew(id, timeout, before)
+        ? confirm(timeout).thenCompose(isCaughtUp -> renew(id, timeout, before, isCaughtUp))
         : barrier
             .await(timeout)
             .thenComposeAsync(
                 ready -> ifLeading(before, () -> clock.timeToLive(id, timeout)), reader);
   }
 
-  private CompletableFuture<Outcome> renew(
-      LeaseId id, Duration timeout, LeaderTracker.View before) {
+  /**
+   * Renews a batch of leases after one confirmation, if this member leads. A lease that is
+   * expiring, or whose recorded TTL must be reset first, holds up the others for {@link #PATIENCE}
+   * at most.
+   *
+   * @return an outcome for each lease; fails with {@link NotLeaderSignal} if it does not lead
+   */
+  public CompletableFuture<List<Outcome>> renewAll(List<LeaseId> ids, Duration timeout) {
+    LeaderTracker.View before = leadership.view();
+    if (!before.isLeading()) {
+      return CompletableFuture.failedFuture(new NotLeaderSignal());
+    }
+    return confirm(timeout)
+        .thenCompose(
+            isCaughtUp ->
+                collect(ids.stream().map(id -> renew(id, timeout, before, isCaughtUp)).toList()));
+  }
+
+  private CompletableFuture<List<Outcome>> collect(List<CompletableFuture<Outcome>> renewals) {
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(renewals.toArray(CompletableFuture<?>[]::new));
+    if (!all.isDone()) {
+      requests.context().ticker().schedule(PATIENCE, () -> all.complete(null));
+    }
+    return all.handle((done, failure) -> renewals.stream().map(LeaseLeader::outcomeNow).toList());
+  }
+
+  private static Outcome outcomeNow(CompletableFuture<Outcome> renewal) {
+    try {
+      return renewal.getNow(PENDING);
+    } catch (CompletionException e) {
+      if (Futures.cause(e) instanceof StoreException reason) {
+        return new Outcome.Refused(reason);
+      }
+      throw e; // Leadership was lost, which fails the whole batch.
+    }
+  }
+
+  /** Has a quorum confirm this leader; true if it has also applied all that was committed. */
+  private CompletableFuture<Boolean> confirm(Duration timeout) {
     Duration patience = timeout.compareTo(PATIENCE) < 0 ? timeout : PATIENCE;
     return barrier
         .await(patience)
-        .handle((ready, late) -> late == null)
-        .thenCompose(
-            isReady ->
-                isReady
-                    ? ifLeading(before, () -> clock.keepAlive(id, timeout))
-                    : renewBehind(id, timeout, before));
+        .thenApply(ready -> true)
+        .exceptionallyCompose(late -> confirmations.await(timeout).thenApply(confirmed -> false));
   }
 
-  /** Renews although not all that is committed has been applied. */
-  private CompletableFuture<Outcome> renewBehind(
-      LeaseId id, Duration timeout, LeaderTracker.View before) {
-    return confirmations
-        .await(timeout)
-        .thenCompose(confirmed -> ifLeading(before, () -> clock.keepAlive(id, timeout)))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    Futures.cause(failure) instanceof LeaseNotFoundException unknown
-                        ? new UnavailableException("the leader may not know the lease yet", unknown)
-                        : failure));
+  private CompletableFuture<Outcome> renew(
+      LeaseId id, Duration timeout, LeaderTracker.View before, boolean isCaughtUp) {
+    CompletableFuture<Outcome> renewal = ifLeading(before, () -> clock.keepAlive(id, timeout));
+    if (isCaughtUp) {
+      return renewal;
+    }
+    return renewal.exceptionallyCompose(
+        failure ->
+            CompletableFuture.failedFuture(
+                Futures.cause(failure) instanceof LeaseNotFoundException unknown
+                    ? new UnavailableException("the leader may not know the lease yet", unknown)
+                    : failure));
   }
 
   private CompletableFuture<Outcome> ifLeading(

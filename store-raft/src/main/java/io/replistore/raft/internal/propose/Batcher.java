@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * for a full one. So the busier the member is, the larger are the batches, and the less each item
  * costs (compare Nagle's algorithm, RFC 896).
  *
- * <p>What waits is bounded by the pending proposals of the member.
+ * <p>What waits is bounded by the limits on pending requests of the member.
  */
-final class Batcher<T extends Batcher.Item<T>> {
+public final class Batcher<T extends Batcher.Item<T>> {
   /** How many are handed on together at most. */
   static final int COUNT_MAX = 128;
 
@@ -54,7 +54,7 @@ final class Batcher<T extends Batcher.Item<T>> {
    * What may be on its way before further items wait: fewer than {@code items}, or fewer than
    * {@code batches}.
    */
-  enum Room {
+  public enum Room {
     /** For a short way, on which each batch costs more than the wait for the one before. */
     ONE_BATCH(1, 1),
 
@@ -75,7 +75,7 @@ final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /** What batches consist of. */
-  interface Item<T> {
+  public interface Item<T> {
     /** How many bytes it has. */
     int length();
 
@@ -85,7 +85,7 @@ final class Batcher<T extends Batcher.Item<T>> {
 
   /** Takes the batches. */
   @FunctionalInterface
-  interface Carrier<T> {
+  public interface Carrier<T> {
     /**
      * Takes one batch; is called by one thread at a time, and does not block. If it throws, the
      * batch is over.
@@ -98,7 +98,7 @@ final class Batcher<T extends Batcher.Item<T>> {
 
   /** The way of a batch. */
   @FunctionalInterface
-  interface Trip {
+  public interface Trip {
     /** It is over. Only counts once. */
     void end();
 
@@ -125,7 +125,7 @@ final class Batcher<T extends Batcher.Item<T>> {
    *     has come for
    * @param nanos the time
    */
-  Batcher(Supplier<Room> room, Executor executor, Carrier<T> carrier, LongSupplier nanos) {
+  public Batcher(Supplier<Room> room, Executor executor, Carrier<T> carrier, LongSupplier nanos) {
     this(room, executor, carrier, nanos, new Regrouping(System::nanoTime, Thread::yield));
   }
 
@@ -142,7 +142,7 @@ final class Batcher<T extends Batcher.Item<T>> {
     this.regrouping = regrouping;
   }
 
-  void add(T one) {
+  public void add(T one) {
     OpenTrip next;
     synchronized (waiting) {
       waiting.add(one);
@@ -163,7 +163,7 @@ final class Batcher<T extends Batcher.Item<T>> {
    * Holds back what {@code adds} adds, so that it goes together as far as it fits. If another
    * thread is just handing on, that one may take a part of it.
    */
-  void addTogether(Runnable adds) {
+  public void addTogether(Runnable adds) {
     boolean isFirst;
     synchronized (waiting) {
       isFirst = !isHandingOn;

@@ -19,6 +19,7 @@ import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.wire.ArrangingCodec;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
+import io.replistore.raft.internal.wire.KeepAliveCodec;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.ReportResponse;
@@ -56,6 +57,9 @@ public final class LeaderService {
     List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout);
 
     CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout);
+
+    /** Renews leases whose keep-alives were batched; returns an outcome for each. */
+    CompletableFuture<List<Outcome>> keepAliveAll(List<LeaseId> ids, Duration timeout);
 
     CompletableFuture<Outcome> timeToLive(LeaseId id, Duration timeout);
 
@@ -145,6 +149,10 @@ public final class LeaderService {
       }
       case KEEP_ALIVE ->
           encoded(handlers.keepAlive(LeaseId.of(RpcCodec.decodeLease(payload)), timeout));
+      case KEEP_ALIVE_ALL ->
+          handlers
+              .keepAliveAll(KeepAliveCodec.decodeIds(payload), timeout)
+              .thenApply(KeepAliveCodec::encodeOutcomes);
       case TIME_TO_LIVE ->
           encoded(handlers.timeToLive(LeaseId.of(RpcCodec.decodeLease(payload)), timeout));
       case TRANSFER_LEADERSHIP ->

@@ -33,7 +33,8 @@ public final class RpcCodec {
               Kind.MOVED,
               Kind.ANNOUNCE,
               Kind.ARRANGEMENT,
-              Kind.ATTRIBUTES));
+              Kind.ATTRIBUTES,
+              Kind.KEEP_ALIVE_ALL));
 
   private RpcCodec() {}
 
@@ -76,7 +77,13 @@ public final class RpcCodec {
     ARRANGEMENT,
 
     /** Tell the attributes of this member; there is no payload. Need not be the leader. */
-    ATTRIBUTES;
+    ATTRIBUTES,
+
+    /**
+     * Renew each lease in the payload, and respond with an outcome for each. Releases up to 0.2.0
+     * reject it as unreadable.
+     */
+    KEEP_ALIVE_ALL;
 
     /**
      * Whether sessions or the cluster itself depend on the answer. Such questions are few and
@@ -85,6 +92,7 @@ public final class RpcCodec {
     public boolean isUrgent() {
       return switch (this) {
         case KEEP_ALIVE, REPORT, HEALTH, RELEASE, MOVED, ANNOUNCE, ARRANGEMENT, ATTRIBUTES -> true;
+        case KEEP_ALIVE_ALL -> true;
         default -> false;
       };
     }

@@ -10,6 +10,7 @@ import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
+import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.LeaseAuthority;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Deadlines;
@@ -33,6 +34,7 @@ class LeaseLeaderTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Lease LEASE =
       new Lease(new Header(SELF, Revision.of(1), new Term(1)), LeaseId.of(7), TIMEOUT);
+  private static final LeaseId EXPIRING = LeaseId.of(8);
   private static final LeaseStatus STATUS =
       new LeaseStatus(LEASE.header(), LEASE.id(), TIMEOUT, TIMEOUT, List.of());
 
@@ -115,6 +117,48 @@ class LeaseLeaderTest {
   }
 
   @Test
+  void renewAll_oneLeaseWaitsForACommit_theOthersAreNotHeldUp() {
+    leadership.lead(1);
+    CompletableFuture<List<Outcome>> batch =
+        leases.renewAll(List.of(EXPIRING, LEASE.id()), TIMEOUT);
+    assertThat(clock.renewals).as("before a quorum has confirmed the leader").isZero();
+    port.rounds.get(0).onRead(true);
+    passPatience();
+
+    assertThat(batch).isCompleted();
+    assertThat(batch.join().get(0)).matches(LeaseLeaderTest::isRetried);
+    assertThat(batch.join().get(1)).isEqualTo(new Outcome.Done(LEASE));
+  }
+
+  @Test
+  void renewAll_theGrantIsNotAppliedYet_isRetried() {
+    leadership.lead(1);
+    clock.knowsIt = false;
+    CompletableFuture<List<Outcome>> batch = leases.renewAll(List.of(LEASE.id()), TIMEOUT);
+    passPatience();
+    port.confirmations.get(0).onRead(true);
+
+    assertThat(batch).isCompletedWithValueMatching(outcomes -> isRetried(outcomes.get(0)));
+  }
+
+  @Test
+  void renewAll_anotherLeadsMeanwhile_renewsNothing() {
+    leadership.lead(1);
+    CompletableFuture<List<Outcome>> batch = leases.renewAll(List.of(LEASE.id()), TIMEOUT);
+    passPatience();
+    leadership.lead(3);
+    List.copyOf(port.confirmations).forEach(round -> round.onRead(true));
+
+    assertThat(clock.renewals).isZero();
+    assertThat(batch.isDone() && !batch.isCompletedExceptionally()).isFalse();
+  }
+
+  private static boolean isRetried(Outcome outcome) {
+    return outcome instanceof Outcome.Refused refused
+        && LeaderRequests.isRetryable(refused.reason());
+  }
+
+  @Test
   void timeToLive_quorumHasAnswered_readsTheLeaseOnAnotherThread() {
     leadership.lead(1);
     CompletableFuture<LeaseStatus> status = leases.timeToLive(LEASE.id(), TIMEOUT);
@@ -133,6 +177,9 @@ class LeaseLeaderTest {
     @Override
     public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
       renewals++;
+      if (id.equals(EXPIRING)) {
+        return new CompletableFuture<>();
+      }
       return knowsIt
           ? CompletableFuture.completedFuture(LEASE)
           : CompletableFuture.failedFuture(new LeaseNotFoundException(id));

@@ -23,6 +23,7 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.wire.CommandCodec;
+import io.replistore.raft.internal.wire.KeepAliveCodec;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
 import io.replistore.raft.internal.wire.Mutations;
 import io.replistore.raft.internal.wire.OutcomeCodec;
@@ -64,6 +65,12 @@ class LeaderServiceTest {
             @Override
             public CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout) {
               return note("keepAlive " + id);
+            }
+
+            @Override
+            public CompletableFuture<List<Outcome>> keepAliveAll(
+                List<LeaseId> ids, Duration timeout) {
+              return note("keepAliveAll " + ids).thenApply(List::of);
             }
 
             @Override
@@ -153,6 +160,7 @@ class LeaderServiceTest {
   void handle_eachQuestion_isAskedAndAnswered() {
     RpcCodec.Answer answer = ask(RpcCodec.Kind.PROPOSE, compact(4));
     ask(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(10));
+    ask(RpcCodec.Kind.KEEP_ALIVE_ALL, KeepAliveCodec.encodeIds(List.of(LeaseId.of(13))));
     ask(RpcCodec.Kind.TIME_TO_LIVE, RpcCodec.encodeLease(11));
     ask(RpcCodec.Kind.TRANSFER_LEADERSHIP, RpcCodec.encodeMember(MemberId.of("b")));
     ask(RpcCodec.Kind.RELEASE, RpcCodec.encodeTerm(12));
@@ -161,6 +169,7 @@ class LeaderServiceTest {
         .containsExactly(
             "propose Compact[revision=4] PT5S",
             "keepAlive a",
+            "keepAliveAll [d]",
             "timeToLive b",
             "transfer b",
             "release 12");

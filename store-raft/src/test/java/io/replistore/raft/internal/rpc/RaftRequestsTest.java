@@ -177,6 +177,11 @@ class RaftRequestsTest {
     }
 
     @Override
+    public CompletableFuture<List<Outcome>> keepAliveAll(List<LeaseId> ids, Duration timeout) {
+      return no();
+    }
+
+    @Override
     public CompletableFuture<Outcome> timeToLive(LeaseId id, Duration timeout) {
       return no();
     }

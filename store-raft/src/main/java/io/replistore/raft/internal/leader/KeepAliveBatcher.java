@@ -1,0 +1,208 @@
+package io.replistore.raft.internal.leader;
+
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.time.OpenRequests;
+import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.propose.Batcher;
+import io.replistore.raft.internal.wire.KeepAliveCodec;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends keep-alives to the leader. A few at a time are sent singly and at once. When more are
+ * pending, they share one request, one leadership confirmation and one retry loop, so a keep-alive
+ * gets cheaper as the load rises.
+ */
+final class KeepAliveBatcher {
+  /** How long a request holds back later keep-alives: its response may be slow, or lost. */
+  static final Duration HOLD_MAX = Duration.ofMillis(50);
+
+  /** The delay before leases that a batch could not renew yet are sent again. */
+  static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+  /** How releases up to 0.2.0 reject a request type that they do not know. */
+  private static final String UNKNOWN_REQUEST = "the leader could not read the request";
+
+  private final LeaderRequests requests;
+  private final LeaderTracker leadership;
+  private final Timing timing;
+  private final BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> askSingly;
+  private final BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere;
+  private final OpenRequests<KeepAlive> open;
+  private final Batcher<KeepAlive> batcher;
+
+  /** The last term whose leader rejected a batch. An upgrade restarts it, which ends its term. */
+  private volatile long unbatchedTerm = -1;
+
+  /**
+   * Creates a batcher that is closed together with {@code requests}.
+   *
+   * @param askSingly asks the leader to renew one lease
+   * @param renewHere renews a batch while this member is the leader
+   */
+  KeepAliveBatcher(
+      LeaderRequests requests,
+      BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> askSingly,
+      BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere) {
+    this.requests = requests;
+    this.leadership = requests.context().leadership();
+    this.timing = requests.context().timing();
+    this.askSingly = askSingly;
+    this.renewHere = renewHere;
+    this.open = new OpenRequests<>(timing.ticker(), Deadlines.GRACE);
+    this.batcher =
+        new Batcher<>(
+            () -> Batcher.Room.SEVERAL,
+            KeepAliveBatcher::keepOnThisThread,
+            this::send,
+            timing.ticker()::nanos);
+    requests.onClose(cause -> open.forEach(keepAlive -> keepAlive.end(null, cause)));
+  }
+
+  /** Keep-alives must not queue behind other work for a thread, and sending one does not block. */
+  private static void keepOnThisThread(Runnable unused) {
+    throw new RejectedExecutionException();
+  }
+
+  /** Renews a lease; fails like {@link LeaderRequests#ask}. */
+  CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout) {
+    KeepAlive keepAlive = new KeepAlive(id, timing.deadlines().after(timeout));
+    open.add(keepAlive);
+    batcher.add(keepAlive);
+    return keepAlive.outcome;
+  }
+
+  private void send(List<KeepAlive> batch, Batcher.Trip trip) {
+    List<KeepAlive> pending = batch.stream().filter(one -> !one.outcome.isDone()).toList();
+    boolean isBatched = pending.size() > 1 && leadership.view().term() != unbatchedTerm;
+    CompletableFuture<?> sent = isBatched ? sendBatch(pending) : sendSingly(pending);
+    if (sent.isDone()) {
+      trip.end();
+      return;
+    }
+    Ticker.Timer hold = timing.ticker().schedule(HOLD_MAX, trip::end);
+    CompletableFuture<?> unused =
+        sent.whenComplete(
+            (done, failure) -> {
+              hold.cancel();
+              trip.end();
+            });
+  }
+
+  private CompletableFuture<?> sendSingly(List<KeepAlive> batch) {
+    return CompletableFuture.allOf(
+        batch.stream()
+            .map(one -> askSingly.apply(one.id, left(one.deadlineNanos)).whenComplete(one::end))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletableFuture<?> sendBatch(List<KeepAlive> batch) {
+    List<LeaseId> ids = batch.stream().map(one -> one.id).toList();
+    long lastDeadline = batch.stream().mapToLong(KeepAlive::deadlineNanos).max().orElseThrow();
+    return requests
+        .ask(
+            new LeaderRequests.Exchange<>(
+                RpcCodec.Kind.KEEP_ALIVE_ALL,
+                () -> KeepAliveCodec.encodeIds(ids),
+                left -> renewHere.apply(ids, left),
+                response -> decode(response, ids.size())),
+            left(lastDeadline))
+        .whenComplete(
+            (outcomes, failure) -> {
+              if (failure != null) {
+                batch.forEach(one -> one.end(null, failure));
+              } else if (outcomes.isEmpty()) {
+                CompletableFuture<?> unused = sendSingly(batch);
+              } else {
+                complete(batch, outcomes);
+              }
+            });
+  }
+
+  /** One outcome per lease; none if the leader runs a release without batches. */
+  private CompletableFuture<List<Outcome>> decode(RpcCodec.Answer response, int count) {
+    if (response instanceof RpcCodec.Answer.Failed failed
+        && String.valueOf(failed.reason().getMessage()).contains(UNKNOWN_REQUEST)) {
+      unbatchedTerm = leadership.view().term();
+      return CompletableFuture.completedFuture(List.of());
+    }
+    return LeaderRequests.decode(response, bytes -> KeepAliveCodec.decodeOutcomes(bytes, count));
+  }
+
+  private void complete(List<KeepAlive> batch, List<Outcome> outcomes) {
+    List<KeepAlive> retries = new ArrayList<>();
+    for (int i = 0; i < batch.size(); i++) {
+      Outcome outcome = outcomes.get(i);
+      if (outcome instanceof Outcome.Refused refused
+          && LeaderRequests.isRetryable(refused.reason())) {
+        retries.add(batch.get(i));
+      } else {
+        batch.get(i).end(outcome, null);
+      }
+    }
+    if (!retries.isEmpty()) {
+      timing
+          .ticker()
+          .schedule(
+              RetryDelay.jittered(RETRY_DELAY),
+              () -> batcher.addTogether(() -> retries.forEach(batcher::add)));
+    }
+  }
+
+  private Duration left(long deadlineNanos) {
+    return timing.deadlines().left(deadlineNanos);
+  }
+
+  /** One call, which keeps its own deadline in whichever batches it is sent. */
+  private final class KeepAlive implements Batcher.Item<KeepAlive>, OpenRequests.Request {
+    private final LeaseId id;
+    private final long deadlineNanos;
+    private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+
+    KeepAlive(LeaseId id, long deadlineNanos) {
+      this.id = id;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    void end(@Nullable Outcome result, @Nullable Throwable failure) {
+      open.remove(this);
+      if (failure == null) {
+        outcome.complete(result);
+      } else {
+        outcome.completeExceptionally(Futures.cause(failure));
+      }
+    }
+
+    @Override
+    public int length() {
+      return Long.BYTES;
+    }
+
+    @Override
+    public boolean goesWith(KeepAlive first) {
+      return true;
+    }
+
+    @Override
+    public long deadlineNanos() {
+      return deadlineNanos;
+    }
+
+    @Override
+    public void expire() {
+      end(null, requests.timedOut());
+    }
+  }
+}
