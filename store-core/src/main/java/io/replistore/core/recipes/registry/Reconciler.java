@@ -169,15 +169,12 @@ final class Reconciler {
   private <T> CompletableFuture<Void> then(
       Supplier<CompletableFuture<T>> call, Function<T, CompletableFuture<Void>> next) {
     return Futures.of(call)
-        .handle(
-            (answer, failure) -> {
-              if (failure == null) {
-                return next.apply(answer);
-              }
+        .thenCompose(next)
+        .exceptionally(
+            failure -> {
               onFailure(failure);
-              return FINISHED;
-            })
-        .thenCompose(Function.identity());
+              return null;
+            });
   }
 
   private void onFailure(Throwable failure) {
