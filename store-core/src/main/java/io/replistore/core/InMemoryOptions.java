@@ -28,14 +28,14 @@ public record InMemoryOptions(
   }
 
   /**
-   * The system clock, no automatic compaction, and the default limits, except that leases can be as
-   * short as 1 ms.
+   * The system clock, {@link AutoCompaction#nearQuota()}, and the default limits, except that leases
+   * can be as short as 1 ms.
    */
   public static final InMemoryOptions DEFAULT =
       new InMemoryOptions(
           Optional.empty(),
           StoreLimits.builder().leaseTtlMin(Duration.ofMillis(1)).build(),
-          AutoCompaction.off());
+          AutoCompaction.nearQuota());
 
   /**
    * Sets the clock, usually to a {@link io.replistore.core.time.ManualTicker}. The store then has
@@ -54,7 +54,7 @@ public record InMemoryOptions(
     return new InMemoryOptions(ticker, changed, autoCompaction);
   }
 
-  /** Turns on automatic compaction. With a manual clock, it runs when the clock is advanced. */
+  /** Sets the compaction rule. With a manual clock, scheduled compactions run when it is moved. */
   public InMemoryOptions autoCompaction(AutoCompaction changed) {
     return new InMemoryOptions(ticker, limits, changed);
   }

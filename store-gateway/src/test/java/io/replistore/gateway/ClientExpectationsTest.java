@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.shaded.etcd.ElectionGrpc;
@@ -288,7 +289,7 @@ class ClientExpectationsTest {
   void fullStore_refusesWithTheText_takesPutsAfterTheUsualRemedy() throws Exception {
     StoreLimits limits = StoreLimits.builder().quotaBytes(64 << 10).build();
     try (Served served =
-        Served.open(InMemoryStore.create(store -> store.limits(limits)), options -> options)) {
+        Served.open(InMemoryStore.create(store -> store.limits(limits).autoCompaction(AutoCompaction.off())), options -> options)) {
       String put = "{\"key\":\"aw==\",\"value\":\"" + "AAAA".repeat(8 << 10) + "\"}";
       String refused = "";
       for (int i = 0; i < 10 && refused.isEmpty(); i++) {

@@ -294,7 +294,7 @@ public final class RaftStoreConfig {
     private long snapshotBytesPerSecond = 200L << 20;
     private long rocksDbMemoryBytes = 128L << 20;
     private long cacheBytes = Runtime.getRuntime().maxMemory() / CACHE_PARTS_OF_HEAP;
-    private AutoCompaction autoCompaction = AutoCompaction.off();
+    private AutoCompaction autoCompaction = AutoCompaction.nearQuota();
     private boolean leaderLeaseReads;
     private OptionalInt voters = OptionalInt.empty();
     private Duration patience = Duration.ofMinutes(15);
@@ -560,7 +560,7 @@ public final class RaftStoreConfig {
 
     /**
      * Which part of the history is kept by automatic compaction; should be the same on all members.
-     * Default: {@link AutoCompaction#off()}.
+     * Default: {@link AutoCompaction#nearQuota()}.
      */
     public Builder autoCompaction(AutoCompaction rule) {
       autoCompaction = Objects.requireNonNull(rule, "rule");

@@ -3,17 +3,17 @@ package io.replistore.api.maintenance;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
 import java.time.Duration;
+import java.util.Objects;
 
 /**
- * Which part of its history a store keeps when it compacts automatically; off by default. A store
- * may keep more history than this says, but never less. For example, it compacts later after a
- * change of leader, or while there is no leader.
+ * Which part of its history a store retains when it compacts automatically. The default is {@link
+ * #nearQuota()}. {@link #off()}, {@link #keepRevisions} and {@link #keepFor} may retain more history
+ * than they specify, but never less: a store whose history fills the quota rejects writes.
  *
- * <p>The leader compacts for the whole cluster, according to its own setting, so give all members
- * the same one. An automatic compaction has the same effects as one by the application: a watcher
- * that still needs compacted history ends with {@link
- * io.replistore.api.watch.WatchSignal.Compacted}. If a compaction fails, it is tried again. The
- * application can also compact by itself at any time.
+ * <p>A compaction applies to the whole cluster, so give all members the same rule. An automatic
+ * compaction has the same effects as one by the application: a watcher that still needs compacted
+ * history ends with {@link io.replistore.api.watch.WatchSignal.Compacted}. A failed compaction is
+ * retried. The application can also compact at any time.
  *
  * <pre>{@code
  * InMemoryStore.create(o -> o.autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1))));
@@ -22,6 +22,19 @@ import java.time.Duration;
 public sealed interface AutoCompaction {
   /** The longest time for which history can be kept. */
   Duration DURATION_MAX = Duration.ofDays(365);
+
+  /**
+   * Retains all history until the store gets close to its quota, and then compacts the oldest
+   * history instead of rejecting writes. This is the default.
+   *
+   * <p>The history may use the part of the quota that current data leaves free. When it reaches 80
+   * % of that part, it is compacted to 50 %, and this is logged. A write that is rejected before
+   * the compaction completes is retried within its timeout. Once current data alone exceeds 90 % of
+   * the quota, writes may be rejected; the store does not compact if that would not admit them.
+   */
+  static AutoCompaction nearQuota() {
+    return new NearQuota(off());
+  }
 
   /** Never compacts automatically: the history grows until the application compacts it. */
   static AutoCompaction off() {
@@ -41,15 +54,32 @@ public sealed interface AutoCompaction {
   /**
    * Keeps every revision that was the newest one at some moment within the last {@code duration}.
    * The store compacts once in each {@code duration}, and at least every hour, so up to 1.1 times
-   * this interval is kept in addition. Each member measures the time with its own monotonic clock,
-   * beginning when it is opened. So it does not know the age of older revisions, and keeps them for
-   * the full {@code duration} after it was opened.
+   * this interval is kept in addition.
+   *
+   * <p>Ages are measured with the monotonic clock, so a wall clock that jumps has no effect. Members
+   * persist them and pass them on to new members, which may add 1/32 of {@code duration}. Time
+   * during which no member runs does not count. Revisions that an older release wrote count as new
+   * when this release first opens them.
    *
    * @throws InvalidDurationException if {@code duration} is not positive, or longer than {@link
    *     #DURATION_MAX}
    */
   static AutoCompaction keepFor(Duration duration) {
     return new KeepFor(duration);
+  }
+
+  /**
+   * Compacts by a rule, and beyond it when the store gets close to its quota; see {@link
+   * #nearQuota}. For example, {@code new NearQuota(keepFor(hour))} retains an hour if that fits.
+   *
+   * @param scheduled the rule that applies while there is enough space
+   */
+  record NearQuota(AutoCompaction scheduled) implements AutoCompaction {
+    /** Unwraps {@code scheduled} if it is a {@code NearQuota} itself. */
+    public NearQuota {
+      Objects.requireNonNull(scheduled, "scheduled");
+      scheduled = scheduled instanceof NearQuota nested ? nested.scheduled() : scheduled;
+    }
   }
 
   /** Nothing is compacted automatically. */

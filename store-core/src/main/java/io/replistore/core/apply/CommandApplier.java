@@ -14,7 +14,6 @@ import io.replistore.api.error.RequestException;
 import io.replistore.api.kv.CompactResult;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
-import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.MvccWriter;
@@ -74,11 +73,11 @@ final class CommandApplier {
 
   private Result apply(Command command) {
     if (command instanceof Command.Put put) {
-      space.admit(space.cost(put.op()), put.quotaBytes());
+      space.admit(put, put.quotaBytes());
       return requests.put(put.op());
     }
     if (command instanceof Command.Txn txn) {
-      space.admit(space.cost(txn.request()), txn.quotaBytes());
+      space.admit(txn, txn.quotaBytes());
       return requests.txn(txn.request(), txn.answerBytesMax());
     }
     if (command instanceof Command.Delete delete) {
@@ -100,7 +99,7 @@ final class CommandApplier {
 
   private Result applyLease(Command command) {
     if (command instanceof Command.LeaseGrant grant) {
-      space.admit(StoreSize.LEASE_BYTES, grant.quotaBytes());
+      space.admit(grant, grant.quotaBytes());
       leases.grant(writer, entry.index(), grant.id(), grant.ttlMillis());
       return new Lease(header(), grant.id(), Duration.ofMillis(grant.ttlMillis()));
     }

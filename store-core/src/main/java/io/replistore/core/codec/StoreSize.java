@@ -32,10 +32,16 @@ public record StoreSize(long latestBytes, long supersededBytes, long compactedBy
   public static final long LEASE_BYTES = 64;
 
   private static final long VERSION_OVERHEAD_BYTES = 256;
+  private static final long LOW_WATER_PERCENT = 90;
 
   /** What a version counts. A tombstone is one without a value. */
   public static long ofVersion(int keyBytes, int valueBytes) {
     return VERSION_OVERHEAD_BYTES + keyBytes + valueBytes;
+  }
+
+  /** The size at which a full store admits writes again: 90 % of its quota. */
+  public static long lowWater(long quotaBytes) {
+    return quotaBytes / 100 * LOW_WATER_PERCENT + quotaBytes % 100 * LOW_WATER_PERCENT / 100;
   }
 
   /** All that can be read. */

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the history automatically. Every member regularly notes its newest revision, but only
+ * Compacts the history on a schedule. Every member regularly notes its newest revision, but only
  * the leader proposes compactions. When a follower becomes the leader, it can use its own notes: a
  * revision is never younger than the moment at which a follower has noted it.
  */
@@ -49,7 +49,7 @@ public final class AutoCompactor implements AutoCloseable {
     this.proposer = proposer;
     this.inCharge = inCharge;
     this.timeout = timeout;
-    this.policy = rule instanceof AutoCompaction.Off ? null : CompactionPolicy.of(rule);
+    this.policy = rule instanceof AutoCompaction.Off ? null : CompactionPolicy.of(rule, state.ages());
     this.originNanos = state.ticker().nanos();
   }
 
@@ -89,7 +89,7 @@ public final class AutoCompactor implements AutoCloseable {
     // but never older.
     StoreMeta meta = state.store().meta();
     long now = state.ticker().nanos() - originNanos;
-    long target = kept.look(now, meta.revision());
+    long target = Math.min(kept.look(now, meta.revision()), meta.revision());
     boolean isDue = target > meta.compactRevision() && target > 0;
     if (isDue && proposed.isDone() && inCharge.getAsBoolean()) {
       proposed = compact(target, now);

@@ -2,6 +2,7 @@ package io.replistore.core.engine;
 
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.time.Nanos;
+import io.replistore.core.time.RevisionAges;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,12 +30,12 @@ interface CompactionPolicy {
   void onCompacted(long nowNanos);
 
   /** The policy that {@code rule} asks for, which is not off. */
-  static CompactionPolicy of(AutoCompaction rule) {
+  static CompactionPolicy of(AutoCompaction rule, RevisionAges ages) {
     if (rule instanceof AutoCompaction.KeepRevisions keep) {
       return new ByRevision(keep.revisions());
     }
     if (rule instanceof AutoCompaction.KeepFor keep) {
-      return new Periodic(keep.duration());
+      return new Periodic(keep.duration(), ages);
     }
     throw new IllegalArgumentException("nothing to do");
   }
@@ -65,7 +66,7 @@ interface CompactionPolicy {
 
   /**
    * Keeps the revisions of a time. For this it notes the newest revision at each call of {@link
-   * #look}.
+   * #look}. {@link RevisionAges} is coarser, but also covers the time before this member started.
    */
   final class Periodic implements CompactionPolicy {
     private static final Duration PERIOD_MAX = Duration.ofHours(1);
@@ -73,6 +74,7 @@ interface CompactionPolicy {
     private static final int LOOKS_PER_PERIOD = 10;
 
     private final long durationNanos;
+    private final RevisionAges ages;
     private final Duration period;
 
     /** The noted revisions, the oldest first. All but the first are too young to be compacted. */
@@ -82,7 +84,8 @@ interface CompactionPolicy {
 
     private record Seen(long nanos, long revision) {}
 
-    Periodic(Duration duration) {
+    Periodic(Duration duration, RevisionAges ages) {
+      this.ages = ages;
       this.durationNanos = Nanos.of(duration);
       this.period = duration.compareTo(PERIOD_MAX) < 0 ? duration : PERIOD_MAX;
     }
@@ -102,11 +105,12 @@ interface CompactionPolicy {
           first = seen.peekFirst()) {
         oldEnough = seen.removeFirst();
       }
-      if (oldEnough == null) {
-        return NOTHING;
+      long target = ages.newestOlderThan(Duration.ofNanos(durationNanos));
+      if (oldEnough != null) {
+        seen.addFirst(oldEnough);
+        target = Math.max(target, oldEnough.revision);
       }
-      seen.addFirst(oldEnough);
-      return nowNanos < nextNanos ? NOTHING : oldEnough.revision;
+      return target == 0 || nowNanos < nextNanos ? NOTHING : target;
     }
 
     @Override

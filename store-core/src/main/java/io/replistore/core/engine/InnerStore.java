@@ -13,6 +13,7 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.recipes.request.WithReserve;
 import java.util.concurrent.Executor;
 
 /**
@@ -22,9 +23,17 @@ import java.util.concurrent.Executor;
  * @param store the same for the application
  * @param watch watches on threads of the library
  * @param async completes futures there
+ * @param committer commits transactions, with or without the reserve
+ * @param leases grants leases, with or without the reserve
  */
-record InnerStore(ReplicatedStore store, Watches watch, AsyncStore async)
-    implements ReplicatedStore {
+record InnerStore(
+    StoreEngine store, Watches watch, AsyncStore async, EngineTxn.Committer committer, Leases leases)
+    implements ReplicatedStore, WithReserve {
+  @Override
+  public ReplicatedStore reserve() {
+    return store.reserve();
+  }
+
   @Override
   public KeyValueStore kv() {
     return store.kv();
@@ -32,12 +41,7 @@ record InnerStore(ReplicatedStore store, Watches watch, AsyncStore async)
 
   @Override
   public Txn txn() {
-    return store.txn();
-  }
-
-  @Override
-  public Leases leases() {
-    return store.leases();
+    return new EngineTxn(committer);
   }
 
   @Override

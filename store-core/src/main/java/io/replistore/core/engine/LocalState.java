@@ -24,6 +24,7 @@ import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.watch.WatchHub;
 import java.util.EnumSet;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -65,6 +67,9 @@ public final class LocalState implements AutoCloseable {
   private final RevisionGate gate;
   private final Ticker ticker;
   private final Timings timings;
+  private final Quota quota;
+  private final StoredAges ages;
+  private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile BooleanSupplier lacksBackup = () -> false;
 
@@ -84,6 +89,7 @@ public final class LocalState implements AutoCloseable {
       LeaseListener leaseListener) {
     this.self = self;
     this.limits = limits;
+    this.quota = new Quota(limits.quotaBytes());
     this.answers = new AnswerRoom(limits.answerBytesMax(), ANSWER_BYTES_MAX);
     this.ticker = ticker;
     this.timings = new Timings(ticker);
@@ -105,6 +111,7 @@ public final class LocalState implements AutoCloseable {
       this.machine =
           new MvccStateMachine(
               self, store, leases, compactor, leaseListener, answers.changeBytesMax());
+      this.ages = new StoredAges(store, ticker, threads.compaction());
       compactor.start();
     } catch (RuntimeException | Error e) {
       store.close();
@@ -146,7 +153,7 @@ public final class LocalState implements AutoCloseable {
     @Override
     public void onCommit(long revision, List<Event> events) {
       hub.onCommit(revision, events);
-      gate.reached(revision);
+      onRevision(revision);
     }
 
     @Override
@@ -157,13 +164,19 @@ public final class LocalState implements AutoCloseable {
     @Override
     public void onLargeCommit(long revision) {
       hub.onLargeCommit(revision);
-      gate.reached(revision);
+      onRevision(revision);
     }
 
     @Override
     public void onReset(long revision) {
       hub.onReset();
+      onRevision(revision);
+    }
+
+    private void onRevision(long revision) {
       gate.reached(revision);
+      ages().record(revision);
+      observers.forEach(Runnable::run);
     }
 
     @Override
@@ -180,6 +193,26 @@ public final class LocalState implements AutoCloseable {
   /** The bounds of the store. */
   public StoreLimits limits() {
     return limits;
+  }
+
+  Quota quota() {
+    return quota;
+  }
+
+  /** Whether the store rejects writes because of its quota. */
+  public boolean isFull() {
+    return quota.isFull(store.meta());
+  }
+
+  /** How old the revisions are. */
+  public RevisionAges ages() {
+    return ages.ages();
+  }
+
+  /** Runs {@code observer} now, and on the apply thread after each commit. It must not block. */
+  void observe(Runnable observer) {
+    observers.add(observer);
+    observer.run();
   }
 
   /** Where answers are put together. */
@@ -225,7 +258,7 @@ public final class LocalState implements AutoCloseable {
   /** The alarms that are raised. */
   Set<Alarm> alarms(StoreMeta meta) {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
-    if (meta.alarmQuotaBytes() != 0) {
+    if (quota.isFull(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
     // Members of 0.1.0 do not know this one, and could not read the report.
@@ -327,6 +360,7 @@ public final class LocalState implements AutoCloseable {
   public void close() {
     endServing();
     try {
+      ages.save();
       machine.flush();
     } finally {
       store.close();
@@ -342,6 +376,7 @@ public final class LocalState implements AutoCloseable {
   private void endServing() {
     serving.stop(new StoreClosedException());
     gate.fail(new StoreClosedException());
+    ages.stop();
     compactor.stop();
     hub.close();
   }

@@ -33,14 +33,31 @@ final class RequestProposer {
   private final ReadBarrier barrier;
   private final RequestValidator validator;
   private final Duration defaultTimeout;
+  private final long quotaBytes;
 
   RequestProposer(
       LocalState state, Proposer proposer, ReadBarrier barrier, Duration defaultTimeout) {
+    this(state, proposer, barrier, defaultTimeout, state.quota().bytes());
+  }
+
+  private RequestProposer(
+      LocalState state,
+      Proposer proposer,
+      ReadBarrier barrier,
+      Duration defaultTimeout,
+      long quotaBytes) {
+    this.quotaBytes = quotaBytes;
     this.state = state;
     this.proposer = proposer;
     this.barrier = barrier;
     this.validator = new RequestValidator(state.limits());
     this.defaultTimeout = defaultTimeout;
+  }
+
+  /** A proposer whose writes may use the reserve above the quota. */
+  RequestProposer withReserve() {
+    return new RequestProposer(
+        state, proposer, barrier, defaultTimeout, state.quota().withReserve());
   }
 
   RequestValidator validator() {
@@ -51,7 +68,7 @@ final class RequestProposer {
     Op.Put put = new Op.Put(key, value, options);
     validator.checkPut(put);
     return propose(
-        Operation.PUT, new Command.Put(put, state.limits().quotaBytes()), options.timeout());
+        Operation.PUT, new Command.Put(put, quotaBytes), options.timeout());
   }
 
   CompletableFuture<Outcome> delete(KeyRange range, DeleteOptions options) {
@@ -66,7 +83,7 @@ final class RequestProposer {
   CompletableFuture<Outcome> txn(TxnRequest request, TxnOptions options) {
     return propose(
         Operation.TXN,
-        new Command.Txn(request, state.answers().changeBytesMax(), state.limits().quotaBytes()),
+        new Command.Txn(request, state.answers().changeBytesMax(), quotaBytes),
         options.timeout());
   }
 
@@ -120,7 +137,7 @@ final class RequestProposer {
     long ttlMillis = validator.leaseTtlMillis(ttl);
     return propose(
         Operation.LEASE_GRANT,
-        new Command.LeaseGrant(id, ttlMillis, state.limits().quotaBytes()),
+        new Command.LeaseGrant(id, ttlMillis, quotaBytes),
         Optional.of(timeout));
   }
 

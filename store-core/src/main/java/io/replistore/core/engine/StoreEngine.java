@@ -25,6 +25,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.WithInner;
+import io.replistore.core.recipes.request.WithReserve;
 import io.replistore.core.recipes.scope.ScopedStore;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionHome;
@@ -41,7 +42,7 @@ import java.util.function.UnaryOperator;
  * Implements the public interface of the store on top of the local state, and of the parts that
  * replication provides.
  */
-public final class StoreEngine implements ReplicatedStore, WithInner {
+public final class StoreEngine implements ReplicatedStore, WithInner, WithReserve {
   private final LocalState state;
   private final Seams seams;
   private final EngineKeyValueStore keyValues;
@@ -52,6 +53,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner {
   private final Maintenance maintenance;
   private final AsyncStore async;
   private final ReplicatedStore inner;
+  private final ReplicatedStore reserve;
   private final SessionHome sessions;
   private final Recipes recipes;
   private final CloseOnce closing;
@@ -120,8 +122,14 @@ public final class StoreEngine implements ReplicatedStore, WithInner {
     BackupMaker backupMaker = new BackupMaker(state, reader, seams.cluster(), timeout);
     this.backups = new BackupJobs(state, backupMaker, seams.cluster());
     this.maintenance = new EngineMaintenance(state, reader, backupMaker, backups);
-    this.async = new Async(callbacks);
-    this.inner = new InnerStore(this, watches.own(), new Async(ownCallbacks));
+    this.async = new Async(callbacks, committer, leases);
+    this.inner = newInner(ownCallbacks, committer, leases);
+    RequestProposer reserved = requests.withReserve();
+    this.reserve =
+        newInner(
+            ownCallbacks,
+            new EngineTxn.Committer(reader, reserved, timeout),
+            new EngineLeases(state, reader, reserved, seams.leases(), timeout));
     this.sessions =
         new SessionHome(
             inner,
@@ -129,11 +137,16 @@ public final class StoreEngine implements ReplicatedStore, WithInner {
                 state.threads()::callListener,
                 state.threads()::dispatch,
                 state.ticker(),
-                state.limits()));
+                state.limits(),
+                state.ages()));
     this.recipes = new Recipes(sessions);
     this.closing =
         new CloseOnce(
             this::end, () -> state.hub().isInsideTurn() || seams.isWaitedFor().getAsBoolean());
+  }
+
+  private InnerStore newInner(Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
+    return new InnerStore(this, watches.own(), new Async(callbacks, txns, grants), txns, grants);
   }
 
   @Override
@@ -179,12 +192,17 @@ public final class StoreEngine implements ReplicatedStore, WithInner {
   @Override
   public AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");
-    return new Async(Callbacks.ofApplication(executor, seams.callbacks()));
+    return new Async(Callbacks.ofApplication(executor, seams.callbacks()), committer, leases);
   }
 
   @Override
   public ReplicatedStore inner() {
     return inner;
+  }
+
+  @Override
+  public ReplicatedStore reserve() {
+    return reserve;
   }
 
   @Override
@@ -253,13 +271,15 @@ public final class StoreEngine implements ReplicatedStore, WithInner {
 
   private final class Async implements AsyncStore {
     private final Callbacks callbacks;
+    private final EngineTxn.Committer txns;
     private final AsyncKeyValueStore asyncKeyValues;
     private final AsyncLeases asyncLeases;
 
-    Async(Callbacks callbacks) {
+    Async(Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
+      this.txns = txns;
       this.callbacks = callbacks;
       this.asyncKeyValues = keyValues.async(callbacks);
-      this.asyncLeases = leases.async(callbacks);
+      this.asyncLeases = grants.async(callbacks);
     }
 
     @Override
@@ -269,7 +289,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner {
 
     @Override
     public CompletableFuture<TxnResult> txn(TxnRequest request, UnaryOperator<TxnOptions> options) {
-      return committer.commitAsync(request, options.apply(TxnOptions.DEFAULT), callbacks);
+      return txns.commitAsync(request, options.apply(TxnOptions.DEFAULT), callbacks);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MvccStore implements AutoCloseable {
   private static final byte[] META_KEY = StoreMeta.key();
+  static final byte[] AGES_KEY = "ages".getBytes(StandardCharsets.UTF_8);
 
   private final OrderedStorage storage;
   private final CommitListener listener;
@@ -289,6 +291,20 @@ public final class MvccStore implements AutoCloseable {
       batch.put(Table.META, META_KEY, meta.encode());
       storage.commit(batch);
       published.publish(meta);
+    } finally {
+      commitLock.unlock();
+    }
+  }
+
+  /**
+   * Stores the ages of revisions beside the data. They are not part of the replicated state: each
+   * member writes its own, and backups, hashes and older releases ignore them.
+   */
+  public void putRevisionAges(byte[] ages) {
+    commitLock.lock();
+    try (StorageBatch batch = storage.newBatch()) {
+      batch.put(Table.META, AGES_KEY, ages);
+      storage.commit(batch);
     } finally {
       commitLock.unlock();
     }

@@ -70,6 +70,28 @@ public final class ReadView extends KeyReader implements AutoCloseable {
     return stored == null ? MemberTable.EMPTY : MembersCodec.decode(stored);
   }
 
+  /** What {@link MvccStore#putRevisionAges} has stored; empty if nothing. */
+  public byte[] revisionAges() {
+    byte[] stored = snapshot.get(Table.META, MvccStore.AGES_KEY);
+    return stored == null ? new byte[0] : stored;
+  }
+
+  /** The oldest revision at which a compaction leaves at most {@code historyBytes} of history. */
+  public long revisionRetaining(long historyBytes) {
+    long superseded = meta.size().supersededBytes() - historyBytes;
+    long low = Math.max(meta.compactRevision(), StoreMeta.EMPTY.revision());
+    long high = meta.revision();
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      if (SizeAccount.supersededAt(snapshot, middle) >= superseded) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
   @Override
   public long revision() {
     return meta.revision();

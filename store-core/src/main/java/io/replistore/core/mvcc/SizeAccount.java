@@ -59,7 +59,7 @@ final class SizeAccount {
    * after {@code at} contains this number. That record still exists, because earlier compactions
    * were at lower revisions, and a compaction only removes what was replaced up to its revision.
    */
-  private static long supersededAt(StorageSnapshot base, long at) {
+  static long supersededAt(StorageSnapshot base, long at) {
     if (at <= StoreMeta.EMPTY.revision()) {
       return 0;
     }

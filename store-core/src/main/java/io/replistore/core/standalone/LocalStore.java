@@ -7,11 +7,13 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.engine.AutoCompactor;
 import io.replistore.core.engine.LessorAuthority;
 import io.replistore.core.engine.LessorListener;
 import io.replistore.core.engine.LocalMetrics;
 import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.Proposer;
+import io.replistore.core.engine.ReadBarrier;
+import io.replistore.core.engine.SpaceKeeper;
 import io.replistore.core.engine.StateThreads;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.lease.LeaseProposals;
@@ -36,6 +38,7 @@ public final class LocalStore {
   private static final MemberId SELF = MemberId.of("local");
   private static final long CACHE_BYTES_MAX = 16L << 20;
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+  private static final ReadBarrier NO_BARRIER = timeout -> CompletableFuture.completedFuture(null);
 
   private final Closer closer = new Closer();
   private final CallerRunsDispatcher inline = new CallerRunsDispatcher();
@@ -80,11 +83,12 @@ public final class LocalStore {
       closer.add(log::stop);
       closer.add(lessor::close);
       lessor.promote(LessorListener.leaseStates(state), Duration.ZERO);
-      AutoCompactor compactor =
-          AutoCompactor.start(autoCompaction, state, log, lessor::isInCharge, REQUEST_TIMEOUT);
-      closer.add(compactor::close);
+      SpaceKeeper space =
+          new SpaceKeeper(
+              autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
+      closer.add(space::close);
       closer.add(() -> threads.ifPresent(Threads::beginClosing));
-      engine = newEngine();
+      engine = newEngine(space.writes());
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
@@ -116,15 +120,15 @@ public final class LocalStore {
     return new LocalStore(storage, limits, ticker, autoCompaction).engine;
   }
 
-  private StoreEngine newEngine() {
+  private StoreEngine newEngine(Proposer writes) {
     Executor callbacks = threads.<Executor>map(t -> t.callbacks).orElse(this::callInline);
     Executor ownCallbacks = threads.<Executor>map(t -> t.dispatch).orElse(this::callInline);
     Executor listeners = threads.<Executor>map(t -> t.listeners).orElse(this::callInline);
     return new StoreEngine(
         state,
         new StoreEngine.Seams(
-            log,
-            timeout -> CompletableFuture.completedFuture(null),
+            writes,
+            NO_BARRIER,
             new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM)),
             new SoleMember(state, listeners),
             new LocalMetrics(state, log::pendingCount),

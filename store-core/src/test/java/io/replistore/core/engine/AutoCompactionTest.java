@@ -12,6 +12,7 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Map;
@@ -42,7 +43,7 @@ class AutoCompactionTest {
 
   @Test
   void off_neverCompacts() {
-    try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker))) {
+    try (ReplicatedStore store = open(AutoCompaction.off())) {
       put(store, 10_000);
       ticker.advance(Duration.ofDays(400));
       assertThat(compacted(store)).isNegative();
@@ -90,14 +91,13 @@ class AutoCompactionTest {
   @Test
   void keepFor_anHour_compactsOnceInAnHourToWhatWasNewThen() {
     try (ReplicatedStore store = open(AutoCompaction.keepFor(Duration.ofHours(1)))) {
-      put(store, 10); // revision 11, seen after 6 minutes
+      put(store, 10); // revision 11
       ticker.advance(Duration.ofMinutes(6));
       put(store, 10);
       ticker.advance(Duration.ofMinutes(54));
-      // An hour ago the store was empty, and compacting at revision 1 removes nothing.
-      assertThat(compacted(store)).isEqualTo(1);
+      assertThat(compacted(store)).isEqualTo(11);
       ticker.advance(Duration.ofMinutes(6));
-      assertThat(compacted(store)).as("not before the next hour").isEqualTo(1);
+      assertThat(compacted(store)).as("not before the next hour").isEqualTo(11);
       ticker.advance(Duration.ofMinutes(54));
       assertThat(compacted(store)).isEqualTo(21);
     }
@@ -163,7 +163,7 @@ class AutoCompactionTest {
 
   @Test
   void byTime_compactionThatFailed_isProposedAgainAtTheNextLook() {
-    CompactionPolicy policy = CompactionPolicy.of(AutoCompaction.keepFor(Duration.ofNanos(100)));
+    CompactionPolicy policy = CompactionPolicy.of(AutoCompaction.keepFor(Duration.ofNanos(100)), new RevisionAges(ticker, () -> {}));
     assertThat(policy.look(0, 5)).isEqualTo(CompactionPolicy.NOTHING);
     assertThat(policy.look(99, 6)).isEqualTo(CompactionPolicy.NOTHING);
     assertThat(policy.look(100, 7)).isEqualTo(5);

@@ -52,7 +52,7 @@ final class MemberObserver {
         health.local(),
         context.leadership().reasonOfAbsence(),
         context.members().all(),
-        state.store().meta().alarmQuotaBytes() > 0,
+        state.isFull(),
         state.store().meta().compactRevision(),
         snapshots.read());
   }

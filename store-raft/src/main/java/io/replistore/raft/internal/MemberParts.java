@@ -5,8 +5,9 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.AutoCompactor;
 import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.Proposer;
+import io.replistore.core.engine.SpaceKeeper;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.threads.Tasks;
@@ -137,8 +138,10 @@ final class MemberParts implements AutoCloseable {
       closer.add(connections::close);
       calls.connect(connections.peers());
       start(connections);
-      closer.add(startCompactor()::close);
-      store = newStore(metrics, onClose);
+      closer.add(LeaderAges.start(context, state.ages())::close);
+      SpaceKeeper space = startSpaceKeeper();
+      closer.add(space::close);
+      store = newStore(space.writes(), metrics, onClose);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
@@ -325,11 +328,12 @@ final class MemberParts implements AutoCloseable {
     }
   }
 
-  private AutoCompactor startCompactor() {
-    return AutoCompactor.start(
+  private SpaceKeeper startSpaceKeeper() {
+    return new SpaceKeeper(
         config.autoCompaction(),
         state,
-        requests.proposer(),
+        requests,
+        requests,
         () -> leadership.view().isLeading(),
         config.requestTimeout());
   }
@@ -343,11 +347,11 @@ final class MemberParts implements AutoCloseable {
     snapshots.record(started.parts().durableIndex());
   }
 
-  private StoreEngine newStore(MemberMetrics metrics, Runnable onClose) {
+  private StoreEngine newStore(Proposer writes, MemberMetrics metrics, Runnable onClose) {
     return new StoreEngine(
         state,
         new StoreEngine.Seams(
-            requests,
+            writes,
             requests,
             requests,
             cluster,

@@ -178,6 +178,11 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   }
 
   @Override
+  public byte[] revisionAges() {
+    return state.ages().export();
+  }
+
+  @Override
   public Optional<Arrangement> leadersArrangement() {
     return cluster.arranging().arrangement();
   }

@@ -20,6 +20,7 @@ import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.WithInner;
+import io.replistore.core.recipes.request.WithReserve;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,7 +28,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A store of which only the keys of a namespace are visible, or that can only be read. */
-public final class ScopedStore implements ReplicatedStore, WithInner {
+public final class ScopedStore implements ReplicatedStore, WithInner, WithReserve {
   private final ReplicatedStore store;
   private final KeyPrefix prefix;
   private final Restriction restriction;
@@ -105,6 +106,11 @@ public final class ScopedStore implements ReplicatedStore, WithInner {
   @Override
   public ReplicatedStore inner() {
     return new ScopedStore(WithInner.of(store), prefix, restriction, recipes);
+  }
+
+  @Override
+  public ReplicatedStore reserve() {
+    return new ScopedStore(WithReserve.of(store), prefix, restriction, recipes);
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.founding.MessageHeader;
+import io.replistore.raft.internal.wire.AgesCodec;
 import io.replistore.raft.internal.wire.ArrangingCodec;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
@@ -93,6 +94,11 @@ public final class LeaderService {
 
     /** What this member tells of itself. Need not be the leader. */
     Map<String, String> attributes();
+
+    /** The exported ages of revisions; empty if there are none. Need not be the leader. */
+    default byte[] revisionAges() {
+      return new byte[0];
+    }
   }
 
   public LeaderService(Members members, Handlers handlers) {
@@ -172,7 +178,10 @@ public final class LeaderService {
               .thenApply(ArrangingCodec::encode);
       case ARRANGEMENT -> handlers.arrangement().thenApply(ArrangingCodec::encode);
       case ATTRIBUTES ->
-          CompletableFuture.completedFuture(RpcCodec.encodeAttributes(handlers.attributes()));
+          CompletableFuture.completedFuture(
+              AgesCodec.isRequest(payload)
+                  ? AgesCodec.encode(handlers.revisionAges())
+                  : RpcCodec.encodeAttributes(handlers.attributes()));
       case RELEASE -> encoded(handlers.release(RpcCodec.decodeTerm(payload)));
       case MOVED -> {
         Map.Entry<MemberId, String> there = RpcCodec.decodeAddress(payload);

@@ -1,0 +1,76 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.wire.AgesCodec;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Fetches the ages of revisions from each leader that this member follows. Without them, a cluster
+ * whose members are replaced by empty ones more often than {@code keepFor} would never compact.
+ */
+final class LeaderAges implements AutoCloseable {
+  private final MemberContext context;
+  private final RevisionAges ages;
+  private volatile boolean closed;
+
+  private LeaderAges(MemberContext context, RevisionAges ages) {
+    this.context = context;
+    this.ages = ages;
+  }
+
+  static LeaderAges start(MemberContext context, RevisionAges ages) {
+    LeaderAges started = new LeaderAges(context, ages);
+    Runnable unused = context.leadership().addListener(started::onLeadership);
+    started.onLeadership(context.leadership().view());
+    return started;
+  }
+
+  private void onLeadership(LeaderTracker.View view) {
+    MemberId leader = view.leader();
+    if (leader != null && !leader.equals(context.members().self())) {
+      fetchLater(leader, view, new RetryDelay());
+    }
+  }
+
+  private void fetchLater(MemberId leader, LeaderTracker.View view, RetryDelay delay) {
+    if (!closed && view.equals(context.leadership().view())) {
+      context
+          .ticker()
+          .schedule(
+              delay.next(), () -> context.timing().retries().soon(() -> fetch(leader, view, delay)));
+    }
+  }
+
+  /** Retries until the leader responds. Older releases respond without ages, or with an error. */
+  private void fetch(MemberId leader, LeaderTracker.View view, RetryDelay delay) {
+    if (closed) {
+      return;
+    }
+    CompletableFuture<?> unused =
+        context
+            .calls()
+            .call(
+                leader,
+                RpcCodec.Kind.ATTRIBUTES,
+                AgesCodec.request(),
+                context.config().requestTimeout())
+            .whenComplete(
+                (response, failure) -> {
+                  if (failure != null) {
+                    fetchLater(leader, view, delay);
+                  } else if (response instanceof RpcCodec.Answer.Done done) {
+                    ages.merge(AgesCodec.decode(done.payload().bytes()));
+                  }
+                });
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}
