@@ -28,8 +28,8 @@ public record InMemoryOptions(
   }
 
   /**
-   * The system clock, {@link AutoCompaction#nearQuota()}, and the default limits, except that leases
-   * can be as short as 1 ms.
+   * The system clock, {@link AutoCompaction#nearQuota()}, and the default limits, except that
+   * leases can be as short as 1 ms.
    */
   public static final InMemoryOptions DEFAULT =
       new InMemoryOptions(

@@ -289,7 +289,10 @@ class ClientExpectationsTest {
   void fullStore_refusesWithTheText_takesPutsAfterTheUsualRemedy() throws Exception {
     StoreLimits limits = StoreLimits.builder().quotaBytes(64 << 10).build();
     try (Served served =
-        Served.open(InMemoryStore.create(store -> store.limits(limits).autoCompaction(AutoCompaction.off())), options -> options)) {
+        Served.open(
+            InMemoryStore.create(
+                store -> store.limits(limits).autoCompaction(AutoCompaction.off())),
+            options -> options)) {
       String put = "{\"key\":\"aw==\",\"value\":\"" + "AAAA".repeat(8 << 10) + "\"}";
       String refused = "";
       for (int i = 0; i < 10 && refused.isEmpty(); i++) {

@@ -59,7 +59,12 @@ class RaftCompactionTest {
                 member.stop();
                 member.loseDisk();
                 member.restart().cluster().awaitReady(TIMEOUT);
-                return member.store().status().compactRevision().filter(written::equals).isPresent();
+                return member
+                    .store()
+                    .status()
+                    .compactRevision()
+                    .filter(written::equals)
+                    .isPresent();
               });
 
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(retained);

@@ -1,5 +1,7 @@
 package io.replistore.api.coordination;
 
+import io.replistore.api.error.StoreException;
+
 /**
  * Is called when one candidate becomes the leader, and when it is no longer the leader.
  *
@@ -37,4 +39,16 @@ public interface CandidateListener {
    * @param reason why; {@link LossReason#CLOSED} if it resigned, or its candidacy was closed
    */
   void onRevoked(LossReason reason);
+
+  /**
+   * The store has rejected the candidate, so it is not in the election. The rejection is also
+   * logged. This is called once for a series of equal rejections, and not while the store is merely
+   * unreachable.
+   *
+   * @param cause an {@link io.replistore.api.error.UnavailableException}, such as {@link
+   *     io.replistore.api.error.NoSpaceException}, if the candidate keeps retrying and joins as
+   *     soon as it can; any other exception, such as for a value that is too large, ends the
+   *     candidacy
+   */
+  default void onJoinRejected(StoreException cause) {}
 }

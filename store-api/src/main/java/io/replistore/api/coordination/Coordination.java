@@ -66,7 +66,7 @@ public interface Coordination extends SessionRecipes {
    *
    * @throws InvalidDurationException if the TTL is not positive or too long
    * @throws NotPermittedException if the store is read-only
-   * @throws NoSpaceException if the store is full
+   * @throws NoSpaceException if the store is full and the reserve for queue consumers is used up
    * @throws UnavailableException if the store cannot be reached, or the thread was interrupted
    * @throws StoreClosedException if the store is closed
    */

@@ -32,7 +32,8 @@ public interface Election {
 
   /**
    * Adds a candidate, which takes part until its candidacy is closed. Does not block; while the
-   * store cannot be reached, it keeps trying. If the key of the candidate is deleted, it joins
+   * store cannot be reached, it keeps trying. It also does so while the store is full, which {@link
+   * CandidateListener#onJoinRejected} reports. If the key of the candidate is deleted, it joins
    * again at the end of the queue. If its session is lost, it does the same when it uses the
    * default session, but a candidacy with a session of your own ends with that session.
    *

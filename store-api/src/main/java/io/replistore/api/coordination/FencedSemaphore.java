@@ -12,15 +12,15 @@ import java.util.Optional;
  * this guarantees and what it cannot guarantee. A semaphore can have several holders at once; their
  * tokens increase in the order of their requests.
  *
- * <p>The first use stores the number of permits, and later uses with another number are refused. To
- * change the number, delete its key while nobody uses the semaphore.
+ * <p>While any request holds or waits for permits, requests with another number of permits are
+ * rejected. A semaphore that is not in use has no keys, and accepts any number.
  *
  * <p>All requests of a process that wait share one watcher, which counts the permits that are
  * returned. A request reads the store again only when there is enough for its turn.
  *
- * <p><b>Keys.</b> {@code /coordination/semaphore/NAME/permits}, with the number of permits in
- * decimal, without a lease; and {@code /coordination/semaphore/NAME/holders/LEASE-NUMBER}, with the
- * number of permits that were asked for, on the lease of the session.
+ * <p><b>Keys.</b> {@code /coordination/semaphore/NAME/holders/of-PERMITS/LEASE-NUMBER}, with the
+ * number of requested permits, on the lease of the session. Releases up to 0.2.0 leave a key {@code
+ * /coordination/semaphore/NAME/permits}, which fixes the number of permits until it is deleted.
  *
  * <pre>{@code
  * FencedSemaphore semaphore = store.coordination().semaphore("uploads", 4);
@@ -45,7 +45,7 @@ public interface FencedSemaphore {
    *
    * @throws InvalidArgumentException if {@code permits} is not positive, or more than the semaphore
    *     has
-   * @throws PermitsMismatchException if the semaphore was first used with another number of permits
+   * @throws PermitsMismatchException if the semaphore is in use with another number of permits
    */
   HeldPermits acquire(int permits, Duration timeout);
 

@@ -29,10 +29,10 @@ import java.util.Optional;
  *   <li>{@link IllegalStateException} after {@link #close}.
  * </ul>
  *
- * <p><b>A full store.</b> A claim is a put, which a store that has reached its quota refuses with
- * {@link NoSpaceException}. So consumers cannot empty a queue that has filled the store: delete
- * other data, compact, or open the members with a larger quota. Better bound the queue with {@link
- * QueueOptions#sizeMax}. Claims that are already held can be completed.
+ * <p><b>A full store.</b> Consumers can drain a queue that has filled the store: claims and
+ * sessions may exceed the quota, and waiting consumers are no longer served in order. The default
+ * compaction rule then frees the space. With another rule, claims are rejected with {@link
+ * NoSpaceException} once the history has grown to four times the quota.
  *
  * <pre>{@code
  * try (QueueConsumer consumer = queue.consumer()) {

@@ -1,6 +1,6 @@
 package io.replistore.api.error;
 
-/** The semaphore was first used with a different number of permits. */
+/** The semaphore is in use with another number of permits. */
 public final class PermitsMismatchException extends RequestException {
   private static final long serialVersionUID = 1L;
 

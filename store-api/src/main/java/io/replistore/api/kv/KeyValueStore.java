@@ -193,7 +193,7 @@ public interface KeyValueStore {
    * Discards the history before {@code revision}. Afterwards, revisions below it can no longer be
    * read or watched. The store at {@code revision} itself, and everything after it, can still be
    * read. The history grows with every change until it is compacted, either by this call or by
-   * {@link io.replistore.api.maintenance.AutoCompaction}, which is off by default.
+   * {@link io.replistore.api.maintenance.AutoCompaction}, by default near the quota.
    *
    * @throws CompactedException if {@code revision} is not above the compact revision
    * @throws FutureRevisionException if {@code revision} is above the current one

@@ -7,8 +7,8 @@ import java.util.Objects;
 
 /**
  * Which part of its history a store retains when it compacts automatically. The default is {@link
- * #nearQuota()}. {@link #off()}, {@link #keepRevisions} and {@link #keepFor} may retain more history
- * than they specify, but never less: a store whose history fills the quota rejects writes.
+ * #nearQuota()}. {@link #off()}, {@link #keepRevisions} and {@link #keepFor} may retain more
+ * history than they specify, but never less: a store whose history fills the quota rejects writes.
  *
  * <p>A compaction applies to the whole cluster, so give all members the same rule. An automatic
  * compaction has the same effects as one by the application: a watcher that still needs compacted
@@ -56,10 +56,10 @@ public sealed interface AutoCompaction {
    * The store compacts once in each {@code duration}, and at least every hour, so up to 1.1 times
    * this interval is kept in addition.
    *
-   * <p>Ages are measured with the monotonic clock, so a wall clock that jumps has no effect. Members
-   * persist them and pass them on to new members, which may add 1/32 of {@code duration}. Time
-   * during which no member runs does not count. Revisions that an older release wrote count as new
-   * when this release first opens them.
+   * <p>Ages are measured with the monotonic clock, so a wall clock that jumps has no effect.
+   * Members persist them and pass them on to new members, which may add 1/32 of {@code duration}.
+   * Time during which no member runs does not count. Revisions that an older release wrote count as
+   * new when this release first opens them.
    *
    * @throws InvalidDurationException if {@code duration} is not positive, or longer than {@link
    *     #DURATION_MAX}

@@ -24,10 +24,10 @@ import java.util.List;
  * looks for them at least once in 32 of its messages, or, if the topic keeps more than 3,200, once
  * in a hundredth of {@link TopicOptions#messagesMax}. It removes at most 400 at a time, or twice as
  * many as it publishes in between, if that is more. So a topic may keep some more messages than its
- * options say. The age of messages is measured by each publisher on its own clock, from the
- * messages that it has published since it created its topic object. So no message is removed early,
- * and the clocks of the members need not agree. Nothing is removed while nobody publishes, or while
- * the store is full.
+ * options say. Ages are measured as for {@link
+ * io.replistore.api.maintenance.AutoCompaction#keepFor}: they survive restarts and do not depend on
+ * wall clocks, so no message is removed early. Nothing is removed while there is no attempt to
+ * publish. An attempt that a full store rejects still removes expired messages.
  *
  * <p><b>Keys.</b> Each message is a key {@code /coordination/topic/NAME/m/PUBLISHER-NUMBER}; the
  * create revisions of the keys are the order of the messages. {@code

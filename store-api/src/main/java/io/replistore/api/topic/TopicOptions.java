@@ -14,8 +14,8 @@ import java.util.Optional;
  * }</pre>
  *
  * @param messagesMax how many messages; 1 to {@link #MESSAGES_MAX}
- * @param keepFor for how long; empty for no limit in time. The topic object that publishes notes
- *     the time, so keep it instead of asking for a new one for each message
+ * @param keepFor for how long; empty for no limit in time. Reuse the topic object: each new one
+ *     scans for expired messages when it first publishes
  */
 public record TopicOptions(int messagesMax, Optional<Duration> keepFor) {
   /** How many messages a topic can keep. */

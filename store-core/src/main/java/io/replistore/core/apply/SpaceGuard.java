@@ -48,7 +48,8 @@ final class SpaceGuard {
   /** Ends the alarm if the request, which was carried out, has found or made enough room. */
   void lookForRoom() {
     long quotaBytes = writer.alarmQuotaBytes();
-    if (quotaBytes != 0 && (admitted || writer.size().liveBytes() <= StoreSize.lowWater(quotaBytes))) {
+    if (quotaBytes != 0
+        && (admitted || writer.size().liveBytes() <= StoreSize.lowWater(quotaBytes))) {
       writer.setAlarm(0);
     }
   }

@@ -49,7 +49,8 @@ public final class AutoCompactor implements AutoCloseable {
     this.proposer = proposer;
     this.inCharge = inCharge;
     this.timeout = timeout;
-    this.policy = rule instanceof AutoCompaction.Off ? null : CompactionPolicy.of(rule, state.ages());
+    this.policy =
+        rule instanceof AutoCompaction.Off ? null : CompactionPolicy.of(rule, state.ages());
     this.originNanos = state.ticker().nanos();
   }
 

@@ -27,7 +27,11 @@ import java.util.concurrent.Executor;
  * @param leases grants leases, with or without the reserve
  */
 record InnerStore(
-    StoreEngine store, Watches watch, AsyncStore async, EngineTxn.Committer committer, Leases leases)
+    StoreEngine store,
+    Watches watch,
+    AsyncStore async,
+    EngineTxn.Committer committer,
+    Leases leases)
     implements ReplicatedStore, WithReserve {
   @Override
   public ReplicatedStore reserve() {

@@ -71,12 +71,14 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
       return proposer.propose(command, limit);
     }
     Write write =
-        new Write(command, cost, limit, state.ticker().nanos(), state.store().meta().compactRevision());
+        new Write(
+            command, cost, limit, state.ticker().nanos(), state.store().meta().compactRevision());
     return proposer.propose(command, limit).thenCompose(outcome -> onOutcome(write, outcome));
   }
 
   /** One attempt of a write, and the compact revision that this member had before it. */
-  private record Write(Command command, long cost, Duration limit, long beganNanos, long compactRevision) {}
+  private record Write(
+      Command command, long cost, Duration limit, long beganNanos, long compactRevision) {}
 
   private CompletableFuture<Outcome> onOutcome(Write write, Outcome outcome) {
     if (!(outcome instanceof Outcome.Refused refused

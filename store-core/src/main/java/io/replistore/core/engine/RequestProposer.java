@@ -67,8 +67,7 @@ final class RequestProposer {
   CompletableFuture<Outcome> put(Bytes key, @Nullable Bytes value, PutOptions options) {
     Op.Put put = new Op.Put(key, value, options);
     validator.checkPut(put);
-    return propose(
-        Operation.PUT, new Command.Put(put, quotaBytes), options.timeout());
+    return propose(Operation.PUT, new Command.Put(put, quotaBytes), options.timeout());
   }
 
   CompletableFuture<Outcome> delete(KeyRange range, DeleteOptions options) {

@@ -163,7 +163,9 @@ class AutoCompactionTest {
 
   @Test
   void byTime_compactionThatFailed_isProposedAgainAtTheNextLook() {
-    CompactionPolicy policy = CompactionPolicy.of(AutoCompaction.keepFor(Duration.ofNanos(100)), new RevisionAges(ticker, () -> {}));
+    CompactionPolicy policy =
+        CompactionPolicy.of(
+            AutoCompaction.keepFor(Duration.ofNanos(100)), new RevisionAges(ticker, () -> {}));
     assertThat(policy.look(0, 5)).isEqualTo(CompactionPolicy.NOTHING);
     assertThat(policy.look(99, 6)).isEqualTo(CompactionPolicy.NOTHING);
     assertThat(policy.look(100, 7)).isEqualTo(5);

@@ -42,7 +42,8 @@ final class LeaderAges implements AutoCloseable {
       context
           .ticker()
           .schedule(
-              delay.next(), () -> context.timing().retries().soon(() -> fetch(leader, view, delay)));
+              delay.next(),
+              () -> context.timing().retries().soon(() -> fetch(leader, view, delay)));
     }
   }
 

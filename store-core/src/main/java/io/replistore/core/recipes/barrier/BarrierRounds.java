@@ -17,6 +17,8 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.Backoff;
 import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.Gate;
 import io.replistore.core.recipes.session.RecipeKeys;
@@ -32,8 +34,9 @@ import java.util.Optional;
  * </pre>
  *
  * <p>The last participant to enter puts {@code ready}. The last one to leave deletes it together
- * with its own key. If the last one dies instead of leaving, only its own key is deleted. The next
- * participant that wants to enter then finds {@code ready} without any participant, and deletes it.
+ * with its own key. If the last one dies instead of leaving, only its own key is deleted. A
+ * participant that waited for it then deletes {@code ready}; if there is none, the next one to
+ * enter does.
  */
 final class BarrierRounds {
   private final ReplicatedStore store;
@@ -169,13 +172,14 @@ final class BarrierRounds {
       throw new TooManyParticipantsException(participants);
     }
     TxnResult unused =
-        store
-            .txn()
-            .when(
-                Compare.notExists(waiting),
-                Compare.modRevision(ready).isEqualTo(left.modRevision()))
-            .then(Op.delete(ready))
-            .commit(o -> o.timeout(deadline.forRequest(store)));
+        Txns.commit(store, endIfEmpty(left.createRevision()), Timing.until(deadline, store));
+  }
+
+  /** Ends the round that began at {@code begun} if none of its participants is left. */
+  TxnRequest endIfEmpty(Revision begun) {
+    return TxnRequest.when(
+            Compare.notExists(waiting), Compare.createRevision(ready).isEqualTo(begun))
+        .then(Op.delete(ready));
   }
 
   /**

@@ -151,6 +151,10 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     boolean isLast = !leaving.hasLeft && depart(leaving, deadline) == Departure.LAST;
     leaving.hasLeft = true;
     boolean isOver = isLast || awaitOthers(leaving.begun, deadline);
+    if (isOver && !isLast) {
+      // The last participant may have died instead of leaving.
+      leaving.member.session().sendIfApplicable(rounds.endIfEmpty(leaving.begun));
+    }
     own = isOver ? null : leaving;
     return isOver;
   }

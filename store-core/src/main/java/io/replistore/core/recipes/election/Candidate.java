@@ -59,6 +59,9 @@ final class Candidate implements Candidacy {
   /** Whether the listener believes that it leads. Only for the tasks, which run one at a time. */
   private boolean isToldElected;
 
+  /** The type of the last rejection that was reported, so that retries do not repeat it. */
+  private volatile @Nullable Class<?> rejection;
+
   /** The thread that calls the listener, if one does. */
   private volatile @Nullable Thread caller;
 
@@ -134,18 +137,31 @@ final class Candidate implements Candidacy {
     if (closed) {
       return;
     }
-    if (isOver) {
-      tellEnd(failure);
-      return;
+    report(failure);
+    if (!isOver) {
+      sessions.context().ticker().schedule(attempts.next(), this::stand);
     }
-    sessions.context().ticker().schedule(attempts.next(), this::stand);
   }
 
-  private void tellEnd(StoreException failure) {
+  private void report(StoreException failure) {
     if (failure instanceof HoldLostException || failure instanceof StoreClosedException) {
-      log.debug("a candidacy has ended with its session", failure);
-    } else {
-      log.warn("a candidate cannot stand election={}", name, failure);
+      rejection = null;
+      log.debug("a candidate has lost its session election={}", name, failure);
+    } else if (!Failures.isUnreached(failure) && !failure.getClass().equals(rejection)) {
+      rejection = failure.getClass();
+      log.warn(
+          "a candidate cannot join election={} retrying={}",
+          name,
+          failure instanceof UnavailableException,
+          failure);
+      tasks.add(() -> tellRejected(failure));
+      tasks.run();
+    }
+  }
+
+  private void tellRejected(StoreException failure) {
+    if (!closed) {
+      call(() -> listener.onJoinRejected(failure));
     }
   }
 
@@ -155,6 +171,7 @@ final class Candidate implements Candidacy {
 
   private void onHeld(Acquisition held) {
     attempts.reset();
+    rejection = null;
     QueueLeadership won = new QueueLeadership(name, held, this);
     boolean isLate;
     lock.lock();

@@ -2,7 +2,11 @@ package io.replistore.core.recipes.lock;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.error.PermitsMismatchException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.core.recipes.session.RecipeKeys;
+import java.util.List;
 
 /**
  * Decides which of the earlier keys in a queue a place has to wait for: as long as those that are
@@ -24,6 +28,16 @@ public interface Predecessors {
 
   /** How much all earlier keys may take together while the place is held. */
   long room();
+
+  /** The parts of {@link #range} that must be empty for a place to be taken. */
+  default List<KeyRange> conflicts() {
+    return List.of();
+  }
+
+  /** The exception for a place that is rejected because {@code key} is in a conflicting range. */
+  default StoreException conflict(Bytes key) {
+    throw new IllegalStateException("no key conflicts");
+  }
 
   /** Makes a place wait for all keys before it. */
   record All(KeyRange range) implements Predecessors {
@@ -47,11 +61,36 @@ public interface Predecessors {
    * Makes a place wait until the keys before it leave enough permits. A later key also has to count
    * the permits of this one, so nobody is overtaken.
    *
+   * <p>Each key is in a directory {@code of-TOTAL/}, so the number of permits is stored exactly as
+   * long as the semaphore is in use. Keys of 0.2.0 and earlier are directly in the range.
+   *
    * @param range the keys of all who hold permits or wait for them; the values say how many
    * @param wanted how many permits are asked for
    * @param total how many there are
    */
   record Permits(KeyRange range, int wanted, int total) implements Predecessors {
+    private static final String OF = "of-";
+
+    /** Where the keys with this number of permits are. */
+    RecipeKeys directory() {
+      return new RecipeKeys(range.start()).inner(OF + total);
+    }
+
+    /** The directories before and after its own. */
+    @Override
+    public List<KeyRange> conflicts() {
+      RecipeKeys all = new RecipeKeys(range.start());
+      return List.of(
+          KeyRange.closedOpen(all.key(OF), directory().directory()),
+          KeyRange.closedOpen(all.key(OF + total + "0"), all.key("of.")));
+    }
+
+    @Override
+    public StoreException conflict(Bytes key) {
+      String rest = key.slice(range.start().length() + OF.length(), key.length()).utf8();
+      return new PermitsMismatchException(Integer.toString(total), rest.replaceFirst("/.*", ""));
+    }
+
     @Override
     public RangeOptions read(RangeOptions options) {
       return options;

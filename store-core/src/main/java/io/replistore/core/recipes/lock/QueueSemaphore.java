@@ -1,38 +1,36 @@
 package io.replistore.core.recipes.lock;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.FencedSemaphore;
 import io.replistore.api.coordination.HeldPermits;
-import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
-import io.replistore.api.error.UnavailableException;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.GetOptions;
-import io.replistore.api.kv.Op;
-import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A queue of keys, of which as many hold permits, from the first on, as there are permits for. */
 public final class QueueSemaphore implements FencedSemaphore {
   private final String name;
   private final int permits;
   private final SessionSource sessions;
-  private final Bytes agreement;
+  private final Bytes legacyPermits;
   private final RecipeKeys holders;
 
   public QueueSemaphore(String name, int permits, SessionSource sessions, RecipeKeys keys) {
     this.name = name;
     this.permits = permits;
     this.sessions = sessions;
-    this.agreement = keys.key("permits");
+    this.legacyPermits = keys.key("permits");
     this.holders = keys.inner("holders");
   }
 
@@ -73,55 +71,39 @@ public final class QueueSemaphore implements FencedSemaphore {
           "permits", Integer.toString(wanted), "must be at least 1, and no more than there are");
     }
     sessions.checkPermitted(operation);
-    if (!isAgreed()) {
-      try {
-        agree(deadline.map(until -> until.forRequest(sessions.part())));
-      } catch (IndeterminateException e) {
-        // Perhaps the number is written down now, which is what everybody would do.
-        throw new UnavailableException("not acquired", e);
+    // Older releases store the number in a key of its own. The local read is cheap, but may be
+    // stale.
+    if (legacyMismatch(GetOptions::serializable).isPresent()) {
+      Optional<Duration> timeout = deadline.map(until -> until.forRequest(sessions.part()));
+      Optional<String> stored = legacyMismatch(o -> timeout.map(o::timeout).orElse(o));
+      if (stored.isPresent()) {
+        throw new PermitsMismatchException(Integer.toString(permits), stored.get());
       }
     }
   }
 
-  /**
-   * Whether the number of permits is written down, as far as this member knows. Each use looks, as
-   * somebody may have changed it meanwhile; that asks no other member.
-   */
-  private boolean isAgreed() {
-    return sessions.part().kv().get(agreement, GetOptions::serializable).find().stream()
-        .anyMatch(stored -> stored.value().utf8().equals(Integer.toString(permits)));
-  }
-
-  /** Writes the number of permits down if nobody has; refuses to go on if it is another one. */
-  private void agree(Optional<Duration> timeout) {
-    String own = Integer.toString(permits);
-    KeyValue known =
-        sessions.part().kv().get(agreement, o -> timeout.map(o::timeout).orElse(o)).keyValue();
-    String stored = known == null ? agreed(own, timeout) : known.value().utf8();
-    if (!stored.equals(own)) {
-      throw new PermitsMismatchException(own, stored);
-    }
-  }
-
-  private String agreed(String own, Optional<Duration> timeout) {
-    TxnResult result =
-        sessions
-            .part()
-            .txn()
-            .when(Compare.notExists(agreement))
-            .then(Op.put(agreement, Bytes.utf8(own)))
-            .orElse(Op.get(agreement))
-            .commit(o -> timeout.map(o::timeout).orElse(o));
-    return result.succeeded() ? own : result.range(0).keyValues().get(0).value().utf8();
+  private Optional<String> legacyMismatch(UnaryOperator<GetOptions> options) {
+    return sessions
+        .part()
+        .kv()
+        .get(legacyPermits, options)
+        .find()
+        .map(KeyValue::valueUtf8)
+        .filter(stored -> !stored.equals(Integer.toString(permits)));
   }
 
   /** Whether there is a wait already, so that nothing needs to be written to find out. */
   private boolean isTaken(int wanted) {
     Predecessors.Permits predecessors = predecessors(wanted);
-    long taken =
-        sessions.part().kv().stream(holders.all(), o -> o.limit(permits))
-            .mapToLong(holder -> predecessors.share(holder.value()))
-            .sum();
+    List<KeyRange> conflicts = predecessors.conflicts();
+    long taken = 0;
+    for (KeyValue holder :
+        sessions.part().kv().stream(holders.all(), o -> o.limit(permits)).toList()) {
+      if (conflicts.stream().anyMatch(range -> range.contains(holder.key()))) {
+        throw predecessors.conflict(holder.key());
+      }
+      taken += predecessors.share(holder.value());
+    }
     return taken > predecessors.room();
   }
 
@@ -130,8 +112,9 @@ public final class QueueSemaphore implements FencedSemaphore {
   }
 
   private Acquisition newPlace(BoundSession session, int wanted, Mode mode) {
-    Bytes key = holders.ticket(session.sessionLease());
+    Predecessors.Permits predecessors = predecessors(wanted);
+    Bytes key = predecessors.directory().ticket(session.sessionLease());
     Bytes value = Bytes.utf8(Integer.toString(wanted));
-    return new Acquisition(new QueuedKey(session, key, value, predecessors(wanted)), mode);
+    return new Acquisition(new QueuedKey(session, key, value, predecessors), mode);
   }
 }

@@ -1,6 +1,8 @@
 package io.replistore.core.recipes.lock;
 
 import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.IndeterminateException;
@@ -14,6 +16,8 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.Gate;
 import io.replistore.core.recipes.session.PendingDeletion;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +55,15 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
    * every member the more, the longer the queue is.
    */
   TxnRequest enter(Revision gate) {
+    List<Compare> compares = new ArrayList<>(List.of(session.gate().unmoved(gate), isAbsent()));
+    List<Op> reads = new ArrayList<>(List.of(session.gate().look()));
+    for (KeyRange conflict : predecessors.conflicts()) {
+      compares.add(Compare.notExists(conflict));
+      reads.add(Op.range(conflict, o -> o.keysOnly().limit(1)));
+    }
     return TxnRequest.when(isFree(gate))
         .then(put())
-        .orElse(
-            Op.nested(
-                TxnRequest.when(session.gate().unmoved(gate), isAbsent())
-                    .then(put())
-                    .orElse(session.gate().look())));
+        .orElse(Op.nested(new TxnRequest(compares, List.of(put()), reads)));
   }
 
   /** Most often nobody is there, and then each further look would cost every member its time. */
@@ -146,9 +152,16 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     private void onOthers(TxnResult behind) {
       if (behind.succeeded()) {
         acquisition.onEntered(behind.revision(), false);
-      } else {
-        onRefused(Gate.of(behind));
+        return;
       }
+      for (int read = 1; read < behind.results().size(); read++) {
+        KeyValue conflicting = behind.range(read).first();
+        if (conflicting != null) {
+          onFailure(queued.predecessors().conflict(conflicting.key()));
+          return;
+        }
+      }
+      onRefused(Gate.of(behind));
     }
 
     private void onFailure(@Nullable StoreException failure) {

@@ -15,6 +15,7 @@ import io.replistore.core.recipes.request.Backoff;
 import io.replistore.core.recipes.request.Marks;
 import io.replistore.core.recipes.request.Timing;
 import io.replistore.core.recipes.request.Txns;
+import io.replistore.core.recipes.request.WithReserve;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.Gate;
 import io.replistore.core.recipes.session.PendingDeletion;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The value of a claim is a mark of its own. The request depends on the gate of the session (see
  * {@link Gate}). So if its outcome stays unknown, the claim is undone, which has no effect on the
  * next one.
+ *
+ * <p>A claim may use the reserve above the quota, so that consumers can drain a full store.
  */
 final class Claimer {
   private final QueueStorage storage;
@@ -97,7 +100,7 @@ final class Claimer {
 
   private TxnResult commit(Revision gate, Op... also) {
     try {
-      return Txns.commit(storage.store(), request(gate, also), timing);
+      return Txns.commit(WithReserve.of(storage.store()), request(gate, also), timing);
     } catch (IndeterminateException e) {
       isInDoubt = true;
       if (Thread.currentThread().isInterrupted()) {
@@ -105,7 +108,7 @@ final class Claimer {
       }
       Op[] more = Arrays.copyOf(also, also.length + 1);
       more[also.length] = session.gate().move();
-      return Txns.commit(storage.store(), request(gate, more), timing);
+      return Txns.commit(WithReserve.of(storage.store()), request(gate, more), timing);
     }
   }
 

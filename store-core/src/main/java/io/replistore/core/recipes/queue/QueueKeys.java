@@ -2,7 +2,9 @@ package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.session.RecipeKeys;
 import java.util.List;
 
@@ -10,7 +12,7 @@ import java.util.List;
  * Where the keys of a queue lie:
  *
  * <pre>
- *   .../added            changes with each item that is put in within bounds
+ *   .../added            changes with each bounded add; deleted when the queue is empty
  *   .../claim/MARK       while an item is claimed, on the lease of who has claimed it
  *   .../item/MARK        one for each item
  *   .../line/CONSUMER    for each consumer that waits, on its lease
@@ -72,6 +74,21 @@ record QueueKeys(RecipeKeys keys) {
   /** Removes all that there is of an item. */
   List<Op> completion(String mark) {
     return List.of(Op.delete(item(mark)), Op.delete(value(mark)), Op.delete(claim(mark)));
+  }
+
+  /**
+   * Deletes {@link #added} if there is no item other than {@code mark}. A concurrent bounded add
+   * stays correct: if it still finds the key absent, no bounded add has happened since the queue
+   * was last empty.
+   */
+  TxnRequest cleanUp(String mark) {
+    Bytes item = item(mark);
+    return TxnRequest.when(
+            Compare.exists(added()),
+            Compare.notExists(KeyRange.closedOpen(items().start(), item)),
+            Compare.notExists(
+                KeyRange.closedOpen(item.concat(Bytes.of((byte) 0)), keys.key("item0"))))
+        .then(Op.delete(added()));
   }
 
   /** What {@code key}, which is followed, stands for. */

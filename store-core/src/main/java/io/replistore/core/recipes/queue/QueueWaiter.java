@@ -3,6 +3,7 @@ package io.replistore.core.recipes.queue;
 import io.replistore.api.Bytes;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -43,6 +44,9 @@ final class QueueWaiter implements AutoCloseable {
    * while it does not wait.
    */
   private @Nullable String place;
+
+  /** Whether a full store has rejected its place. It then waits behind all that have one. */
+  private boolean isWithoutPlace;
 
   QueueWaiter(
       QueueStorage storage,
@@ -101,7 +105,9 @@ final class QueueWaiter implements AutoCloseable {
     if (deadline.isOver()) {
       return new ConsumerStep.GiveUp();
     }
-    return threads.isInLine(this) && place == null ? new ConsumerStep.LineUp() : null;
+    return threads.isInLine(this) && place == null && !isWithoutPlace
+        ? new ConsumerStep.LineUp()
+        : null;
   }
 
   /** Goes to the end of the line. If the gate has moved, it has to be tried again. */
@@ -119,6 +125,8 @@ final class QueueWaiter implements AutoCloseable {
       } else {
         session.gate().isAt(Gate.of(result));
       }
+    } catch (NoSpaceException e) {
+      isWithoutPlace = true;
     } catch (LeaseNotFoundException e) {
       throw session.leaseNotFound();
     } catch (IndeterminateException e) {

@@ -143,7 +143,13 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private void commitCompletion() {
-    TxnResult result = store.txn().when(guard()).then(completion().toArray(Op[]::new)).commit();
+    TxnResult result =
+        store
+            .txn()
+            .when(guard())
+            .then(completion().toArray(Op[]::new))
+            .then(Op.nested(storage.keys().cleanUp(mark())))
+            .commit();
     if (result.succeeded()) {
       completed();
     } else if (!isCompletedInHistory()) {
@@ -216,6 +222,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     if (state.compareAndSet(State.HELD, next)) {
       session.sessionLease().remove(this);
       monitor.forget(this);
+      // The application may have completed the item in a transaction of its own.
+      session.sendIfApplicable(storage.keys().cleanUp(mark()));
     }
   }
 

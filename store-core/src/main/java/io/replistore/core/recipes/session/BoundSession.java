@@ -17,6 +17,7 @@ import io.replistore.core.recipes.request.Timing;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.SessionHome.GracePeriod;
 import io.replistore.core.util.Futures;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -131,6 +132,21 @@ public final class BoundSession implements SessionSource {
             .whenComplete(
                 (answer, failure) ->
                     then.accept(answer, failure == null ? null : failure(Futures.cause(failure))));
+  }
+
+  /**
+   * Sends a best-effort cleanup without blocking. Its conditions are checked on this member first,
+   * so it costs no write when there is nothing to clean up.
+   */
+  public void sendIfApplicable(TxnRequest cleanup) {
+    send(
+        new TxnRequest(cleanup.compares(), List.of(), List.of()),
+        TxnOptions::serializable,
+        (seen, failure) -> {
+          if (seen != null && seen.succeeded()) {
+            send(cleanup, (done, ignored) -> {});
+          }
+        });
   }
 
   /**

@@ -10,6 +10,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.WithReserve;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,8 @@ public final class SessionHome implements AutoCloseable {
   }
 
   private void grantShared(CompletableFuture<SessionLease> promise) {
-    AsyncLeases leases = store.async().leases();
+    // Queue consumers need a session to drain a full store.
+    AsyncLeases leases = WithReserve.of(store).async().leases();
     long sentNanos = context.ticker().nanos();
     Duration longest = context.limits().leaseTtlMax();
     Duration usual = SessionOptions.DEFAULT.ttl();
@@ -132,7 +134,7 @@ public final class SessionHome implements AutoCloseable {
   public BoundSession open(ReplicatedStore part, SessionOptions options) {
     long sentNanos = context.ticker().nanos();
     try {
-      Lease granted = grants.grant(part.leases(), options.ttl()).join();
+      Lease granted = grants.grant(WithReserve.of(part).leases(), options.ttl()).join();
       return new BoundSession(keep(part.async().leases(), granted, sentNanos), part, this);
     } catch (CompletionException e) {
       throw notOpened(e);

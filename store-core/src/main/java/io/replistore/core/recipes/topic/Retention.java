@@ -11,16 +11,15 @@ import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.topic.TopicOptions;
+import io.replistore.core.recipes.request.WithReserve;
+import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.time.Nanos;
+import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -57,12 +56,12 @@ final class Retention {
   private final TopicOptions options;
   private final int stepMax;
   private final Ticker ticker;
+  private final RevisionAges ages;
 
   /** Held during a check. Other publishers do not wait for it, but skip the check. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  // Guarded by lock, down to "removedByAge".
-  private final Optional<AgeNotes> ages;
+  // Guarded by lock, down to "nextByAgeNanos".
 
   private int unseen;
 
@@ -73,16 +72,17 @@ final class Retention {
   private boolean looksAtFirst;
 
   private Revision removedByAge = Revision.ZERO;
+  private long nextByAgeNanos;
 
-  Retention(
-      ReplicatedStore store, TopicKeys keys, TopicOptions options, int txnOpsMax, Ticker ticker) {
+  Retention(ReplicatedStore store, TopicKeys keys, TopicOptions options, RecipeContext context) {
     this.store = store;
     this.keys = keys;
     this.options = options;
-    this.ticker = ticker;
-    this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, txnOpsMax - 1));
-    this.ages = options.keepFor().map(AgeNotes::new);
+    this.ticker = context.ticker();
+    this.ages = context.ages();
+    this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, context.limits().txnOpsMax() - 1));
     this.looksAtFirst = ThreadLocalRandom.current().nextInt(lookEvery()) == 0;
+    this.nextByAgeNanos = ticker.nanos();
   }
 
   /** How many messages may be published together, so that they can be removed together. */
@@ -100,21 +100,34 @@ final class Retention {
 
   /** Messages were published in {@code revision}: removes old ones, if it is time. */
   void onPublished(int messages, Revision revision) {
+    ages.record(revision.value());
+    check(messages);
+  }
+
+  /** A publish was rejected. Expired messages may be what fills the store, so they still go. */
+  void onStoreFull() {
+    check(0);
+  }
+
+  private void check(int messages) {
     if (!lock.tryLock()) {
       return;
     }
     try {
-      long nanos = ticker.nanos();
       unseen += messages;
-      Revision outdated = ages.map(a -> a.outdated(nanos)).orElse(Revision.ZERO);
-      ages.ifPresent(a -> a.note(nanos, revision));
-      boolean isDue = unseen >= lookEvery();
+      long nanos = ticker.nanos();
+      Revision outdated = Revision.of(options.keepFor().map(ages::newestOlderThan).orElse(0L));
+      boolean isDue =
+          unseen >= lookEvery() || (outdated.isAfter(removedByAge) && nanos - nextByAgeNanos >= 0);
       boolean isFirst = looksAtFirst;
       looksAtFirst = false;
-      if (isDue || isFirst || outdated.isAfter(removedByAge)) {
+      if (isDue || isFirst) {
         unseen = isFirst ? unseen : 0;
-        removedByAge = outdated;
-        trim(outdated);
+        if (trim(outdated)) {
+          removedByAge = outdated;
+          nextByAgeNanos =
+              nanos + options.keepFor().map(Nanos::of).orElse(0L) / RevisionAges.RESOLUTION;
+        }
       }
     } catch (StoreException e) {
       log.debug("old messages are removed later", e); // the next one who publishes tries again
@@ -123,20 +136,23 @@ final class Retention {
     }
   }
 
-  private void trim(Revision outdated) {
+  /** Returns false if messages that are too old may be left for the next check. */
+  private boolean trim(Revision outdated) {
     // The mark is read before the messages. If others remove some meanwhile, it changes, and the
     // condition of the transaction fails.
     GetResult trimmed = store.kv().get(keys.trimmed(), o -> o.serializable());
     Revision mark = trimmed.find().map(KeyValue::modRevision).orElse(Revision.ZERO);
     List<KeyValue> left = doomed(outdated);
+    boolean isLast = left.isEmpty() || left.size() + stepMax <= doomedMax();
     for (int end = whole(left, stepMax); end > 0; end = whole(left, stepMax)) {
       TxnResult result = remove(left.subList(0, end), mark);
       if (!result.succeeded()) {
-        return;
+        return false;
       }
       mark = result.revision();
       left = left.subList(end, left.size());
     }
+    return isLast;
   }
 
   private TxnResult remove(List<KeyValue> messages, Revision mark) {
@@ -144,16 +160,20 @@ final class Retention {
     messages.forEach(message -> ops.add(Op.delete(message.key())));
     Revision last = messages.get(messages.size() - 1).createRevision();
     ops.add(Op.put(keys.trimmed(), encode(last)));
-    return store
+    return WithReserve.of(store)
         .txn()
         .when(Compare.modRevision(keys.trimmed()).isEqualTo(mark))
         .then(ops.toArray(Op[]::new))
         .commit();
   }
 
+  private int doomedMax() {
+    return Math.max(STEPS_MAX * stepMax, 2 * lookEvery());
+  }
+
   /** The oldest messages that have to be removed, as far as one check may. */
   private List<KeyValue> doomed(Revision outdated) {
-    int doomedMax = Math.max(STEPS_MAX * stepMax, 2 * lookEvery());
+    int doomedMax = doomedMax();
     // The newest of them comes first, and goes when an older one is found. One more than may be
     // removed tells whether the last revision is complete.
     Queue<KeyValue> oldest = new PriorityQueue<>(BY_AGE.reversed());
@@ -191,40 +211,5 @@ final class Retention {
 
   private static Bytes encode(Revision revision) {
     return Codec.int64().encode(revision.value());
-  }
-
-  /**
-   * Remembers which revision the store had at which time, by the clock of this process. From this
-   * follows the minimum age of messages. Not thread-safe.
-   */
-  static final class AgeNotes {
-    /** How many notes there are in the time to keep. */
-    private static final int NOTES_PER_TIME = 16;
-
-    private final long keepNanos;
-    private final Deque<Note> notes = new ArrayDeque<>();
-    private Revision outdated = Revision.ZERO;
-
-    private record Note(long nanos, Revision revision) {}
-
-    AgeNotes(Duration keepFor) {
-      this.keepNanos = Nanos.of(keepFor);
-    }
-
-    /** Notes that the store has {@code revision} at the time {@code nanos}. */
-    void note(long nanos, Revision revision) {
-      Note last = notes.peekLast();
-      if (last == null || nanos - last.nanos() >= keepNanos / NOTES_PER_TIME) {
-        notes.addLast(new Note(nanos, revision));
-      }
-    }
-
-    /** The newest revision that is too old to be kept at the time {@code nanos}. */
-    Revision outdated(long nanos) {
-      while (!notes.isEmpty() && nanos - notes.peekFirst().nanos() >= keepNanos) {
-        outdated = notes.removeFirst().revision();
-      }
-      return outdated;
-    }
   }
 }

@@ -6,6 +6,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicListener;
@@ -50,8 +51,7 @@ public final class StoreTopic<T> implements Topic<T> {
     this.keys = new TopicKeys(RecipeKeys.of("topic", name).directory());
     this.codec = Objects.requireNonNull(codec, "codec");
     this.context = context;
-    this.retention =
-        new Retention(store, keys, options, context.limits().txnOpsMax(), context.ticker());
+    this.retention = new Retention(store, keys, options, context);
   }
 
   @Override
@@ -75,9 +75,18 @@ public final class StoreTopic<T> implements Topic<T> {
     for (int i = 0; i < values.size(); i++) {
       puts.add(Op.put(keys.message(publisher, first + i), values.get(i)));
     }
-    Revision revision = store.txn().then(puts.toArray(Op[]::new)).commit().revision();
+    Revision revision = commit(puts);
     retention.onPublished(values.size(), revision);
     return revision;
+  }
+
+  private Revision commit(List<Op> puts) {
+    try {
+      return store.txn().then(puts.toArray(Op[]::new)).commit().revision();
+    } catch (NoSpaceException e) {
+      retention.onStoreFull();
+      throw e;
+    }
   }
 
   @Override

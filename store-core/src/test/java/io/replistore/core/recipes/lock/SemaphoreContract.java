@@ -126,7 +126,7 @@ public abstract class SemaphoreContract extends RecipeContract {
 
   @Test
   void permits_othersSayAnotherNumber_isRefused() {
-    semaphore().acquire(LONG).close();
+    HeldPermits held = semaphore().acquire(LONG);
 
     assertThatThrownBy(() -> recipes().semaphore("s", 4).acquire(LONG))
         .isInstanceOfSatisfying(
@@ -135,9 +135,25 @@ public abstract class SemaphoreContract extends RecipeContract {
               assertThat(e.requested()).isEqualTo("4");
               assertThat(e.stored()).isEqualTo("3");
             });
-    assertThatThrownBy(() -> recipes().semaphore("s", 2).tryAcquire())
-        .isInstanceOf(PermitsMismatchException.class);
+    for (int other : new int[] {1, 2, 30}) {
+      assertThatThrownBy(() -> recipes().semaphore("s", other).tryAcquire())
+          .isInstanceOf(PermitsMismatchException.class);
+      assertThatThrownBy(() -> recipes().semaphore("s", other).acquire(LONG))
+          .isInstanceOf(PermitsMismatchException.class);
+    }
+    held.close();
     assertThat(queue(HOLDERS)).isEmpty();
+  }
+
+  @Test
+  void keysOfAnOlderRelease_areRespected() {
+    store().kv().put("/coordination/semaphore/s/permits", "3");
+    store().kv().put("/coordination/semaphore/s/holders/32695410dcc0ca06-1", "2");
+
+    assertThatThrownBy(() -> recipes().semaphore("s", 4).acquire(LONG))
+        .isInstanceOf(PermitsMismatchException.class);
+    assertThat(semaphore().tryAcquire(2)).isEmpty();
+    semaphore().acquire(LONG).close();
   }
 
   @Test
@@ -145,7 +161,6 @@ public abstract class SemaphoreContract extends RecipeContract {
     FencedSemaphore old = semaphore();
     old.acquire(LONG).close();
 
-    store().kv().delete("/coordination/semaphore/s/permits");
     HeldPermits held = recipes().semaphore("s", 2).acquire(LONG);
 
     assertThatThrownBy(() -> old.acquire(LONG)).isInstanceOf(PermitsMismatchException.class);

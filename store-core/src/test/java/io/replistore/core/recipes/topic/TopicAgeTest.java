@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.topic.Topic;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.topic.Retention.AgeNotes;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
@@ -54,12 +52,12 @@ class TopicAgeTest {
   }
 
   @Test
-  void messages_ofAnotherPublisher_areRemovedWhenTheyAreOldForThisOne() {
+  void messages_ofAnotherPublisher_areRemovedByTheirOwnAge() {
     Topic<String> other = store.coordination().topic("t", Codec.utf8());
     other.publish("a");
     ticker.advance(KEPT);
-    topic.publish("b"); // begins to count here
-    assertThat(kept()).containsExactlyInAnyOrder("a", "b");
+    topic.publish("b");
+    assertThat(kept()).containsExactly("b");
     ticker.advance(KEPT);
     topic.publish("c");
 
@@ -84,19 +82,5 @@ class TopicAgeTest {
       expected =
           (int) kept.stream().filter(sent -> then - Long.parseLong(sent) < KEPT.toNanos()).count();
     }
-  }
-
-  @Test
-  void notes_areFewAndNeverEarly() {
-    AgeNotes notes = new AgeNotes(Duration.ofNanos(160));
-    notes.note(0, Revision.of(2));
-    notes.note(5, Revision.of(3)); // too soon for a note of its own
-    notes.note(10, Revision.of(4));
-
-    assertThat(notes.outdated(159)).isEqualTo(Revision.ZERO);
-    assertThat(notes.outdated(160)).isEqualTo(Revision.of(2));
-    assertThat(notes.outdated(169)).isEqualTo(Revision.of(2));
-    assertThat(notes.outdated(170)).isEqualTo(Revision.of(4));
-    assertThat(notes.outdated(1_000)).isEqualTo(Revision.of(4));
   }
 }
