@@ -185,6 +185,6 @@ class BackupArchiveTest {
         target.list().stream().filter(name -> name.endsWith(".changes")).findFirst().orElseThrow();
 
     assertThatThrownBy(() -> Backup.open("it", () -> target.read(changes)))
-        .hasMessageContaining("only holds the changes");
+        .hasMessageContaining("is an incremental backup");
   }
 }

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures what a transaction will have to hold for its answer, before it changes anything: the
- * entries that it reads or deletes and has to tell of, and the values that its puts keep. Each
- * member does so, whether it builds the answer or not.
+ * Measures the memory that a transaction needs for its response before it changes anything: the
+ * entries that it reads or deletes and must return, and the values that its puts keep. Every member
+ * does this, whether or not it builds the response.
  *
- * <p>Where the transaction reads what it changed before, what it put counts in place of what was
- * there, whether a filter or a limit lets it through or not; what it deleted does not count, nor
- * use up a limit, behind which a larger entry may stand. So the sum is never too small.
+ * <p>When the transaction reads its own writes, a put counts in place of the stored entry, even if
+ * a filter or limit would exclude it. A deleted key does not count and does not use up the limit,
+ * since a larger entry may follow it. The sum is therefore never too small.
  */
 final class AnswerSizer {
   private final MvccWriter writer;
@@ -37,15 +37,13 @@ final class AnswerSizer {
   }
 
   /**
-   * Checks that the answer to {@code ops}, in the order in which they are carried out, has at most
-   * {@code bytesMax}.
+   * Checks that the response to {@code ops}, given in execution order, is at most {@code bytesMax}.
    *
-   * @throws io.replistore.api.error.AnswerTooLargeException if it has more
+   * @throws io.replistore.api.error.AnswerTooLargeException if it is larger
    */
   static void check(MvccWriter writer, List<Op> ops, long bytesMax) {
     if (isAtMostOneEntry(ops)) {
-      // Always allowed, and what most transactions are: a few conditions, a few puts, perhaps a
-      // get.
+      // Always allowed, and the common case: a few compares, a few puts, perhaps a get.
       return;
     }
     AnswerSizer sizer = new AnswerSizer(writer, bytesMax);
@@ -65,7 +63,7 @@ final class AnswerSizer {
     return true;
   }
 
-  /** Whether the answer to {@code op} may hold an entry, or a value is read on the way. */
+  /** Whether the response to {@code op} may contain an entry, or executing it reads a value. */
   private static boolean tells(Op op) {
     if (op instanceof Op.Put put) {
       return put.options().previous() || put.value() == null;

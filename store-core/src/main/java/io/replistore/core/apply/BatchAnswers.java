@@ -10,20 +10,20 @@ import io.replistore.core.command.Outcome;
 import java.util.List;
 
 /**
- * Limits what the answers of one batch take. Many changes that also read much would otherwise fill
- * the heap of the member that answers them, and then of the next one that is asked. Whether an
- * answer is told has no part in the replicated state.
+ * Limits the total size of the responses in one batch. Many writes that also read a lot would
+ * otherwise exhaust the heap of the responding member, and then of the next member that is tried.
+ * Dropping a response does not affect the replicated state.
  */
 final class BatchAnswers {
   private final long bytesMax;
   private long bytes;
 
-  /** At most {@code bytesMax}; the only answer always fits. */
+  /** The first response always fits, even if it exceeds {@code bytesMax}. */
   BatchAnswers(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** The same outcome, or without its answer if that does not fit. */
+  /** Returns {@code outcome}, without its response if that does not fit. */
   Outcome fit(Outcome outcome) {
     if (!(outcome instanceof Outcome.Done done)) {
       return outcome;

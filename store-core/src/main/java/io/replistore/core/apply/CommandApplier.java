@@ -54,7 +54,7 @@ final class CommandApplier {
         | NoSpaceException
         | MembershipChangeInProgressException
         | QuorumAtRiskException e) {
-      // Every check comes before the first change, so there is nothing to take back.
+      // All checks precede the first change, so there is nothing to roll back.
       return new Outcome.Refused(e);
     }
   }

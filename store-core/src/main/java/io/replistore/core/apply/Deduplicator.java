@@ -11,28 +11,27 @@ import io.replistore.core.mvcc.ReadView;
 import java.util.function.Supplier;
 
 /**
- * Carries out a command once, however many copies of it are in the log. A proposer that has lost
- * sight of a command proposes it again; the first copy may then come into the log before the other
- * one, behind it, or never.
+ * Applies a command at most once, however many copies of it are in the log. A proposer that does
+ * not know whether its command committed proposes it again; the original may then enter the log
+ * before the retry, after it, or never.
  *
- * <p><b>Invariant.</b> <i>Of all copies of a command, at most the first in the log is carried out;
- * the others change nothing, and have its outcome or {@link Outcome.Forgotten}.</i>
+ * <p><b>Invariant.</b> <i>Of all copies of a command, at most the first in the log is applied. The
+ * others change nothing and have its outcome or {@link Outcome.Forgotten}.</i>
  *
- * <p>Every copy lies behind {@link Origin#afterIndex()}: that entry was committed before the first
- * copy was proposed, and no entry that is appended later can take a committed place. What is
- * remembered are the newest outcomes, without a gap: all of those behind {@link
- * OutcomeTable#forgottenIndex()}. So when a copy comes whose command is not remembered, there are
- * two cases:
+ * <p>Every copy comes after {@link Origin#afterIndex()}: that entry was committed before the first
+ * copy was proposed, and a later entry cannot take a committed index. The remembered outcomes are
+ * the newest ones, without gaps: all those after {@link OutcomeTable#forgottenIndex()}. So there
+ * are two cases for a copy whose command is not remembered:
  *
  * <ul>
- *   <li>Everything behind {@code afterIndex} is remembered. Then no copy has come before, and this
- *       one is carried out and remembered.
- *   <li>Some of it is forgotten. Then a copy may have come before, and this one is not carried out.
- *       The same will be true of all copies that are still to come: what is forgotten only grows.
+ *   <li>Every outcome after {@code afterIndex} is remembered. Then there was no earlier copy, and
+ *       this one is applied and remembered.
+ *   <li>Some were evicted. Then there may have been an earlier copy, and this one is skipped. So
+ *       are all later copies, because {@code forgottenIndex} only grows.
  * </ul>
  *
- * <p>Both depend on nothing but the log, so all members decide alike. No session has to be opened,
- * kept or ended, and none can be mistaken for a new one.
+ * <p>The decision depends only on the log, so all members agree. Sessions need not be opened, kept
+ * alive or closed, and an old one cannot be mistaken for a new one.
  */
 final class Deduplicator {
   private final OutcomeTable table;
@@ -45,27 +44,27 @@ final class Deduplicator {
     }
   }
 
-  /** Takes in what {@code view} remembers, in place of all before. */
+  /** Replaces the remembered outcomes with those in {@code view}. */
   void reload(ReadView view) {
     table.reload(view);
   }
 
-  /** Writes what is new into {@code writer}, which is about to be committed. */
+  /** Writes new outcomes to {@code writer}, which is about to be committed. */
   void writeTo(MvccWriter writer) {
     table.writeTo(writer);
   }
 
-  /** Whether an outcome will be told again, for which all before must be committed. */
+  /** Whether a response will be rebuilt, which requires all earlier changes to be committed. */
   boolean willRetell(LogEntry entry) {
     Origin origin = entry.origin();
     return origin != null && entry.awaited() && table.get(id(origin)) != null;
   }
 
   /**
-   * Carries {@code entry} out, unless a copy of it was before, or may have been.
+   * Applies {@code entry}, unless an earlier copy was or may have been applied.
    *
-   * @param writer what it changes
-   * @param carryOut changes it, or refuses to
+   * @param writer the writer that the command changes
+   * @param carryOut applies or rejects the command
    */
   Outcome apply(LogEntry entry, MvccWriter writer, Supplier<Outcome> carryOut) {
     Origin origin = entry.origin();
@@ -86,7 +85,7 @@ final class Deduplicator {
   }
 
   private boolean mayBeForgotten(Origin origin, LogEntry entry) {
-    // A copy cannot lie before what it was proposed after; no proposer of ours says so.
+    // A copy cannot be at or before its afterIndex; our proposers never send that.
     return table.forgottenIndex() > origin.afterIndex() || origin.afterIndex() >= entry.index();
   }
 

@@ -21,10 +21,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells again what came of a command of which another copy has come. Answers are not kept: the
- * command is at hand, and so are the versions of the past, unless they were compacted since. Where
- * an answer tells of keys, the command is carried out once more on the state before it, and that is
- * thrown away. Applying thread only; everything before is committed.
+ * Rebuilds the response for a duplicate command. Responses are not stored, because the command is
+ * available and so is the history, unless it was compacted. If the response contains keys, the
+ * command is replayed on the state that preceded it and its changes are discarded. Apply thread
+ * only; all earlier changes must be committed.
  */
 final class DuplicateAnswers {
   private final MemberId self;
@@ -35,7 +35,7 @@ final class DuplicateAnswers {
     this.store = store;
   }
 
-  /** The outcome of {@code copy}, of which an earlier copy had the outcome {@code then}. */
+  /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
   Outcome tell(LogEntry copy, RememberedOutcome then) {
     Header header = header(then.revision(), then);
     if (then.kind() == Kind.KEY_NOT_FOUND && copy.awaited()) {
@@ -57,7 +57,7 @@ final class DuplicateAnswers {
     return new Header(self, Revision.of(revision), new Term(then.term()));
   }
 
-  /** The result of what tells of no key; null for other commands. */
+  /** The result of a command whose response contains no keys; null for other commands. */
   private static @Nullable Result knownResult(Command command, Header header) {
     if (command instanceof Command.Put put && !put.op().options().previous()) {
       return new PutResult(header, null);
@@ -74,11 +74,11 @@ final class DuplicateAnswers {
     return null;
   }
 
-  /** Carries {@code command} out on the state before it; {@code otherwise} if that is gone. */
+  /** Replays {@code command} on the preceding state; {@code otherwise} if that is compacted. */
   private Outcome rehearse(Command command, RememberedOutcome then, Outcome otherwise) {
     long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
     try (Rehearsal past = store.rehearse(before)) {
-      // The leases of that time are not known, nor do they matter: that check was passed.
+      // The leases at that time are unknown but irrelevant: the original passed that check.
       RequestApplier requests =
           new RequestApplier(past, lease -> true, revision -> header(revision, then), true);
       return new Outcome.Done(carryOut(command, requests));
@@ -99,6 +99,6 @@ final class DuplicateAnswers {
     if (command instanceof Command.Txn txn) {
       return requests.txn(txn.request(), txn.answerBytesMax());
     }
-    throw new IllegalStateException("no copies are made of " + command);
+    throw new IllegalStateException("unexpected duplicate of " + command);
   }
 }

@@ -22,16 +22,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the table of leases, and tells of it once that is committed. Applying thread only. */
+/** Updates the lease table and notifies the listener after the commit. Apply thread only. */
 final class LeaseApplier {
   private final MvccStore store;
   private final LeaseTable leases;
   private final LeaseListener listener;
 
-  /** What leases heard in the batch in hand; told after the commit. */
+  /** The notifications of the current batch, delivered after the commit. */
   private final List<Runnable> news = new ArrayList<>();
 
-  /** Those of them that tell of a grant. */
+  /** The notifications in {@link #news} that report a grant. */
   private final Map<LeaseId, Runnable> grants = new TreeMap<>();
 
   LeaseApplier(MvccStore store, LeaseTable leases, LeaseListener listener) {
@@ -44,7 +44,7 @@ final class LeaseApplier {
     return leases;
   }
 
-  /** Tells what was committed. */
+  /** Notifies the listener of the committed changes. */
   void publish() {
     news.forEach(Runnable::run);
     news.clear();
@@ -110,8 +110,8 @@ final class LeaseApplier {
     if (untold == null) {
       news.add(() -> listener.onEnded(id));
     } else {
-      // The same log entry may grant the id again, and then nothing tells the two leases apart. So
-      // nobody must hear of the one that is gone, and propose its end.
+      // The same log entry may grant the ID again, and the two leases would be indistinguishable.
+      // So the listener must not learn of the ended one, or it would propose its expiry.
       news.remove(untold);
     }
   }
@@ -137,7 +137,7 @@ final class LeaseApplier {
     }
   }
 
-  /** What the table says of {@code lease}; null if it has ended, whoever has its id now. */
+  /** The entry of {@code lease}; null if it has ended, even if its ID was granted again. */
   private LeaseCodec.@Nullable Entry find(GrantedLease lease) {
     LeaseCodec.Entry entry = leases.get(lease.id());
     return entry != null && entry.grantedIndex() == lease.grantedIndex() ? entry : null;

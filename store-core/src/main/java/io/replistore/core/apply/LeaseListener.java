@@ -4,11 +4,11 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command.GrantedLease;
 
 /**
- * Hears of changes of leases once they are committed. If a lease is granted and ends before that,
- * neither is told. Called by the applying thread only; must be quick and never block.
+ * Notified of lease changes once they are committed. A lease that is granted and ends before that
+ * is not reported at all. Called only on the apply thread; must return quickly and never block.
  */
 public interface LeaseListener {
-  /** Does not listen. */
+  /** A no-op listener. */
   LeaseListener NONE =
       new LeaseListener() {
         @Override
@@ -27,6 +27,6 @@ public interface LeaseListener {
   /** A lease was revoked, or has expired. */
   void onEnded(LeaseId id);
 
-  /** It was written down how much time a lease has left; zero for its full time. */
+  /** The remaining TTL of a lease was checkpointed; zero means the full TTL. */
   void onCheckpointed(LeaseId id, long remainingMillis);
 }

@@ -5,15 +5,15 @@ import io.replistore.core.command.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command with its place in the log.
+ * A command with its position in the log.
  *
- * @param index its place; increasing, and the same for several commands that are one entry, each of
- *     which has an origin
+ * @param index the log index. It increases, except that the commands of one entry share it; each of
+ *     those has an origin
  * @param term the term in which it was proposed
- * @param command what to do
- * @param origin whose it is; null if it is proposed once at most
- * @param awaited whether somebody waits for the answer on this member; if not, none is built. It
- *     makes no difference to the state, nor to whether the command is refused
+ * @param command the command
+ * @param origin its identity for deduplication; null if it is proposed at most once
+ * @param awaited whether a caller on this member waits for the response; if not, none is built.
+ *     This affects neither the state nor whether the command is rejected
  */
 public record LogEntry(
     long index, long term, Command command, @Nullable Origin origin, boolean awaited) {

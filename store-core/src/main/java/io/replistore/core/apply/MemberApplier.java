@@ -7,11 +7,11 @@ import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.ReadView;
 
-/** Changes the table of members, and tells of it once that is committed. Applying thread only. */
+/** Updates the member table and publishes it after the commit. Apply thread only. */
 final class MemberApplier {
   private final MemberBook book;
 
-  /** With the changes of the batch in hand. */
+  /** Includes the changes of the current batch. */
   private MemberTable table;
 
   private boolean isWritten = true;
@@ -27,7 +27,7 @@ final class MemberApplier {
     return book;
   }
 
-  /** Takes in what {@code view} holds, in place of all before. */
+  /** Replaces the table with the one in {@code view}. */
   void reload(ReadView view) {
     table = view.members();
     book.publish(table);
@@ -46,7 +46,7 @@ final class MemberApplier {
     table = changed;
   }
 
-  /** Writes what is new into {@code writer}, which is about to be committed. */
+  /** Writes the table, if changed, to {@code writer}, which is about to be committed. */
   void writeTo(MvccWriter writer) {
     if (!isWritten) {
       writer.putMembers(table);
@@ -54,7 +54,7 @@ final class MemberApplier {
     }
   }
 
-  /** Tells what was committed. */
+  /** Publishes the committed table. */
   void publish() {
     book.publish(table);
   }

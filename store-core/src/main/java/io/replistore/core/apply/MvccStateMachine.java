@@ -31,9 +31,9 @@ public final class MvccStateMachine implements StateMachine {
   private volatile long appliedTerm;
 
   /**
-   * A state machine that goes on where {@code store} stands.
+   * A state machine that resumes from the current state of {@code store}.
    *
-   * @param answerBytesMax what the answers of a batch may have together
+   * @param answerBytesMax the size limit for all responses of a batch
    */
   public MvccStateMachine(
       MemberId self,
@@ -45,7 +45,7 @@ public final class MvccStateMachine implements StateMachine {
     this(self, store, leases, compactor, leaseListener, answerBytesMax, OutcomeTable.OUTCOMES_MAX);
   }
 
-  /** One that remembers {@code outcomesMax} outcomes, for tests. */
+  /** For tests: remembers {@code outcomesMax} outcomes. */
   MvccStateMachine(
       MemberId self,
       MvccStore store,
@@ -69,7 +69,7 @@ public final class MvccStateMachine implements StateMachine {
     appliedTerm = meta.appliedTerm();
   }
 
-  /** Who belongs to the cluster. */
+  /** The cluster's members. */
   public MemberBook members() {
     return members.book();
   }
@@ -106,7 +106,8 @@ public final class MvccStateMachine implements StateMachine {
         outcomes.add(answers.fit(deduplicator.apply(entry, writer, applier::apply)));
         writer.endRequest();
         if (i + 1 == entries.size() || entries.get(i + 1).index() > entry.index()) {
-          // A commit within an entry leaves it unapplied: all of its commands may come again.
+          // After a commit in mid-entry the entry counts as unapplied, so all its commands may be
+          // replayed.
           skip(entry.index(), entry.term());
         }
       }
@@ -120,7 +121,7 @@ public final class MvccStateMachine implements StateMachine {
     return outcomes;
   }
 
-  /** Commits what there is to commit; whether there was anything. */
+  /** Commits the pending changes and returns whether there were any. */
   private boolean commitChanges(MvccWriter writer) {
     deduplicator.writeTo(writer);
     members.writeTo(writer);
@@ -136,8 +137,8 @@ public final class MvccStateMachine implements StateMachine {
   }
 
   /**
-   * Whether the entry looks at tables, or at the past, where the changes of {@code writer} are
-   * missing.
+   * Whether the entry reads tables or history that do not include the uncommitted changes of {@code
+   * writer}.
    */
   private boolean readsCommitted(LogEntry entry, MvccWriter writer) {
     Command command = entry.command();
@@ -166,7 +167,7 @@ public final class MvccStateMachine implements StateMachine {
 
   @Override
   public void saveSnapshot(Path directory) {
-    // Entries that changed nothing are not committed one by one; a snapshot states them all.
+    // Entries that changed nothing are not committed individually, but a snapshot must cover them.
     try (MvccWriter writer = store.newWriter()) {
       commit(writer);
     }

@@ -14,7 +14,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.RememberedOutcome;
 import io.replistore.core.codec.RememberedOutcome.Kind;
 
-/** Remembers refusals by a kind and two numbers, and makes them of these again. */
+/** Encodes a rejection as a kind and two numbers, and rebuilds the exception from them. */
 final class Refusals {
   private Refusals() {}
 
@@ -52,7 +52,7 @@ final class Refusals {
     return new RememberedOutcome(id, entry.index(), entry.term(), revision, kind, first, second);
   }
 
-  /** The reason of a refusal, which says the same as it did then. */
+  /** Rebuilds the exception of a rejection with its original details. */
   static StoreException reason(RememberedOutcome then) {
     long first = then.first();
     long second = then.second();
@@ -64,8 +64,8 @@ final class Refusals {
       case ANSWER_TOO_LARGE -> new AnswerTooLargeException(first, second);
       case NO_SPACE -> new NoSpaceException(first, second);
       case KEY_NOT_FOUND, REFUSED ->
-          new UnavailableException("it was refused, for a reason that cannot be told any more");
-      case CHANGED, UNCHANGED -> throw new IllegalStateException("it was not refused");
+          new UnavailableException("the write was rejected, but the reason is no longer known");
+      case CHANGED, UNCHANGED -> throw new IllegalStateException("the outcome is not a rejection");
     };
   }
 }

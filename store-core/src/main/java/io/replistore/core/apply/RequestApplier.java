@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the puts, deletes and transactions of one request. Where nobody awaits the answer,
- * nothing is read for it: the results have no entries, and are thrown away.
+ * Executes the puts, deletes and transactions of one request. If no caller awaits the response,
+ * nothing is read for it: the results have no entries and are discarded.
  */
 final class RequestApplier extends TxnRunner {
   private final MvccWriter writer;
@@ -45,7 +45,7 @@ final class RequestApplier extends TxnRunner {
     this.awaited = awaited;
   }
 
-  /** Carries out a transaction, or refuses it before it has changed anything. */
+  /** Executes a transaction, or rejects it before it changes anything. */
   Result txn(TxnRequest request, long answerBytesMax) {
     Path path = decide(request);
     List<Op> ops = path.ops();
@@ -76,7 +76,7 @@ final class RequestApplier extends TxnRunner {
     throw new IllegalStateException("unknown operation");
   }
 
-  /** Checks and carries out a put that is a request by itself. */
+  /** Validates and executes a put outside a transaction. */
   PutResult put(Op.Put put) {
     IndexEntry previous = writer.latest(put.key());
     checkPut(put, previous);
@@ -109,7 +109,7 @@ final class RequestApplier extends TxnRunner {
       return given;
     }
     if (previous == null) {
-      throw new IllegalStateException("checked before: the key exists");
+      throw new IllegalStateException("the key does not exist, although that was checked");
     }
     return writer.keyValue(new Found(put.key(), previous)).value();
   }
@@ -120,7 +120,7 @@ final class RequestApplier extends TxnRunner {
         : options.lease();
   }
 
-  /** Carries out a delete that is a request by itself, or refuses it. */
+  /** Executes or rejects a delete outside a transaction. */
   DeleteResult delete(Op.Delete delete, long answerBytesMax) {
     return delete(
         delete,

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The replicated state. Confined to the one thread that applies; it knows nothing of how commands
- * are ordered. The outcome is a function of the state and the entries alone.
+ * The replicated state machine. Confined to the apply thread, and independent of how commands are
+ * ordered. Outcomes are a function of the state and the entries only.
  */
 public interface StateMachine {
   /** The index of the last entry that is part of the state; stored together with the data. */
@@ -16,43 +16,44 @@ public interface StateMachine {
   long appliedTerm();
 
   /**
-   * Applies entries in order, in one commit of the storage, makes the result readable, and hands
-   * the changes to watchers, in this order. Entries at or below {@link #appliedIndex()} must not be
-   * given, nor a part of the commands of one.
+   * Applies entries in order in one storage commit, then makes the result readable, then passes the
+   * changes to watchers. The caller must not pass entries at or below {@link #appliedIndex()}, or
+   * only some of the commands of an entry.
    *
-   * @return one outcome for each command; that of a command which was carried out and that nobody
-   *     awaits is an {@link Outcome.Acknowledged}
-   * @throws io.replistore.api.error.CorruptionException if the storage is damaged or an invariant
-   *     is broken; the store must stop
+   * @return one outcome per command; an applied command that no caller awaits yields {@link
+   *     Outcome.Acknowledged}
+   * @throws io.replistore.api.error.CorruptionException if the storage is corrupt or an invariant
+   *     is violated; the store must stop
    */
   List<Outcome> apply(List<LogEntry> entries);
 
   /**
-   * Notes entries that carry no command, so that {@link #appliedIndex()} moves past them with the
+   * Records entries that carry no command, so that {@link #appliedIndex()} moves past them with the
    * next commit.
    */
   void skip(long index, long term);
 
-  /** Makes the applied state durable; returns when it is. */
+  /** Blocks until the applied state is durable. */
   void flush();
 
   /**
-   * Writes a complete, synced copy of the applied state into {@code directory}, which does not
-   * exist yet, or throws and leaves nothing there to be trusted.
+   * Writes a complete, fsynced copy of the applied state to {@code directory}, which must not
+   * exist. If this throws, the content of the directory is undefined.
    */
   void saveSnapshot(Path directory);
 
   /**
-   * Reads all of a copy that {@link #saveSnapshot} wrote, so that damage does not come to other
-   * members with it. On any thread, beside everything else.
+   * Verifies a copy written by {@link #saveSnapshot}, so that corruption does not spread to other
+   * members. May run on any thread, concurrently with all other methods.
    *
-   * @throws io.replistore.api.error.CorruptionException if it is damaged, and so is this state
+   * @throws io.replistore.api.error.CorruptionException if the copy, and therefore this state, is
+   *     corrupt
    */
   default void verifySnapshot(Path directory) {}
 
   /**
-   * Replaces all state by the copy in {@code directory}, taking what it needs by hard link or copy.
-   * Reads at older views fail or finish; watchers go on from the new history.
+   * Replaces all state with the copy in {@code directory}, hard-linking or copying its files. Reads
+   * on older views fail or finish; watchers resume from the new history.
    */
   void loadSnapshot(Path directory);
 }

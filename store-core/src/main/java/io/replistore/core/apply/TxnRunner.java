@@ -18,10 +18,10 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a transaction in three steps, as etcd does: all compares of the tree are judged
- * against the state before it; then everything on the path taken is checked against that same
- * state; then the operations run in order, each seeing the ones before. So a transaction is refused
- * before it has changed anything. This class runs transactions that only read.
+ * Executes a transaction in three steps, as etcd does: evaluate all compares, including nested
+ * ones, against the initial state; validate every operation on the chosen path against that same
+ * state; then run the operations in order, each seeing the earlier ones. A transaction is therefore
+ * rejected before it changes anything. This class runs read-only transactions.
  */
 public class TxnRunner {
   private final KeyReader reader;
@@ -29,10 +29,10 @@ public class TxnRunner {
   private final AnswerMeter meter;
 
   /**
-   * A runner of one transaction on the state of {@code reader}.
+   * A runner for one transaction on the state of {@code reader}.
    *
-   * @param headers makes a header of a revision
-   * @param meter refuses an answer that is too large
+   * @param headers creates the header for a revision
+   * @param meter rejects a response that is too large
    */
   public TxnRunner(KeyReader reader, LongFunction<Header> headers, AnswerMeter meter) {
     this.reader = reader;
@@ -40,9 +40,9 @@ public class TxnRunner {
     this.meter = meter;
   }
 
-  /** What the compares have decided: the operations to run, with the same for the nested ones. */
+  /** The branch chosen by the compares, including the branches of nested transactions. */
   record Path(boolean succeeded, List<Step> steps) {
-    /** The operations at all depths, in the order in which they are carried out. */
+    /** The operations at all depths, in execution order. */
     List<Op> ops() {
       List<Op> ops = new ArrayList<>();
       addTo(ops);
@@ -63,9 +63,10 @@ public class TxnRunner {
   record Step(Op op, @Nullable Path nested) {}
 
   /**
-   * Carries out {@code request}.
+   * Executes {@code request}.
    *
-   * @throws io.replistore.api.error.RequestException if it is refused; nothing has changed then
+   * @throws io.replistore.api.error.RequestException if it is rejected, in which case nothing
+   *     changed
    */
   public final TxnResult run(TxnRequest request) {
     Path path = decide(request);
@@ -109,18 +110,18 @@ public class TxnRunner {
     return new RangeResult(header(), page.keyValues(), page.more(), page.count());
   }
 
-  /** The header of an answer at this point of the transaction. */
+  /** The response header at this point of the transaction. */
   final Header header() {
     return headers.apply(reader.revision());
   }
 
   /** Checks a put or delete against the state before the transaction. */
   void checkChange(Op op) {
-    throw new IllegalStateException("a transaction that only reads has no " + op);
+    throw new IllegalStateException("a read-only transaction cannot contain " + op);
   }
 
-  /** Carries out a put or delete. */
+  /** Executes a put or delete. */
   OpResult change(Op op) {
-    throw new IllegalStateException("a transaction that only reads has no " + op);
+    throw new IllegalStateException("a read-only transaction cannot contain " + op);
   }
 }

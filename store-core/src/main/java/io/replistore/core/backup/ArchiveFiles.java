@@ -20,18 +20,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The files that a schedule has kept of one founding of a cluster.
+ * The scheduled backup files that share one cluster ID.
  *
- * @param files the newest first
- * @param unreadable those that may belong to them too; they only matter if they are needed
+ * @param files the readable files, newest first
+ * @param unreadable files that may have the same cluster ID; they cause an error only if needed
  */
 public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
   /**
-   * A file.
+   * A readable file.
    *
-   * @param time when it was begun
-   * @param heading what it says of itself
-   * @param source where it is
+   * @param time when writing started
+   * @param heading its header
+   * @param source its location
    */
   public record File(Instant time, Heading heading, BackupSource source) {
     private Revision revision() {
@@ -44,17 +44,18 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
   }
 
   /**
-   * A file that is damaged, or was deleted in the meantime.
+   * A file that is corrupt, or was deleted after it was listed.
    *
-   * @param time when it was begun
-   * @param failure what is wrong with it
+   * @param time when writing started
+   * @param failure why it cannot be read
    */
   public record Unreadable(Instant time, StoreException failure) {}
 
   /**
-   * Those of {@code cluster} in {@code target}, for each founding, the newest founding first.
+   * Reads the files of {@code cluster} in {@code target} and groups them by cluster ID, the most
+   * recent cluster first.
    *
-   * @throws StoreException if there are files, but none can be read
+   * @throws StoreException if files exist but none is readable
    */
   public static List<ArchiveFiles> read(BackupTarget target, String cluster) throws IOException {
     List<File> files = new ArrayList<>();
@@ -95,7 +96,7 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
     return files.stream().map(File::revision).max(Comparator.naturalOrder()).orElseThrow();
   }
 
-  /** Throws if there is a file that cannot be read behind {@code from}, up to {@code to}. */
+  /** Throws if an unreadable file was started after {@code from} and no later than {@code to}. */
   private void requireReadable(Instant from, Instant to) {
     for (Unreadable file : unreadable) {
       if (file.time().isAfter(from) && !file.time().isAfter(to)) {
@@ -105,9 +106,9 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
   }
 
   /**
-   * The revision of the last file that was begun until {@code time}.
+   * The revision of the last file started at or before {@code time}.
    *
-   * @throws StoreException if that file cannot be read
+   * @throws StoreException if that file is unreadable
    */
   public Optional<Revision> revisionAt(Instant time) {
     Optional<File> last = files.stream().filter(file -> !file.time().isAfter(time)).findFirst();
@@ -116,12 +117,11 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
   }
 
   /**
-   * The backup, and the changes that follow it, from which the store can be had as it was at {@code
-   * revision}.
+   * The full backup and the incremental backups needed to restore {@code revision}.
    *
-   * @throws FutureRevisionException if that is not in them yet
-   * @throws CompactedException if that is not in them, or not any more
-   * @throws StoreException if it would need a file that cannot be read
+   * @throws FutureRevisionException if the revision is newer than all files
+   * @throws CompactedException if the files do not contain the revision, or no longer do
+   * @throws StoreException if a required file is unreadable
    */
   public List<File> partsOf(Revision revision) {
     if (revision.isAfter(newestRead())) {
@@ -134,7 +134,7 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
         return parts;
       }
     }
-    requireReadable(Instant.MIN, Instant.MAX); // It may be in one of those.
+    requireReadable(Instant.MIN, Instant.MAX); // The revision may be in an unreadable file.
     Revision next =
         backups.stream()
             .map(backup -> backup.heading().header())
@@ -146,8 +146,8 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
   }
 
   /**
-   * The files that know the leases of {@code revision}: the last one up to there, and the first one
-   * from there on. Only a lease that began and ended between the two is in neither.
+   * The files that hold the leases of {@code revision}: the last at or before it and the first at
+   * or after it. Only a lease that was granted and ended between the two is in neither.
    */
   public List<File> around(Revision revision) {
     Comparator<File> order = Comparator.comparing(File::revision);
@@ -158,7 +158,10 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
     return Stream.of(before, after).flatMap(Optional::stream).distinct().toList();
   }
 
-  /** The parts if {@code backup} is the first one; empty if they do not reach {@code revision}. */
+  /**
+   * The chain of files that starts with {@code backup}; empty if it does not reach {@code
+   * revision}.
+   */
   private List<File> partsAfter(File backup, Revision revision) {
     BackupHeader header = backup.heading().header();
     if (header.isReadableAt(revision)) {

@@ -24,11 +24,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A backup and the changes that follow it, as one backup.
+ * Merges a full backup and the incremental backups that follow it into one full backup.
  *
- * @param leases in the order of their ids
- * @param parts the backup, and then the changes in their order
- * @param revision where it ends; what comes later in the parts is left out
+ * @param leases sorted by ID
+ * @param parts the full backup, then the incremental backups in order
+ * @param revision the last revision to include; later changes are dropped
  */
 public record Assembly(Collection<BackedUpLease> leases, List<BackupReader> parts, long revision)
     implements BackupContent {
@@ -37,9 +37,9 @@ public record Assembly(Collection<BackedUpLease> leases, List<BackupReader> part
           .thenComparing(Comparator.comparingLong((Head head) -> head.version().mod()).reversed());
 
   /**
-   * Writes what {@code files} hold up to {@code revision} to {@code out}, as one backup.
+   * Writes the content of {@code files} up to {@code revision} to {@code out} as one backup.
    *
-   * @param around those that know the leases of that revision
+   * @param around the files that hold the leases of that revision
    */
   public static BackupSummary write(
       List<File> files, List<File> around, Revision revision, OutputStream out) throws IOException {
@@ -81,7 +81,7 @@ public record Assembly(Collection<BackedUpLease> leases, List<BackupReader> part
     long mod = 0;
     for (Head head = heads.poll(); head != null; head = heads.poll()) {
       KeyVersion version = head.version();
-      // Two leaders may both have kept a change.
+      // Two leaders may have backed up the same change.
       boolean isAgain = version.mod() == mod && version.key().equals(key);
       if (version.mod() <= revision && !isAgain) {
         blocks.add(version);

@@ -16,20 +16,22 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Writes a file that replaces the one before it when it is complete, and not earlier. Until then it
- * has a name of its own, which ends with {@code .part}.
+ * Replaces a file atomically. The content is written to a temporary file ending in {@code .part},
+ * which is renamed once complete.
  */
 public final class BackupFile {
-  /** How the name of a file ends that is not complete. */
+  /** The suffix of an incomplete file. */
   public static final String UNFINISHED = ".part";
 
-  /** The names of unfinished files. Others may end like this too, such as downloads. */
+  /**
+   * Matches only our incomplete files. Other files, such as downloads, may have the same suffix.
+   */
   private static final String UNFINISHED_GLOB =
       "*.????????-????-????-????-????????????" + UNFINISHED;
 
   /**
-   * Whoever still writes a file has written something within this time. If it was paused for
-   * longer, it finds its file gone at the end, and fails.
+   * A file that was not modified for this long is considered abandoned. A writer that was paused
+   * for longer finds its file deleted when it finishes, and fails.
    */
   private static final Duration ABANDONED_AFTER = Duration.ofMinutes(15);
 
@@ -38,11 +40,11 @@ public final class BackupFile {
   /** Writes the content of a file. */
   @FunctionalInterface
   public interface Content<T> {
-    /** Writes it to {@code out}, which the caller closes. */
+    /** Writes the content to {@code out}, which the caller closes. */
     T writeTo(OutputStream out) throws IOException;
   }
 
-  /** Writes {@code content} into {@code file}, and returns when it is there for good. */
+  /** Writes {@code content} to {@code file} and returns once it is durable. */
   public static <T> T write(Path file, Content<T> content) throws IOException {
     return write(file, content, DurableFiles::syncDirectory);
   }
@@ -69,7 +71,9 @@ public final class BackupFile {
     }
   }
 
-  /** Some network shares refuse it, always: a backup there is as safe as it can be without. */
+  /**
+   * Some network shares always reject a directory fsync. Backups to them are written without it.
+   */
   private static boolean canSync(Path directory, DurableFiles.Sync sync) {
     try {
       sync.accept(directory);
@@ -79,9 +83,7 @@ public final class BackupFile {
     }
   }
 
-  /**
-   * Deletes the files in {@code directory} that a process has left unfinished when it was killed.
-   */
+  /** Deletes the incomplete files that killed processes left in {@code directory}. */
   public static void deleteAbandoned(Path directory) throws IOException {
     Instant limit = Instant.now().minus(ABANDONED_AFTER);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, UNFINISHED_GLOB)) {
@@ -97,7 +99,7 @@ public final class BackupFile {
     try {
       return Files.getLastModifiedTime(file).toInstant().isBefore(limit);
     } catch (NoSuchFileException e) {
-      return false; // Somebody else has finished it just now.
+      return false; // Another writer has just completed it.
     }
   }
 }

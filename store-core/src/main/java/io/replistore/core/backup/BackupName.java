@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a file that is written on a schedule, such as {@code
- * orders-20261221T131052.120Z.backup}, or the same with {@code .changes}.
+ * The name of a scheduled backup file, such as {@code orders-20261221T131052.120Z.backup}.
+ * Incremental backups end in {@code .changes}.
  *
- * @param cluster which cluster it is of
- * @param time when it was begun, to the millisecond
- * @param isWhole whether it is a whole backup; otherwise it holds changes
+ * @param cluster the cluster name
+ * @param time when writing started, with millisecond precision
+ * @param isWhole true for a full backup, false for an incremental one
  */
 public record BackupName(String cluster, Instant time, boolean isWhole) {
   private static final DateTimeFormatter TIME =

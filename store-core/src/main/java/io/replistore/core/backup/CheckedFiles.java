@@ -8,20 +8,20 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Writes to a target, and reads each file again: only then does it count. */
+/** Writes backups to a target and verifies each by reading it back. */
 public final class CheckedFiles {
   private CheckedFiles() {}
 
-  /** Makes a backup, or one of changes. */
+  /** Produces a full or incremental backup. */
   @FunctionalInterface
   public interface Maker {
-    /** Writes all of it to {@code out}, and says what it was. */
+    /** Writes the backup to {@code out} and returns its summary. */
     BackupSummary writeTo(OutputStream out) throws IOException;
   }
 
   /**
-   * Writes the file {@code name}, which is a new one. If that fails, or it cannot be read again, it
-   * is deleted: a target may have failed when the file was there already.
+   * Writes the new file {@code name}. If writing or verification fails, the file is deleted,
+   * because a target may report a failure after it has stored the file.
    */
   public static BackupSummary write(BackupTarget target, String name, Maker maker)
       throws IOException {
@@ -45,7 +45,8 @@ public final class CheckedFiles {
     try (BackupReader reader = BackupReader.openAny(source)) {
       BackupSummary read = reader.finish();
       if (!read.equals(written.get())) {
-        throw new IOException("the target has another backup than it was given: " + name);
+        throw new IOException(
+            "the backup read back from the target differs from the one written: " + name);
       }
       return read;
     }

@@ -6,14 +6,14 @@ import io.replistore.core.backup.format.KeysAt;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Walks two backups side by side, and finds the keys that are not the same. For one thread. */
+/** Iterates over two backups in step and finds the keys that differ. Not thread-safe. */
 public final class Differences implements AutoCloseable {
   private final KeysAt before;
   private final KeysAt after;
   private @Nullable KeyVersion old;
   private @Nullable KeyVersion changed;
 
-  /** Compares both from where they stand. It closes them. */
+  /** Compares both from their current positions, and takes over closing them. */
   public Differences(KeysAt before, KeysAt after) {
     this.before = before;
     this.after = after;
@@ -26,7 +26,7 @@ public final class Differences implements AutoCloseable {
     }
   }
 
-  /** The next key that is not the same; null after the last one. */
+  /** The next key that differs, or null at the end. */
   public @Nullable BackupDifference next() {
     while (old != null || changed != null) {
       KeyVersion one = old;
@@ -48,7 +48,7 @@ public final class Differences implements AutoCloseable {
     return null;
   }
 
-  /** Which of them comes first; one that is over comes last. */
+  /** Compares by key. Null marks the end of a backup and sorts last. */
   private static int compare(@Nullable KeyVersion one, @Nullable KeyVersion other) {
     if (one == null || other == null) {
       return one == null ? 1 : -1;
@@ -60,7 +60,7 @@ public final class Differences implements AutoCloseable {
       @Nullable KeyVersion old, @Nullable KeyVersion changed) {
     KeyVersion any = old == null ? changed : old;
     if (any == null) {
-      throw new IllegalStateException("there is no key");
+      throw new IllegalStateException("both versions are null");
     }
     return new BackupDifference(
         any.key(),

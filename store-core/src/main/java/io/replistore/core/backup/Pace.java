@@ -7,22 +7,20 @@ import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Writes no more bytes per second than allowed. Whatever the stream throws is an IOException. */
+/** Throttles a stream to a maximum byte rate, and wraps its unchecked exceptions in IOException. */
 public final class Pace extends FilterOutputStream {
-  /** Who was late may make up for so much, since no sleep ends on time. */
+  /** How much lost time a late writer may make up, because sleeps always overshoot. */
   private static final long CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final double nanosPerByte;
   private final LongSupplier clock;
   private final Sleep sleep;
 
-  /** When everything that was written may have been written. */
+  /** The time at which the rate limit covers all bytes written so far. */
   private long due;
 
-  /** Waits. */
   @FunctionalInterface
   interface Sleep {
-    /** Returns after {@code nanos}. */
     void accept(long nanos) throws InterruptedException;
   }
 
@@ -49,7 +47,7 @@ public final class Pace extends FilterOutputStream {
     try {
       out.write(bytes, offset, length);
     } catch (RuntimeException e) {
-      // Clients of object stores have exceptions of their own.
+      // Object store clients throw their own unchecked exceptions.
       throw new IOException(e);
     }
     keep(length);

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Finds the values of past versions. They are wanted in the order of the keys, but stored in that
- * of the revisions, so that each one could need a block of the disk to be read and unpacked. That
- * is much less work if many of them are fetched in one walk. For one thread.
+ * Fetches the values of old versions in batches. Callers need them in key order, but they are
+ * stored in revision order, so each lookup could read and decompress a disk block. Fetching many in
+ * one scan is much cheaper. Not thread-safe.
  */
 final class PastValues {
-  /** What may be fetched at once: 1/16 of the heap, from 2 to 32 MiB. */
+  /** The batch size: 1/16 of the heap, at least 2 MiB and at most 32 MiB. */
   static final long BYTES_MAX =
       Math.max(2L << 20, Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 16));
 
-  /** What a value takes besides its bytes, about. */
+  /** The approximate heap overhead per value. */
   static final int OVERHEAD_BYTES = 100;
 
   private final StorageSnapshot snapshot;
@@ -36,27 +36,27 @@ final class PastValues {
   private record Wanted(long mod, int sub, int place) {}
 
   /**
-   * Finds those in {@code snapshot}.
+   * Reads values from {@code snapshot}.
    *
-   * @param check throws if it must not be read any longer; called for every value
+   * @param check called for every value; throws to abort reading
    */
   PastValues(StorageSnapshot snapshot, Runnable check) {
     this.snapshot = snapshot;
     this.check = check;
   }
 
-  /** Notes that the value of a version will be asked for, which has {@code valueLength} bytes. */
+  /** Adds a version with a value of {@code valueLength} bytes to the next batch. */
   void want(long mod, int sub, int valueLength) {
     wanted.add(new Wanted(mod, sub, wanted.size()));
     bytes += valueLength + OVERHEAD_BYTES;
   }
 
-  /** Whether these are as many as should be fetched at once. */
+  /** Whether the batch has reached its size limit. */
   boolean isFull() {
     return bytes >= BYTES_MAX;
   }
 
-  /** Fetches what is wanted. */
+  /** Fetches the values of the batch. */
   void fetch() {
     Bytes[] values = new Bytes[wanted.size()];
     wanted.sort(Comparator.comparingLong(Wanted::mod).thenComparingInt(Wanted::sub));
@@ -80,7 +80,7 @@ final class PastValues {
     return RecordCodec.value(records.value());
   }
 
-  /** The next value, in the order in which they were wanted. */
+  /** The next value, in the order of the calls to {@link #want}. */
   Bytes next() {
     return found.remove();
   }

@@ -29,18 +29,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Loads a backup into an empty storage, as the first state of a new cluster. All that do this with
- * the same backup and the same arguments get the same state.
+ * Loads a backup into an empty storage as the initial state of a new cluster. The same backup and
+ * arguments produce the same state on every member.
  *
- * <p>If it throws, the storage is left half full, and must be thrown away. Its metadata, without
- * which it counts as empty, is written last.
+ * <p>If loading throws, the storage is partly filled and must be discarded. The metadata is written
+ * last; without it the storage counts as empty.
  *
- * @param options what comes back
- * @param limits what the store will allow
- * @param isHeld whether a key, which lives on a lease, is one by which a member holds something
+ * @param options what to restore
+ * @param limits the limits of the new store
+ * @param isHeld whether a leased key represents something that a member holds, such as a lock
  */
 public record Restoration(RestoreOptions options, StoreLimits limits, Predicate<Bytes> isHeld) {
-  /** So much is handed from the reading thread to the one that writes. */
+  /** The size of a chunk passed from the reader thread to the writer thread. */
   private static final long PART_BYTES = 128 << 10;
 
   private static void checkEmpty(OrderedStorage storage) {
@@ -57,13 +57,15 @@ public record Restoration(RestoreOptions options, StoreLimits limits, Predicate<
   }
 
   /**
-   * Loads the backup that {@code source} has, as the state after the log entry {@code index}.
+   * Loads the backup in {@code source} as the state after log entry {@code index}.
    *
-   * @return what is in it
-   * @throws io.replistore.api.error.InvalidBackupException if it cannot be used
-   * @throws io.replistore.api.error.LimitExceededException if the limits are too small for it
-   * @throws io.replistore.api.error.CompactedException if the wanted revision is not in it any more
-   * @throws io.replistore.api.error.FutureRevisionException if the wanted revision is not in it yet
+   * @return the summary of the backup
+   * @throws io.replistore.api.error.InvalidBackupException if the backup is unusable
+   * @throws io.replistore.api.error.LimitExceededException if it exceeds the limits
+   * @throws io.replistore.api.error.CompactedException if the requested revision is older than its
+   *     history
+   * @throws io.replistore.api.error.FutureRevisionException if the requested revision is newer than
+   *     the backup
    * @throws InvalidArgumentException if {@code storage} is not empty
    */
   public BackupSummary load(BackupSource source, OrderedStorage storage, long index, long term) {
@@ -96,7 +98,7 @@ public record Restoration(RestoreOptions options, StoreLimits limits, Predicate<
     loader.commit();
   }
 
-  /** Loads the keys. A thread of its own reads them, and does a part of the writing. */
+  /** Loads the keys. A separate thread reads them and does part of the writing. */
   private BackupSummary loadKeys(
       BackupSource source, BackupReader reader, Revision revision, StateLoader loader) {
     try (Handover<List<KeyVersion>, BackupSummary> handover =
@@ -114,7 +116,7 @@ public record Restoration(RestoreOptions options, StoreLimits limits, Predicate<
     }
   }
 
-  /** Reads what is left of a backup, and hands on the keys that come back. */
+  /** Reads the rest of the backup and passes the keys to restore to {@code sink}. */
   private BackupSummary readKeys(
       BackupSource source,
       BackupReader reader,
@@ -128,7 +130,7 @@ public record Restoration(RestoreOptions options, StoreLimits limits, Predicate<
     for (KeyVersion next = present.next(); next != null; next = present.next()) {
       if (next.key().compareTo(last) <= 0) {
         throw new InvalidBackupException(
-            source.name(), Problem.CHANGED, "its keys are not in their order");
+            source.name(), Problem.CHANGED, "its keys are out of order");
       }
       last = next.key();
       if (next.lease() == 0 || (isWanted(next) && loader.hasLease(next.lease()))) {

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Which backups a schedule keeps. */
+/** The retention policy of scheduled backups. */
 public final class Retention {
   private Retention() {}
 
   /**
-   * Those of {@code files}, the newest of which is first, that are not kept any longer. Changes are
-   * kept as long as they follow one of the newest backups.
+   * Selects the expired files from {@code files}, which is sorted newest first. Incremental backups
+   * are kept as long as they follow one of the newest {@code keepLast} full backups.
    */
   public static List<BackupName> toDelete(List<BackupName> files, BackupSchedule schedule) {
     List<BackupName> backups = files.stream().filter(BackupName::isWhole).toList();
@@ -49,7 +49,7 @@ public final class Retention {
     return date.toEpochDay();
   }
 
-  /** The number of its Monday. */
+  /** Identifies the week by the epoch day before its Monday. */
   private static long week(LocalDate date) {
     return date.toEpochDay() - date.get(ChronoField.DAY_OF_WEEK);
   }

@@ -11,16 +11,16 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 
 /**
- * Makes the data of one cluster the beginning of another, whose log begins anew.
+ * Turns the data of one cluster into the initial state of a new cluster with a fresh log.
  *
- * <p><b>Revisions never go back.</b> Nobody knows how far the old cluster came after the state that
- * is left of it. So the new one goes on at the next multiple of 2⁴⁴, which no cluster reaches by
- * writing. That revision is the compact revision too: whoever resumes from an earlier one hears
- * that it is compacted, and reads again.
+ * <p><b>Revisions never decrease.</b> It is unknown how far the old cluster advanced beyond the
+ * surviving state, so the new one continues at the next multiple of 2⁴⁴, which no cluster reaches
+ * by writing. That revision is also the compact revision: a client that resumes from an earlier one
+ * gets a compaction error and reads again.
  *
- * <p><b>Keys keep their revisions</b>, as after any compaction. So a revision and a key still stand
- * for one value, whichever of the clusters made it; the order in which keys were created stays; and
- * all that the new cluster makes is newer.
+ * <p><b>Keys keep their revisions</b>, as after any compaction. A key and a revision therefore
+ * still identify one value across both clusters, the creation order of keys is preserved, and every
+ * write in the new cluster is newer.
  */
 public final class RevisionJump {
   private static final int SHIFT = 44;
@@ -28,17 +28,17 @@ public final class RevisionJump {
 
   private RevisionJump() {}
 
-  /** The revision at which a store goes on after {@code last}. */
+  /** The revision at which a store continues after {@code last}. */
   public static long after(long last) {
     return Math.multiplyExact((last >>> SHIFT) + 1, 1L << SHIFT);
   }
 
   /**
-   * Has all that {@code storage} holds, which nobody has open, go on as the state after the log
-   * entry {@code index}. Leases get their full time. Who belongs to the cluster, and which commands
-   * were carried out, is forgotten.
+   * Converts the content of {@code storage}, which no store may have open, into the state after log
+   * entry {@code index}. Leases are reset to their full TTL. The member table and the remembered
+   * command outcomes are dropped.
    *
-   * @return the revision at which the store goes on
+   * @return the revision at which the store continues
    */
   public static long make(OrderedStorage storage, long index, long term) {
     byte[] stored = storage.get(Table.META, StoreMeta.key());
@@ -82,8 +82,8 @@ public final class RevisionJump {
   }
 
   /**
-   * A lease with its full time. The index tells it from later ones with its id, which are granted
-   * by later entries.
+   * Encodes a lease with its full TTL. The index distinguishes it from leases with the same ID that
+   * later entries grant.
    */
   static byte[] renewed(long ttlMillis, long index) {
     return LeaseCodec.encode(new LeaseCodec.Entry(ttlMillis, 0, index));

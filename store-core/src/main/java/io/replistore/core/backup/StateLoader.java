@@ -21,11 +21,11 @@ import io.replistore.core.storage.Table;
 import java.util.Arrays;
 
 /**
- * Writes leases and keys into an empty storage, as a store finds them when it is opened. For one
- * thread, but for {@link #hasLease} and {@link #addHistory}, which may be for another one.
+ * Writes leases and keys into an empty storage, in the layout that a store expects on open. Not
+ * thread-safe, except that a second thread may call {@link #hasLease} and {@link #addHistory}.
  */
 final class StateLoader implements AutoCloseable {
-  /** Up to 256 KiB, a batch of RocksDB is made without a native call for each entry. */
+  /** Up to 256 KiB, a RocksDB batch is built without a native call per entry. */
   private static final long BATCH_BYTES_MAX = 200 << 10;
 
   private final OrderedStorage storage;
@@ -44,12 +44,12 @@ final class StateLoader implements AutoCloseable {
   private StoreSize size = StoreSize.EMPTY;
 
   /**
-   * Makes it.
+   * Creates a loader.
    *
    * @param latest a run of the index, which the caller closes
-   * @param history another one
-   * @param expectedBytes how much will be added, about; only to be told of if it is too much
-   * @param index the log entry after which the state will be
+   * @param history a second such run
+   * @param expectedBytes the estimated total size; used only in the error if the quota is exceeded
+   * @param index the log index of the resulting state
    */
   StateLoader(
       OrderedStorage storage,
@@ -93,14 +93,14 @@ final class StateLoader implements AutoCloseable {
     commitIfFull();
   }
 
-  /** Whether the lease was added, and is committed. */
+  /** Whether the lease was added and committed. */
   boolean hasLease(long id) {
     return storage.get(Table.LEASES, LeaseCodec.key(id)) != null;
   }
 
   /**
-   * Adds a key, which is not deleted, and whose lease is there if it has one. Keys come in order.
-   * {@link #addHistory} has to be called for each, too.
+   * Adds a live key. Its lease, if any, must already exist, and keys must be added in order. {@link
+   * #addHistory} must also be called for each key.
    */
   void add(KeyVersion entry) {
     Bytes key = entry.key();
@@ -125,7 +125,7 @@ final class StateLoader implements AutoCloseable {
     commitIfFull();
   }
 
-  /** Adds what the history has of a key. May be called by another thread than all else. */
+  /** Adds the history entry of a key. May be called from a second thread. */
   void addHistory(KeyVersion entry) {
     history.put(
         HistoryCodec.key(entry.key(), entry.mod()),
@@ -136,7 +136,7 @@ final class StateLoader implements AutoCloseable {
   private void checkQuota() {
     long quotaBytes = limits.quotaBytes();
     if (quotaBytes != 0 && size.liveBytes() > quotaBytes) {
-      // Not what there is so far, so that the next attempt has a quota that suffices.
+      // Report the expected total, not the size so far, so that a retry can use a sufficient quota.
       check("quotaBytes", Math.max(size.liveBytes(), expectedBytes), quotaBytes);
     }
   }
@@ -147,7 +147,7 @@ final class StateLoader implements AutoCloseable {
     }
   }
 
-  /** Removes the leases on which no key lives. */
+  /** Removes the leases that have no attached keys. */
   void dropUnusedLeases() {
     commit();
     try (StorageSnapshot snapshot = storage.snapshot();
@@ -172,7 +172,7 @@ final class StateLoader implements AutoCloseable {
     }
   }
 
-  /** Writes the metadata of a store that stands at {@code revision}, and makes all durable. */
+  /** Writes the metadata of a store at {@code revision} and flushes the storage. */
   void finish(long revision, long term) {
     latest.commit();
     history.commit();

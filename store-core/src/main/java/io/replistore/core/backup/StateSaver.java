@@ -17,16 +17,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Makes a backup of a storage that no store has open.
+ * Backs up a storage that no store has open.
  *
- * @param cluster the name of the cluster that it belongs to
- * @param member the member that it belongs to
+ * @param cluster the name of the storage's cluster
+ * @param member the member that owns the storage
  */
 public record StateSaver(String cluster, MemberId member) {
   /**
-   * Writes what {@code storage} holds into {@code file}.
+   * Writes the content of {@code storage} to {@code file}.
    *
-   * @param now what the backup tells as its time
+   * @param now the creation time to record in the header
    * @throws BackupFailedException if the file cannot be written
    */
   public BackupSummary save(OrderedStorage storage, Path file, BackupOptions options, Instant now) {

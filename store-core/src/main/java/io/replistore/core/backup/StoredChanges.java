@@ -15,37 +15,37 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The changes after a revision. They are held on the heap, to be sorted by their keys, so there may
- * be more of them than fit into one file.
+ * The content of an incremental backup: the changes after a revision. They are sorted by key on the
+ * heap, so a large backlog is split over several files.
  *
- * @param copy the state that they were read from
- * @param revision the last revision in it
- * @param versions in the order of a backup
+ * @param copy the state they were read from
+ * @param revision the last revision included
+ * @param versions in backup order
  */
 public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> versions)
     implements BackupContent {
-  /** One request can change everything, and is not divided between files. */
+  /** One request can change every key, and a revision is never split across files. */
   private static final long REVISION_BYTES_MAX = 2 * PastValues.BYTES_MAX;
 
   private static final Comparator<KeyVersion> ORDER =
       Comparator.comparing(KeyVersion::key)
           .thenComparing(Comparator.comparingLong(KeyVersion::mod).reversed());
 
-  /** One revision has more changes than fit into memory; a whole backup holds it all the same. */
+  /** The changes of one revision do not fit in memory. A full backup can still include them. */
   public static final class TooLargeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     TooLargeException(Revision revision) {
-      super("revision " + revision.value() + " has too many changes for a file of them");
+      super("revision " + revision.value() + " is too large for an incremental backup");
     }
   }
 
   /**
-   * Reads the changes after {@code after} from {@code copy}, up to the end of the revision with
-   * which they are as many as one file should have.
+   * Reads the changes after {@code after} from {@code copy}, stopping at the end of the revision
+   * that reaches the size limit of a file.
    *
-   * @throws CompactedException if some of them are not there any more
-   * @throws TooLargeException if a single revision has far more than one file should have
+   * @throws CompactedException if some of the changes were compacted
+   * @throws TooLargeException if a single revision far exceeds the size limit
    */
   public static StoredChanges read(StateCopy copy, long after) {
     long compactRevision = copy.meta().compactRevision();
@@ -56,7 +56,7 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
     long revision = after;
     long bytes = 0;
 
-    // How it stood at the end of the revision before the present one.
+    // The position at the end of the previous revision.
     long revisionBefore = after;
     int before = 0;
     try (StorageIterator records =

@@ -11,10 +11,10 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 
 /**
- * A state of the store.
+ * The content of a full backup.
  *
- * @param copy all of it. It is closed as soon as it was read
- * @param readableFrom the oldest revision that is wanted
+ * @param copy the state to back up; closed as soon as it has been read
+ * @param readableFrom the oldest revision to include
  */
 public record StoredState(StateCopy copy, long readableFrom) implements BackupContent {
   @Override

@@ -12,19 +12,16 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import java.util.function.Consumer;
 
-/**
- * The versions of all keys in a state of the store, in the order of the keys, the newest version
- * first.
- */
+/** Reads the versions of all keys in a snapshot, in key order, newest version first. */
 final class StoredVersions {
   private final StorageSnapshot snapshot;
   private final Runnable check;
   private final Consumer<KeyVersion> sink;
 
   /**
-   * Hands the versions in {@code snapshot} to {@code sink}.
+   * Passes the versions in {@code snapshot} to {@code sink}.
    *
-   * @param check throws if the snapshot must not be read any longer
+   * @param check throws to abort reading
    */
   StoredVersions(StorageSnapshot snapshot, Runnable check, Consumer<KeyVersion> sink) {
     this.snapshot = snapshot;
@@ -32,7 +29,7 @@ final class StoredVersions {
     this.sink = sink;
   }
 
-  /** The newest version of each key that exists. */
+  /** Reads the newest version of each live key. */
   void readNewest() {
     try (StorageIterator newest = newest()) {
       for (; newest.isValid(); newest.next()) {
@@ -53,9 +50,8 @@ final class StoredVersions {
   }
 
   /**
-   * All versions that can be read after a compaction at {@code compactRevision}. Two walks go over
-   * the same versions: the one ahead finds out which values are needed, so that many of them can be
-   * fetched together.
+   * Reads all versions that survive a compaction at {@code compactRevision}. Two iterators scan the
+   * same versions: the leading one collects the values needed, so they can be fetched in batches.
    */
   void readAll(long compactRevision) {
     try (StorageIterator newest = newest();
@@ -71,7 +67,7 @@ final class StoredVersions {
     }
   }
 
-  /** How many versions can be read with the values that are wanted now. */
+  /** Fills the next batch of {@code values} and returns the number of versions it covers. */
   private static long lookAhead(VersionWalk ahead, PastValues values) {
     long count = 0;
     while (!values.isFull() && ahead.next()) {
@@ -95,7 +91,7 @@ final class StoredVersions {
     KeyVersion found = newest.isValid() ? version(newest) : null;
     if (found == null || found.mod() != entry.mod()) {
       throw new CorruptionException(
-          "a key lacks its newest version, which is of revision " + entry.mod());
+          "the index is missing the latest version of a key, written at revision " + entry.mod());
     }
     newest.next();
     return found;

@@ -6,9 +6,8 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 
 /**
- * Writes a file, and syncs it in small steps. Many file systems write out what is waiting of all
- * files when one of them is synced. So whoever syncs another file, as a member does with its log,
- * would have to wait for a large backup.
+ * Writes a file and fsyncs it in small steps. Many file systems flush the dirty pages of all files
+ * when one is synced, so an fsync of the Raft log would otherwise wait for a large backup.
  */
 final class SyncedOutput extends FilterOutputStream {
   private static final long STEP_BYTES = 4 << 20;

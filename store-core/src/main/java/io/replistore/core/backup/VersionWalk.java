@@ -7,8 +7,8 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 
 /**
- * Walks the versions of all keys that can be read after a compaction, in the order of the keys, the
- * newest version first. Others are passed over, as some may still be there. For one thread.
+ * Iterates over the versions that survive a compaction, in key order, newest version first.
+ * Compacted versions that were not yet removed are skipped. Not thread-safe.
  */
 final class VersionWalk implements AutoCloseable {
   private final StorageIterator versions;
@@ -18,13 +18,13 @@ final class VersionWalk implements AutoCloseable {
   private byte[] value = key;
   private boolean isNewest;
 
-  /** Whether older versions of the key cannot be read. */
+  /** Whether the older versions of the current key are compacted. */
   private boolean isOver;
 
   /**
-   * Begins before the first version.
+   * Starts before the first version.
    *
-   * @param check throws if the snapshot must not be read any longer; called for every version
+   * @param check called for every version; throws to abort reading
    */
   VersionWalk(StorageSnapshot snapshot, long compactRevision, Runnable check) {
     this.versions = snapshot.iterator(Table.INDEX, HistoryCodec.lowest(), HistoryCodec.end(null));
@@ -32,7 +32,7 @@ final class VersionWalk implements AutoCloseable {
     this.check = check;
   }
 
-  /** Goes to the next version; false if there is none. */
+  /** Advances to the next version, or returns false at the end. */
   boolean next() {
     for (; versions.isValid(); versions.next()) {
       check.run();
@@ -52,7 +52,7 @@ final class VersionWalk implements AutoCloseable {
     return false;
   }
 
-  /** The key of the version, as {@link HistoryCodec} has it. */
+  /** The key of the version, encoded by {@link HistoryCodec}. */
   byte[] key() {
     return key;
   }
@@ -66,7 +66,7 @@ final class VersionWalk implements AutoCloseable {
     return HistoryCodec.isTombstone(value);
   }
 
-  /** The version. For a delete, only its revision has a meaning. */
+  /** The current version. For a delete, only the revision is meaningful. */
   IndexEntry entry() {
     return HistoryCodec.decode(value, HistoryCodec.mod(key));
   }

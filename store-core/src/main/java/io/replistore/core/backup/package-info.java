@@ -1,7 +1,4 @@
-/**
- * Backups: written from a state of the store, kept in files, put together from changes, compared,
- * and loaded into an empty storage.
- */
+/** Takes, stores, merges, compares and restores backups. */
 @NullMarked
 package io.replistore.core.backup;
 

@@ -41,7 +41,7 @@ public final class HistoryCodec {
     return encoded;
   }
 
-  /** A key below all of the part. */
+  /** A key below all history entries. */
   public static byte[] lowest() {
     return new byte[] {PART};
   }
@@ -53,17 +53,17 @@ public final class HistoryCodec {
     return encoded;
   }
 
-  /** Where a walk that begins with {@code start} begins. */
+  /** The lower bound of a scan that starts at {@code start}. */
   public static byte[] start(Bytes start) {
     return escaped(start, 0);
   }
 
-  /** Where a walk that ends before {@code end} ends; null is the end of the part. */
+  /** The upper bound of a scan that ends before {@code end}; null means unbounded. */
   public static byte[] end(@Nullable Bytes end) {
     return end == null ? new byte[] {PART + 1} : escaped(end, 0);
   }
 
-  /** The key that {@code encoded} is about. */
+  /** Extracts the user key from {@code encoded}. */
   public static Bytes decodeKey(byte[] encoded) {
     checkKey(encoded);
     int end = encoded.length - SUFFIX;
@@ -78,7 +78,7 @@ public final class HistoryCodec {
     return UnsafeBytes.wrap(length == key.length ? key : Arrays.copyOf(key, length));
   }
 
-  /** The revision of the version that {@code encoded} is the key of. */
+  /** Extracts the mod revision from {@code encoded}. */
   public static long mod(byte[] encoded) {
     checkKey(encoded);
     return ~BigEndian.getLong(encoded, encoded.length - 8);
@@ -92,13 +92,13 @@ public final class HistoryCodec {
     }
   }
 
-  /** Whether {@code encoded} is a version of the key that {@code other} is a version of. */
+  /** Whether {@code encoded} and {@code other} are versions of the same key. */
   public static boolean isSameKey(byte[] encoded, byte[] other) {
     return encoded.length == other.length
         && Arrays.equals(encoded, 0, encoded.length - 8, other, 0, other.length - 8);
   }
 
-  /** A version that was put. */
+  /** Encodes a put. */
   public static byte[] encodePut(int sub, long create, long version, long lease, int valueLength) {
     byte[] value = new byte[LENGTH];
     value[0] = Layout.VERSION;
@@ -111,14 +111,13 @@ public final class HistoryCodec {
     return value;
   }
 
-  /** The end of a generation. */
+  /** Encodes a tombstone, which ends a generation of the key. */
   public static byte[] encodeTombstone(int sub) {
     byte[] value = encodePut(sub, 0, 0, 0, 0);
     value[1] = TOMBSTONE;
     return value;
   }
 
-  /** Whether {@code value} ends a generation. */
   public static boolean isTombstone(byte[] value) {
     Layout.checkExact(value, LENGTH, "a history entry");
     if (value[1] != TOMBSTONE && value[1] != PUT) {
@@ -127,7 +126,7 @@ public final class HistoryCodec {
     return value[1] == TOMBSTONE;
   }
 
-  /** The version in {@code value}, whose key says that it is of revision {@code mod}. */
+  /** Decodes {@code value}; {@code mod} is the revision from its key. */
   public static IndexEntry decode(byte[] value, long mod) {
     Layout.checkExact(value, LENGTH, "a history entry");
     int valueLength = BigEndian.getInt(value, 30);
@@ -144,7 +143,7 @@ public final class HistoryCodec {
         null);
   }
 
-  /** The part byte and the escaped key, with room for {@code extra} bytes behind. */
+  /** The prefix byte and the escaped key, followed by {@code extra} spare bytes. */
   private static byte[] escaped(Bytes key, int extra) {
     byte[] k = UnsafeBytes.array(key);
     byte[] encoded = new byte[1 + k.length + zeros(k) + extra];

@@ -7,16 +7,16 @@ import io.replistore.api.lease.LeaseId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the index knows of one version of a key.
+ * The index entry of one version of a key.
  *
  * @param create the main revision that created the key
  * @param mod the main revision of this version
  * @param sub its sub revision
  * @param version the number of puts since the creation
  * @param lease the lease, or zero
- * @param valueLength the bytes of the value, wherever it is kept
- * @param value the value if it is kept beside the index entry, else null: it is in the record of
- *     ({@code mod}, {@code sub})
+ * @param valueLength the length of the value, wherever it is stored
+ * @param value the value if it is inline; null if it is only in the record of ({@code mod}, {@code
+ *     sub})
  */
 public record IndexEntry(
     long create,
@@ -28,8 +28,8 @@ public record IndexEntry(
     @Nullable Bytes value) {
 
   /**
-   * The entry of {@code version}, which holds its value. So nobody needs the sub revision, which
-   * only tells where in the storage the value is.
+   * An entry for {@code version} with the value inline. The sub revision only locates the value in
+   * the storage, so it is not needed.
    */
   public static IndexEntry of(KeyValue version) {
     return new IndexEntry(
@@ -48,7 +48,7 @@ public record IndexEntry(
         key, withValue, Revision.of(create), Revision.of(mod), version, LeaseId.of(lease));
   }
 
-  /** The same without the value beside it. */
+  /** A copy without the inline value. */
   public IndexEntry withoutValue() {
     return value == null
         ? this

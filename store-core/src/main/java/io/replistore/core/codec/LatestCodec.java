@@ -7,16 +7,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the index that holds the newest version of each key that exists, and nothing of the
- * past: reads of the present touch no old versions, however many there are.
+ * The part of the index that holds only the newest version of each live key, so reads at the
+ * current revision never touch old versions.
  *
  * <pre>
  * key:   'L' key
  * value: version(1) inline(1) create(8) mod(8) sub(4) count(8) lease(8) valueLength(4) [value]
  * </pre>
  *
- * <p>A small value lies in the entry, so that a range is one walk; a large one only in its revision
- * record.
+ * <p>Small values are stored inline, so a range read is a single scan. Large values are stored only
+ * in the revision record.
  */
 public final class LatestCodec {
   /** The longest value that is kept in the index entry as well. */
@@ -38,18 +38,18 @@ public final class LatestCodec {
     return encoded;
   }
 
-  /** Where a walk that ends before {@code end} ends; null is the end of the part. */
+  /** The upper bound of a scan that ends before {@code end}; null means unbounded. */
   public static byte[] end(@Nullable Bytes end) {
     return end == null ? new byte[] {PART + 1} : key(end);
   }
 
-  /** The key that the first {@code length} bytes of {@code encoded} stand for. */
+  /** Extracts the user key from the first {@code length} bytes of {@code encoded}. */
   public static Bytes decodeKey(byte[] encoded, int length) {
     Layout.checkPart(encoded, length, PART, 2, "an index key");
     return UnsafeBytes.wrap(Arrays.copyOfRange(encoded, 1, length));
   }
 
-  /** An entry whose value is {@code value}, which is kept inside if it is small. */
+  /** Encodes an entry, with {@code value} inline if it is small. */
   public static byte[] encode(
       long create, long mod, int sub, long version, long lease, Bytes value) {
     boolean inline = isInline(value);
@@ -69,7 +69,7 @@ public final class LatestCodec {
     return encoded;
   }
 
-  /** Whether {@code value} is small enough to lie in the entry. */
+  /** Whether {@code value} is small enough to be stored inline. */
   public static boolean isInline(Bytes value) {
     return value.length() <= INLINE_BYTES_MAX;
   }
@@ -97,9 +97,9 @@ public final class LatestCodec {
       throw new CorruptionException(
           "an index entry of "
               + length
-              + " bytes has a value of "
+              + " bytes has value length "
               + valueLength
-              + " in the place "
+              + " and inline flag "
               + encoded[1]);
     }
     return inline ? UnsafeBytes.wrap(Arrays.copyOfRange(encoded, HEADER, length)) : null;

@@ -3,7 +3,7 @@ package io.replistore.core.codec;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.UnsupportedFormatException;
 
-/** The checks that every layout on disk makes when it is read. */
+/** Validation shared by the decoders of all on-disk layouts. */
 final class Layout {
   /** The version of every value layout of this release; it is the first byte of each value. */
   static final byte VERSION = 1;
@@ -15,19 +15,19 @@ final class Layout {
     check(value, value.length, minimum, what);
   }
 
-  /** The same of a value that takes the first {@code length} bytes. */
+  /** Checks a value that occupies the first {@code length} bytes. */
   static void check(byte[] value, int length, int minimum, String what) {
     checkLength(length, minimum, what);
     checkVersion(value[0], VERSION, what);
   }
 
-  /** A version that is too high is that of a newer release; there never was one below 1. */
+  /** A higher version comes from a newer release. A version below 1 never existed. */
   private static void checkVersion(byte version, int newest, String what) {
     if (version > newest) {
       throw new UnsupportedFormatException(what, version, newest);
     }
     if (version < VERSION) {
-      throw new CorruptionException(what + " has the impossible layout version " + version);
+      throw new CorruptionException(what + " has the invalid layout version " + version);
     }
   }
 
@@ -47,16 +47,16 @@ final class Layout {
     checkExactLength(value, expected, what);
   }
 
-  /** Checks that {@code key} is at least {@code minimum} bytes long and lies in {@code part}. */
+  /** Checks that {@code key} has at least {@code minimum} bytes and the prefix {@code part}. */
   static void checkPart(byte[] key, byte part, int minimum, String what) {
     checkPart(key, key.length, part, minimum, what);
   }
 
-  /** The same of a key that takes the first {@code length} bytes. */
+  /** Checks a key that occupies the first {@code length} bytes. */
   static void checkPart(byte[] key, int length, byte part, int minimum, String what) {
     checkLength(length, minimum, what);
     if (key[0] != part) {
-      throw new CorruptionException(what + " lies in the part " + key[0] + ", not in " + part);
+      throw new CorruptionException(what + " has prefix byte " + key[0] + ", expected " + part);
     }
   }
 

@@ -5,7 +5,7 @@ import io.replistore.api.UnsafeBytes;
 import java.util.Arrays;
 
 /**
- * The table of leases, in two parts: the leases, and the keys that live on each.
+ * The lease table, in two parts: the leases, and the keys attached to each.
  *
  * <pre>
  * lease:      'L' id(8)      -> version(1) ttlMillis(8) remainingMillis(8) grantedIndex(8)
@@ -22,10 +22,10 @@ public final class LeaseCodec {
   private LeaseCodec() {}
 
   /**
-   * A lease as the table holds it.
+   * A stored lease.
    *
-   * @param ttlMillis the time to live that it was granted
-   * @param remainingMillis the time that it had left when that was last written down; zero for all
+   * @param ttlMillis the granted TTL
+   * @param remainingMillis the remaining TTL at the last checkpoint; zero means the full TTL
    * @param grantedIndex the index of the log entry that granted it
    */
   public record Entry(long ttlMillis, long remainingMillis, long grantedIndex) {}
@@ -45,7 +45,7 @@ public final class LeaseCodec {
     return new byte[] {LEASES + 1};
   }
 
-  /** The lease that {@code key} stands for. */
+  /** Extracts the lease ID from {@code key}. */
   public static long id(byte[] key) {
     Layout.checkPart(key, LEASES, ID_END, "a lease key");
     Layout.checkExactLength(key, ID_END, "a lease key");
@@ -69,7 +69,7 @@ public final class LeaseCodec {
         BigEndian.getLong(value, 1), BigEndian.getLong(value, 9), BigEndian.getLong(value, 17));
   }
 
-  /** The key that says that {@code key} lives on lease {@code id}. */
+  /** The table key that records that {@code key} is attached to lease {@code id}. */
   public static byte[] attachment(long id, Bytes key) {
     byte[] k = UnsafeBytes.array(key);
     byte[] encoded = prefixed(ATTACHMENTS, id, k.length);
@@ -93,7 +93,7 @@ public final class LeaseCodec {
     return id == -1L ? new byte[] {ATTACHMENTS + 1} : prefixed(ATTACHMENTS, id + 1, 0);
   }
 
-  /** The key that {@code attachment} says lives on a lease. */
+  /** Extracts the user key from {@code attachment}. */
   public static Bytes attachedKey(byte[] attachment) {
     Layout.checkPart(attachment, ATTACHMENTS, ID_END + 1, "an attachment");
     return UnsafeBytes.wrap(Arrays.copyOfRange(attachment, ID_END, attachment.length));

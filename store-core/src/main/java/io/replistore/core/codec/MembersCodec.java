@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of members, as one value, so that it changes as a whole.
+ * The member table, stored as one value so that it changes atomically.
  *
  * <pre>
  * "members" -> version(1)
@@ -33,17 +33,17 @@ import org.jspecify.annotations.Nullable;
  *              from version 2 on: founding(8)
  *              from version 3 on: for each member: incarnation(4) returning(1)
  *              count(4) of replaced, each: name incarnation(4)
- *              whether the arranging is held(1), and if so: name of who holds it
+ *              autopilot paused(1); if so: name of the member that paused it
  * name, address: length(2) UTF-8
  * </pre>
  *
- * <p>As long as the cluster has no id of its founding, the table is of version 1, which older
- * releases read too.
+ * <p>While the cluster has no cluster ID ({@code founding}), the table is written as version 1,
+ * which older releases can read.
  */
 public final class MembersCodec {
   private static final byte[] KEY = "members".getBytes(UTF_8);
 
-  /** The first version with the id of the founding. */
+  /** The first version with a cluster ID. */
   private static final byte FOUNDED_VERSION = 2;
 
   /** The first version with incarnations. */
@@ -60,12 +60,10 @@ public final class MembersCodec {
 
   private MembersCodec() {}
 
-  /** The key of the value. */
   public static byte[] key() {
     return KEY.clone();
   }
 
-  /** The value. */
   public static byte[] encode(MemberTable table) {
     ByteBuffer out = ByteBuffer.allocate(lengthMax(table));
     out.put(table.founding() == 0 ? Layout.VERSION : INCARNATIONS_VERSION);
@@ -104,7 +102,7 @@ public final class MembersCodec {
     }
   }
 
-  /** Three bytes are the most that a character takes. */
+  /** An upper bound: a char takes at most three bytes in UTF-8. */
   private static int lengthMax(MemberTable table) {
     int length = 64 + 9 * table.settled().size();
     for (Incarnation replaced : table.replaced()) {
@@ -161,7 +159,7 @@ public final class MembersCodec {
     if (change instanceof MemberChange.Forget) {
       return FORGET;
     }
-    throw new IllegalStateException("never pending: " + change);
+    throw new IllegalStateException("this kind of change cannot be pending: " + change);
   }
 
   private static void putText(ByteBuffer out, String text) {
@@ -175,7 +173,7 @@ public final class MembersCodec {
 
   /** The table in {@code value}. */
   public static MemberTable decode(byte[] value) {
-    int version = Layout.versionOf(value, INCARNATIONS_VERSION, "the table of members");
+    int version = Layout.versionOf(value, INCARNATIONS_VERSION, "the member table");
     ByteBuffer in = ByteBuffer.wrap(value, 1, value.length - 1);
     try {
       MemberTable table =
@@ -200,7 +198,7 @@ public final class MembersCodec {
   }
 
   private static CorruptionException malformed(@Nullable Throwable cause) {
-    return new CorruptionException("the table of members cannot be read", cause);
+    return new CorruptionException("the member table is malformed", cause);
   }
 
   private static List<MemberEntry> takeMembers(ByteBuffer in) {

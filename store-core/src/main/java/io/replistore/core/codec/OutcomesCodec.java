@@ -23,11 +23,10 @@ public final class OutcomesCodec {
   private OutcomesCodec() {}
 
   /**
-   * What was written by one commit.
+   * The record written by one commit.
    *
-   * @param forgottenIndex the log index of the newest outcome that was already forgotten; 0 if none
-   *     was
-   * @param outcomes in the order of the log
+   * @param forgottenIndex the log index of the newest evicted outcome; 0 if there is none
+   * @param outcomes in log order
    */
   public record Outcomes(long forgottenIndex, List<RememberedOutcome> outcomes) {}
 
@@ -49,14 +48,13 @@ public final class OutcomesCodec {
     return new byte[] {PART + 1};
   }
 
-  /** The index that {@code key} stands for. */
+  /** Extracts the log index from {@code key}. */
   public static long index(byte[] key) {
-    Layout.checkPart(key, PART, KEY_LENGTH, "a key of outcomes");
-    Layout.checkExactLength(key, KEY_LENGTH, "a key of outcomes");
+    Layout.checkPart(key, PART, KEY_LENGTH, "an outcome record key");
+    Layout.checkExactLength(key, KEY_LENGTH, "an outcome record key");
     return BigEndian.getLong(key, 1);
   }
 
-  /** The value. */
   public static byte[] encode(Outcomes record) {
     int length = HEAD_LENGTH;
     for (RememberedOutcome outcome : record.outcomes()) {
@@ -92,13 +90,13 @@ public final class OutcomesCodec {
 
   /** The outcomes in {@code value}. */
   public static Outcomes decode(byte[] value) {
-    Layout.check(value, HEAD_LENGTH, "a record of outcomes");
+    Layout.check(value, HEAD_LENGTH, "an outcome record");
     List<RememberedOutcome> outcomes = new ArrayList<>();
     int at = HEAD_LENGTH;
     while (at < value.length) {
       Kind kind = Kind.of(value[at]);
       if (value.length - at < length(kind)) {
-        throw new CorruptionException("a record of outcomes ends within one");
+        throw new CorruptionException("an outcome record is truncated");
       }
       outcomes.add(read(value, at, kind));
       at += length(kind);

@@ -83,7 +83,7 @@ public final class RecordCodec {
     return superseded;
   }
 
-  /** The key that {@code record} is about. */
+  /** The key that {@code record} changes. */
   public static Bytes key(byte[] record) {
     int header = isTombstone(record) ? TOMBSTONE_HEADER : PUT_HEADER;
     return UnsafeBytes.wrap(Arrays.copyOfRange(record, header, header + keyLength(record)));
@@ -98,13 +98,12 @@ public final class RecordCodec {
     return UnsafeBytes.wrap(Arrays.copyOfRange(record, start, record.length));
   }
 
-  /** The revision that created the key that {@code record}, which is a put, is about. */
+  /** The create revision of the key in {@code record}, which must be a put. */
   public static long createRevision(byte[] record) {
     Layout.check(record, PUT_HEADER, "a revision record");
     return BigEndian.getLong(record, 10);
   }
 
-  /** All of {@code record}. */
   public static Entry decode(byte[] record) {
     if (isTombstone(record)) {
       return new Entry(true, key(record), 0, 0, 0, Bytes.empty());

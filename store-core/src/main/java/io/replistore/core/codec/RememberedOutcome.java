@@ -3,16 +3,16 @@ package io.replistore.core.codec;
 import io.replistore.api.error.CorruptionException;
 
 /**
- * The outcome of a command without its answer. If the answer is needed again, it is computed from
- * the command and from past versions of the data.
+ * The outcome of a command without its response. If the response is needed again, it is recomputed
+ * from the command and the history.
  *
  * @param id identifies the command
- * @param index where in the log it was applied
+ * @param index the log index at which it was applied
  * @param term the term of that entry
- * @param revision the newest revision after it
- * @param kind whether it was carried out, or why it was refused
- * @param first a number that belongs to the reason of a refusal; otherwise 0
- * @param second another one
+ * @param revision the store's revision after it
+ * @param kind whether it was applied, or why it was rejected
+ * @param first the first detail of a rejection; otherwise 0
+ * @param second the second detail of a rejection; otherwise 0
  */
 public record RememberedOutcome(
     Id id, long index, long term, long revision, Kind kind, long first, long second) {
@@ -23,34 +23,34 @@ public record RememberedOutcome(
   }
 
   /**
-   * Whose command it is.
+   * Identifies a command.
    *
    * @param session the proposer
-   * @param sequence which of its commands
+   * @param sequence the command's number within the session
    */
   public record Id(long session, long sequence) {}
 
-  /** What can come of a command. */
+  /** The possible outcomes of a command. */
   public enum Kind {
-    /** It was carried out and has made {@link RememberedOutcome#revision()}. */
+    /** Applied; it created {@link RememberedOutcome#revision()}. */
     CHANGED(1, false),
-    /** It was carried out and has made no revision. */
+    /** Applied without creating a revision. */
     UNCHANGED(2, false),
-    /** It was refused for a reason that is not remembered. */
+    /** Rejected for a reason that is not recorded. */
     REFUSED(3, false),
     /** A key did not exist. */
     KEY_NOT_FOUND(4, false),
-    /** A lease did not exist: its id. */
+    /** A lease did not exist. Detail: its ID. */
     LEASE_NOT_FOUND(5, true),
-    /** A lease existed already: its id. */
+    /** A lease already existed. Detail: its ID. */
     LEASE_EXISTS(6, true),
-    /** A revision was compacted: which, and the compact revision. */
+    /** A revision was compacted. Details: the requested revision and the compact revision. */
     COMPACTED(7, true),
-    /** A revision did not exist yet: which, and the newest. */
+    /** A revision did not exist yet. Details: the requested and the current revision. */
     FUTURE_REVISION(8, true),
-    /** The answer would have been too large: what was allowed, and what it had at least. */
+    /** The response was too large. Details: the limit and a lower bound of the size. */
     ANSWER_TOO_LARGE(9, true),
-    /** The store was full: what it held, and its quota. */
+    /** The quota was exceeded. Details: the size of the store and the quota. */
     NO_SPACE(10, true);
 
     private static final Kind[] KINDS = values();
@@ -63,7 +63,7 @@ public record RememberedOutcome(
       this.hasNumbers = hasNumbers;
     }
 
-    /** Whether the command was carried out. */
+    /** Whether the command was applied. */
     public boolean isDone() {
       return this == CHANGED || this == UNCHANGED;
     }
@@ -78,7 +78,7 @@ public record RememberedOutcome(
       throw new CorruptionException("an outcome is of the unknown kind " + code);
     }
 
-    /** What stands for it on disk. */
+    /** The on-disk code. */
     public byte code() {
       return code;
     }

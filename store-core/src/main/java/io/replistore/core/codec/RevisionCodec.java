@@ -17,7 +17,7 @@ public final class RevisionCodec {
     return key;
   }
 
-  /** The lowest key of revision {@code main}: where a walk over it begins. */
+  /** The lowest key of revision {@code main}. */
   public static byte[] lowest(long main) {
     return encode(main, 0);
   }

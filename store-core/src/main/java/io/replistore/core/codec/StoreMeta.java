@@ -17,12 +17,11 @@ import io.replistore.api.error.CorruptionException;
  * @param appliedTerm the term of that entry
  * @param revision the newest revision
  * @param compactRevision the oldest revision that can be read; -1 if never compacted
- * @param compactedRevision how far old versions have been removed: nothing is left that a
- *     compaction at this revision makes unreadable; below {@code compactRevision} while removing is
- *     under way or was interrupted
- * @param size how much there is
- * @param alarmQuotaBytes the quota that was exceeded, while the alarm for that is raised; otherwise
- *     0
+ * @param compactedRevision the revision up to which compacted versions were physically removed;
+ *     below {@code compactRevision} while removal is in progress or was interrupted
+ * @param size the data size
+ * @param alarmQuotaBytes the quota that was exceeded, while the {@code NO_SPACE} alarm is raised;
+ *     otherwise 0
  */
 public record StoreMeta(
     long appliedIndex,
@@ -39,12 +38,10 @@ public record StoreMeta(
   private static final byte[] KEY = "state".getBytes(UTF_8);
   private static final int LENGTH = 1 + 9 * 8;
 
-  /** The key of the value. */
   public static byte[] key() {
     return KEY.clone();
   }
 
-  /** The value. */
   public byte[] encode() {
     byte[] value = new byte[LENGTH];
     value[0] = Layout.VERSION;
@@ -60,9 +57,8 @@ public record StoreMeta(
     return value;
   }
 
-  /** The facts in {@code value}. */
   public static StoreMeta decode(byte[] value) {
-    Layout.checkExact(value, LENGTH, "the store's state");
+    Layout.checkExact(value, LENGTH, "the store metadata");
     StoreMeta meta =
         new StoreMeta(
             BigEndian.getLong(value, 1),
@@ -76,20 +72,20 @@ public record StoreMeta(
                 BigEndian.getLong(value, 57)),
             BigEndian.getLong(value, 65));
     if (!meta.isPossible()) {
-      throw new CorruptionException("the store's state is impossible: " + meta);
+      throw new CorruptionException("the store metadata is inconsistent: " + meta);
     }
     return meta;
   }
 
-  /** The same facts, but that old versions have been removed up to {@code compacted}. */
+  /** A copy that records that old versions were removed up to {@code compacted}. */
   public StoreMeta withCompactedRevision(long compacted) {
     return new StoreMeta(
         appliedIndex, appliedTerm, revision, compactRevision, compacted, size, alarmQuotaBytes);
   }
 
   /**
-   * The same data as the state after the log entry {@code index}, in a store that goes on at {@code
-   * later}, and in which everything before that is compacted.
+   * A copy for the state after log entry {@code index} of a store that continues at revision {@code
+   * later}, with everything before it compacted.
    */
   public StoreMeta goingOnAt(long later, long index, long term) {
     StoreSize present = size.withCompacted(size.supersededBytes());

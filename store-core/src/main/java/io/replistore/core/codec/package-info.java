@@ -1,6 +1,6 @@
 /**
- * The bytes on disk: every key and value layout, each with its format version, all big-endian. May
- * import members and the API's values.
+ * The on-disk layout of every key and value, each with a format version, all big-endian. May import
+ * {@code members} and the API's value types.
  */
 @NullMarked
 package io.replistore.core.codec;

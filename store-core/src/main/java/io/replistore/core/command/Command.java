@@ -8,21 +8,20 @@ import io.replistore.core.members.MemberChange;
 import java.util.List;
 
 /**
- * A change of the store, as it travels through the log. It has been validated as far as that is
- * possible without the state, and carries everything that is not a function of the state: ids and
- * times are chosen by the proposer, and the limits that depend on the state are the proposer's, so
- * that members with different ones do the same. What cannot be read from the log again cannot be
- * made here: it would stop every member, at every start.
+ * A write as it is stored in the log. It has been validated as far as possible without the state,
+ * and it carries every input that is not a function of the state: the proposer chooses IDs, times
+ * and the state-dependent limits, so members with different configurations compute the same result.
+ * Constructors reject any value that could not be decoded from the log, because such an entry would
+ * stop every member at every start.
  */
 public sealed interface Command {
   /**
    * Puts a key.
    *
-   * @param op what and how
-   * @param quotaBytes what the store may hold with it; 0 for any
+   * @param op the operation
+   * @param quotaBytes the quota to enforce; 0 for none
    */
   record Put(Op.Put op, long quotaBytes) implements Command {
-    /** Makes a command. */
     public Put {
       requireQuota(quotaBytes);
     }
@@ -31,150 +30,144 @@ public sealed interface Command {
   /**
    * Deletes a range.
    *
-   * @param op what and how
-   * @param answerBytesMax what the deleted entries may have if they are asked for; positive
+   * @param op the operation
+   * @param answerBytesMax the size limit of the deleted entries, if they are requested; positive
    */
   record Delete(Op.Delete op, long answerBytesMax) implements Command {
-    /** Makes a command. */
     public Delete {
-      require(answerBytesMax > 0, "a limit of answers is positive");
+      require(answerBytesMax > 0, "answerBytesMax must be positive");
     }
   }
 
   /**
-   * Carries out a transaction, at least one branch of which changes something.
+   * Executes a transaction with a write in at least one branch.
    *
    * @param request the transaction
-   * @param answerBytesMax what its answer may have; positive
-   * @param quotaBytes what the store may hold with it; 0 for any
+   * @param answerBytesMax the response size limit; positive
+   * @param quotaBytes the quota to enforce; 0 for none
    */
   record Txn(TxnRequest request, long answerBytesMax, long quotaBytes) implements Command {
-    /** Makes a command. */
     public Txn {
       requireQuota(quotaBytes);
-      require(answerBytesMax > 0, "a limit of answers is positive");
+      require(answerBytesMax > 0, "answerBytesMax must be positive");
     }
   }
 
   /**
-   * Gives up the history below a revision.
+   * Discards the history below a revision.
    *
    * @param revision not negative
    */
   record Compact(long revision) implements Command {
-    /** Makes a command. */
     public Compact {
-      require(revision >= 0, "a compact revision is not negative");
+      require(revision >= 0, "the compact revision must not be negative");
     }
   }
 
   /**
    * Grants a lease.
    *
-   * @param id not none
+   * @param id not {@link LeaseId#NONE}
    * @param ttlMillis positive
-   * @param quotaBytes what the store may hold with it; 0 for any
+   * @param quotaBytes the quota to enforce; 0 for none
    */
   record LeaseGrant(LeaseId id, long ttlMillis, long quotaBytes) implements Command {
-    /** Makes a command. */
     public LeaseGrant {
       requireQuota(quotaBytes);
-      require(!id.isNone(), "a lease has an id other than none");
-      require(ttlMillis > 0, "a time to live is positive");
+      require(!id.isNone(), "the lease ID must not be NONE");
+      require(ttlMillis > 0, "the TTL must be positive");
     }
   }
 
   /**
-   * Ends a lease because somebody asked for it.
+   * Revokes a lease.
    *
-   * @param id not none
-   * @param within where all its keys must lie, as the table of leases has them then
+   * @param id not {@link LeaseId#NONE}
+   * @param within the range that must contain all keys attached to the lease when the command is
+   *     applied
    */
   record LeaseRevoke(LeaseId id, KeyRange within) implements Command {
-    /** Makes a command. */
     public LeaseRevoke {
-      require(!id.isNone(), "a lease has an id other than none");
+      require(!id.isNone(), "the lease ID must not be NONE");
     }
 
-    /** Ends the lease wherever its keys lie. */
+    /** Revokes the lease regardless of where its keys are. */
     public LeaseRevoke(LeaseId id) {
       this(id, KeyRange.all());
     }
   }
 
   /**
-   * One grant of a lease. An id can be granted anew when its lease has ended; what was meant for
-   * the earlier one must not touch the later one.
+   * Identifies one grant of a lease. An ID can be granted again after its lease has ended, and a
+   * command for the earlier lease must not affect the later one.
    *
-   * @param id not none
-   * @param grantedIndex the index of the log entry that granted it. If that has granted the id
-   *     several times, this is the last of them: the others have ended within the entry, and nobody
-   *     was told of them
+   * @param id not {@link LeaseId#NONE}
+   * @param grantedIndex the index of the log entry that granted it. If that entry granted the ID
+   *     several times, this denotes the last grant: the others ended within the entry and were
+   *     never reported to a listener
    */
   record GrantedLease(LeaseId id, long grantedIndex) {
-    /** Makes a value. */
     public GrantedLease {
-      require(!id.isNone(), "a lease has an id other than none");
-      require(grantedIndex >= 0, "an index is not negative");
+      require(!id.isNone(), "the lease ID must not be NONE");
+      require(grantedIndex >= 0, "grantedIndex must not be negative");
     }
   }
 
   /**
-   * Ends leases because their time is over. Those that are gone already are passed over.
+   * Expires leases whose TTL has elapsed. Leases that no longer exist are skipped.
    *
-   * @param leases which; each gets a revision of its own if it has keys
+   * @param leases each gets its own revision if it has keys
    */
   record LeaseExpire(List<GrantedLease> leases) implements Command {
-    /** Makes a command; {@code leases} is copied if it can change. */
+    /** Copies {@code leases}. */
     public LeaseExpire {
       leases = List.copyOf(leases);
     }
   }
 
   /**
-   * Writes down how much time leases have left, so that a new leader does not give them their full
-   * time again. Leases that are gone are passed over.
+   * Records the remaining TTL of leases, so that a new leader does not reset them to their full
+   * TTL. Leases that no longer exist are skipped.
    *
-   * @param entries which, and how much
+   * @param entries the leases and their remaining TTLs
    */
   record LeaseCheckpoint(List<Remaining> entries) implements Command {
-    /** Makes a command; {@code entries} is copied if it can change. */
+    /** Copies {@code entries}. */
     public LeaseCheckpoint {
       entries = List.copyOf(entries);
     }
   }
 
   /**
-   * How much time a lease has left.
+   * The remaining TTL of a lease.
    *
-   * @param lease which
-   * @param remainingMillis how much; zero for its full time to live
+   * @param lease the lease
+   * @param remainingMillis zero means the full TTL
    */
   record Remaining(GrantedLease lease, long remainingMillis) {
-    /** Makes an entry. */
     public Remaining {
-      require(remainingMillis >= 0, "a remaining time is not negative");
+      require(remainingMillis >= 0, "the remaining TTL must not be negative");
     }
   }
 
   /**
-   * Begins a change of the members, or makes it if nothing else is needed for it.
+   * Begins a membership change, or completes it if it needs no further step.
    *
-   * @param number of the change, drawn by chance
+   * @param number the random number of the change
    * @param change what to change
    */
   record BeginMemberChange(long number, MemberChange change) implements Command {}
 
   /**
-   * Ends the change of the members that is under way; passed over if another one is.
+   * Settles the pending membership change. Ignored if a different change is pending.
    *
-   * @param number of the change
-   * @param done whether it was made, or is taken back
+   * @param number the number of the change
+   * @param done true if it was completed, false if it is rolled back
    */
   record SettleMemberChange(long number, boolean done) implements Command {}
 
   private static void requireQuota(long quotaBytes) {
-    require(quotaBytes >= 0, "a quota is not negative");
+    require(quotaBytes >= 0, "the quota must not be negative");
   }
 
   private static void require(boolean holds, String what) {

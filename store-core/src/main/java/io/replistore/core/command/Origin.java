@@ -1,18 +1,17 @@
 package io.replistore.core.command;
 
 /**
- * Whose a command is, so that several copies of it in the log are known to be one.
+ * Identifies a command, so that duplicates in the log can be detected.
  *
- * @param session the proposer, by a number that it has drawn by chance
- * @param sequence which of its commands; not negative
- * @param afterIndex an index up to which the log was committed before the first copy was proposed,
- *     so that every copy lies behind it; not negative
+ * @param session a random number chosen by the proposer
+ * @param sequence the command's number within the session; not negative
+ * @param afterIndex an index that was committed before the first copy was proposed, so every copy
+ *     comes after it; not negative
  */
 public record Origin(long session, long sequence, long afterIndex) {
-  /** Makes a value. */
   public Origin {
     if (sequence < 0 || afterIndex < 0) {
-      throw new IllegalArgumentException("a sequence number and an index are not negative");
+      throw new IllegalArgumentException("sequence and afterIndex must not be negative");
     }
   }
 }

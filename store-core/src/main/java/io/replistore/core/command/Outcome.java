@@ -5,44 +5,45 @@ import io.replistore.api.Result;
 import io.replistore.api.error.StoreException;
 
 /**
- * What came of a command: the same on every member that applies it. A refusal is an ordinary
- * outcome and changed nothing.
+ * The outcome of a command, identical on every member that applies it. A rejection is an ordinary
+ * outcome and changes nothing.
  */
 public sealed interface Outcome {
   /**
-   * It was carried out.
+   * The command was applied.
    *
-   * @param result what to answer
+   * @param result the response
    */
   record Done(Result result) implements Outcome {}
 
   /**
-   * It was refused; nothing changed.
+   * The command was rejected and changed nothing.
    *
-   * @param reason what to throw
+   * @param reason the exception to throw to the caller
    */
   record Refused(StoreException reason) implements Outcome {}
 
   /**
-   * It was carried out, but there is no answer: an earlier copy was carried out, and what that told
-   * of has been compacted since; or the answers of many commands together were too large.
+   * The command was applied, but its response is unavailable: either this is a duplicate and the
+   * data for the original response has been compacted, or the combined responses of a batch were
+   * too large.
    *
-   * @param header where and when it was carried out
+   * @param header the header of the lost response
    */
   record AnswerLost(Header header) implements Outcome {}
 
   /**
-   * This copy was not carried out and changed nothing, because an earlier one may have been, so
-   * long ago that it is not remembered.
+   * This copy was skipped and changed nothing, because an earlier copy may have been applied so
+   * long ago that its outcome is no longer remembered.
    *
-   * @param index where in the log this copy lies
+   * @param index the log index of this copy
    */
   record Forgotten(long index) implements Outcome {}
 
   /**
-   * The result of a command that has nothing to tell.
+   * The result of a command that returns no data.
    *
-   * @param header where and when
+   * @param header the response header
    */
   record Acknowledged(Header header) implements Result {}
 }

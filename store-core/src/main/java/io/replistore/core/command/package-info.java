@@ -1,4 +1,4 @@
-/** What can be done to the store, as values that travel through a log, and what comes of it. */
+/** The commands that are replicated through the log, and their outcomes. */
 @NullMarked
 package io.replistore.core.command;
 

@@ -5,22 +5,22 @@ import java.util.Comparator;
 import java.util.Random;
 
 /**
- * A member with the directory that it keeps its data in. A name says who a member is, not what it
- * remembers: when it has lost its directory, it comes back as another incarnation, and the votes of
- * the old one never count again.
+ * A member together with its data directory. A name identifies a member but not its state: a member
+ * that lost its directory returns as a new incarnation, and the votes of the old one never count
+ * again.
  *
- * @param id its name
- * @param number {@link #FIRST} for those that have founded the cluster, and for all members of
+ * @param id the member's name
+ * @param number {@link #FIRST} for the members that bootstrapped the cluster and for all members of
  *     older releases; otherwise random
  */
 public record Incarnation(MemberId id, int number) implements Comparable<Incarnation> {
-  /** The number of a member that was there from the beginning. */
+  /** The number of an initial member. */
   public static final int FIRST = 1;
 
   private static final Comparator<Incarnation> ORDER =
       Comparator.comparing(Incarnation::id).thenComparing(Incarnation::number);
 
-  /** A number for a new directory, which no other one of the member has. */
+  /** A random number for a new directory, to distinguish it from the member's earlier ones. */
   public static int newNumber(Random random) {
     return FIRST + 1 + random.nextInt(Integer.MAX_VALUE - 1);
   }

@@ -4,14 +4,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/**
- * Holds the newest committed table of members. Changed by the applying thread, read by any thread.
- */
+/** Holds the newest committed member table. Written by the apply thread, read by any thread. */
 public final class MemberBook {
   private final List<Consumer<MemberTable>> listeners = new CopyOnWriteArrayList<>();
   private volatile MemberTable table;
 
-  /** A book that begins with {@code table}. */
   public MemberBook(MemberTable table) {
     this.table = table;
   }
@@ -22,7 +19,7 @@ public final class MemberBook {
   }
 
   /**
-   * Calls {@code listener} on the applying thread with every later table. It must be quick.
+   * Calls {@code listener} on the apply thread with every later table. It must return quickly.
    *
    * @return removes the listener
    */
@@ -31,7 +28,7 @@ public final class MemberBook {
     return () -> listeners.remove(listener);
   }
 
-  /** Sets a table that was committed, and calls the listeners. Applying thread only. */
+  /** Publishes a committed table and notifies the listeners. Apply thread only. */
   public void publish(MemberTable committed) {
     if (!committed.equals(table)) {
       table = committed;

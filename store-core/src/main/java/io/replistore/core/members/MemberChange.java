@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A change of the table of members. */
+/** A change to the member table. */
 public sealed interface MemberChange {
-  /** The member that it is about; for {@link Found} the first one. */
+  /** The affected member; for {@link Found}, the first one. */
   MemberId member();
 
   /**
-   * The members that a new cluster begins with, and the id of its founding. If there are members
-   * already, they stay, and only get the id if they have none.
+   * Bootstraps a cluster with its initial members and cluster ID. If the table already has members,
+   * they are kept, and only the ID is set if it is missing.
    *
    * @param members at least one
-   * @param founding a random id, or 0 for none, as older releases have it
+   * @param founding a random cluster ID, or 0 for none, as in older releases
    */
   record Found(List<MemberEntry> members, long founding) implements MemberChange {
-    /** Makes a change; {@code members} is copied if it can change. */
+    /** Copies {@code members}. */
     public Found {
       members = List.copyOf(members);
       if (members.isEmpty()) {
-        throw new IllegalArgumentException("a cluster has a member");
+        throw new IllegalArgumentException("a cluster needs at least one member");
       }
     }
 
-    /** A founding without an id. */
+    /** A bootstrap without a cluster ID. */
     public Found(List<MemberEntry> members) {
       this(members, 0);
     }
@@ -42,11 +42,11 @@ public sealed interface MemberChange {
    * Adds a learner.
    *
    * @param id its name
-   * @param address where it is reached
-   * @param incarnation which one it is; see {@link Incarnation}
+   * @param address its address
+   * @param incarnation its {@link Incarnation} number
    */
   record AddLearner(MemberId id, String address, int incarnation) implements MemberChange {
-    /** A learner that nobody has heard of yet, or that runs an older release. */
+    /** A learner that has not contacted the cluster yet, or that runs an older release. */
     public AddLearner(MemberId id, String address) {
       this(id, address, Incarnation.FIRST);
     }
@@ -58,7 +58,7 @@ public sealed interface MemberChange {
   }
 
   /**
-   * Lets a learner vote.
+   * Promotes a learner to voter.
    *
    * @param id its name
    */
@@ -70,11 +70,11 @@ public sealed interface MemberChange {
   }
 
   /**
-   * Takes a member back that has lost its data: as a learner, which votes again when it has caught
-   * up if it did before. Only the leader asks for it.
+   * Readmits a member that lost its data, as a learner. A former voter is promoted again once it
+   * has caught up. Only the leader proposes this.
    *
    * @param id its name
-   * @param incarnation the new one
+   * @param incarnation its new incarnation number
    */
   record Renew(MemberId id, int incarnation) implements MemberChange {
     @Override
@@ -96,7 +96,7 @@ public sealed interface MemberChange {
   }
 
   /**
-   * Takes the vote from a member, which goes on as a learner.
+   * Demotes a voter to learner.
    *
    * @param id its name
    */
@@ -108,7 +108,7 @@ public sealed interface MemberChange {
   }
 
   /**
-   * Removes a member whose name may come back: it was silent for too long, or has left.
+   * Removes a member that was unreachable for too long or has left. Its name may be reused.
    *
    * @param id its name
    */
@@ -120,10 +120,10 @@ public sealed interface MemberChange {
   }
 
   /**
-   * Stops the cluster from arranging itself, or lets it go on.
+   * Pauses or resumes autopilot.
    *
-   * @param by who asked for it
-   * @param isHeld whether it is to stop
+   * @param by the requesting member
+   * @param isHeld true to pause
    */
   record Hold(MemberId by, boolean isHeld) implements MemberChange {
     @Override
@@ -136,7 +136,7 @@ public sealed interface MemberChange {
    * Changes the address of a member.
    *
    * @param id its name
-   * @param address where it is reached
+   * @param address its new address
    */
   record Move(MemberId id, String address) implements MemberChange {
     @Override
@@ -146,17 +146,17 @@ public sealed interface MemberChange {
   }
 
   /**
-   * Corrects the addresses of members that were found elsewhere: all in one change, because they
-   * may have swapped theirs. Only the leader asks for it.
+   * Updates the addresses of members that were discovered at new ones. This is a single change
+   * because members may have swapped addresses. Only the leader proposes it.
    *
-   * @param addresses where each of them is reached; at least one
+   * @param addresses the new address of each member; at least one
    */
   record Relocate(SortedMap<MemberId, String> addresses) implements MemberChange {
-    /** Makes a change; {@code addresses} is copied. */
+    /** Copies {@code addresses}. */
     public Relocate {
       addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
       if (addresses.isEmpty()) {
-        throw new IllegalArgumentException("nobody has moved");
+        throw new IllegalArgumentException("a relocation needs at least one address");
       }
     }
 

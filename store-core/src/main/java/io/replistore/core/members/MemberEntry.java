@@ -4,13 +4,14 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 
 /**
- * A member as the table has it.
+ * A row of the member table.
  *
- * @param id its name
- * @param address where the others reach it, as {@code host:port}; may change
- * @param voter whether it votes; a learner does not
+ * @param id the member's name
+ * @param address its advertised address as {@code host:port}; may change
+ * @param voter true for a voter, false for a learner
  * @param incarnation the number of its {@link Incarnation}
- * @param returning whether this learner voted before it lost its data, and is to vote again
+ * @param returning whether this learner was a voter before it lost its data, and is to be promoted
+ *     again
  */
 public record MemberEntry(
     MemberId id, String address, boolean voter, int incarnation, boolean returning) {
@@ -24,7 +25,7 @@ public record MemberEntry(
     return new Member(id, address, voter);
   }
 
-  /** The member with the directory that it has now. */
+  /** The member's current incarnation. */
   public Incarnation present() {
     return new Incarnation(id, incarnation);
   }
@@ -37,7 +38,7 @@ public record MemberEntry(
     return new MemberEntry(id, address, votes, incarnation, false);
   }
 
-  /** The same member with another directory, which has to get the data first. */
+  /** The same member with a new directory. It is a learner until it has caught up. */
   MemberEntry renewed(int newIncarnation) {
     return new MemberEntry(id, address, false, newIncarnation, voter || returning);
   }

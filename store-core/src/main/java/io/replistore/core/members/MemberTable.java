@@ -19,37 +19,36 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members of the cluster. The table is part of the replicated state and is only changed by
- * commands, so it is the same on all members that have applied the same entries.
+ * The members of the cluster. The table is part of the replicated state and is changed only by
+ * commands, so it is identical on all members that have applied the same entries.
  *
- * <p>In addition, Raft has its own configuration, which decides whose votes count and who receives
- * the log. Only the leader can change it, and not in the same step as this table. So adding,
- * promoting or removing a member takes three steps:
+ * <p>Raft has its own configuration, which determines whose votes count and who receives the log.
+ * Only the leader can change it, and not atomically with this table. Adding, promoting or removing
+ * a member therefore takes three steps:
  *
  * <ol>
- *   <li>{@link #begin}: the change is <em>pending</em>. From now on the table contains the address
- *       of every member that may be in the configuration.
+ *   <li>{@link #begin}: the change becomes <em>pending</em>. From now on the table contains the
+ *       address of every member that may be in the configuration.
  *   <li>The leader changes the configuration.
  *   <li>{@link #settle}: the table is updated to match the configuration.
  * </ol>
  *
- * <p><b>Invariant.</b> <i>With no change pending, the committed configuration holds the voters and
- * the learners of the table, and no other. With one pending, they differ in its member at most.</i>
- * A new leader that finds a pending change compares the two, and completes or undoes the change
- * before it begins another one.
+ * <p><b>Invariant.</b> <i>With no change pending, the committed configuration holds exactly the
+ * voters and learners of the table. With one pending, they differ at most in the affected
+ * member.</i> A new leader that finds a pending change compares the two, and completes or rolls
+ * back the change before it begins another.
  *
- * <p>Each change has a random number, which its requester has chosen. The results of the newest
- * changes are remembered by their numbers, so that a request that is repeated to another leader is
- * carried out only once.
+ * <p>Each change has a random number chosen by its requester. The results of recent changes are
+ * remembered by number, so a request that is retried on another leader is applied only once.
  *
- * @param members in order of their names; empty before the cluster is founded
- * @param removed the names of removed members, which cannot be used again, in order
- * @param pending the change that is under way
- * @param settled the newest changes, the oldest first
- * @param founding the random id of the founding that all of this comes from; 0 if the cluster has
- *     none yet, because an older release has founded it
- * @param heldBy who has stopped the cluster from arranging itself; empty if nobody has
- * @param replaced the newest incarnations of members that were replaced, the oldest first
+ * @param members sorted by name; empty before bootstrap
+ * @param removed the sorted names of removed members, which cannot be reused
+ * @param pending the change in progress
+ * @param settled the most recent changes, oldest first
+ * @param founding the random cluster ID; 0 if the cluster has none yet because an older release
+ *     bootstrapped it
+ * @param heldBy the member that paused autopilot; empty if it is not paused
+ * @param replaced the most recently replaced incarnations, oldest first
  */
 public record MemberTable(
     List<MemberEntry> members,
@@ -59,12 +58,12 @@ public record MemberTable(
     long founding,
     Optional<MemberId> heldBy,
     List<Incarnation> replaced) {
-  /** How many learners there can be at a time. */
+  /** The maximum number of learners. */
   public static final int LEARNERS_MAX = 100;
 
   /**
-   * The same in a cluster without an id of its founding. Its members may run an older release, and
-   * all must come to the same result.
+   * The maximum number of learners in a cluster without a cluster ID. Its members may run an older
+   * release, and all must compute the same result.
    */
   static final int LEARNERS_MAX_WITH_OLDER_RELEASES = 1;
 
@@ -72,16 +71,16 @@ public record MemberTable(
   public static final int SETTLED_MAX = 16;
 
   /**
-   * How many replaced incarnations are remembered. One that was forgotten may come back, which does
-   * no harm: its directory knows how it has voted.
+   * How many replaced incarnations are remembered. An evicted one may rejoin, which is safe because
+   * its directory records how it voted.
    */
   public static final int REPLACED_MAX = 100;
 
-  /** Before the cluster is founded. */
+  /** The table before bootstrap. */
   public static final MemberTable EMPTY =
       new MemberTable(List.of(), Set.of(), Optional.empty(), List.of());
 
-  /** Makes a table; collections that can change are copied. */
+  /** Copies the collections. */
   public MemberTable {
     members = members.stream().sorted(Comparator.comparing(MemberEntry::id)).toList();
     removed = Collections.unmodifiableSet(new TreeSet<>(removed));
@@ -99,7 +98,7 @@ public record MemberTable(
     this(members, removed, pending, settled, founding, Optional.empty(), List.of());
   }
 
-  /** A table of a cluster whose founding has no id. */
+  /** A table without a cluster ID. */
   public MemberTable(
       List<MemberEntry> members,
       Set<MemberId> removed,
@@ -109,18 +108,18 @@ public record MemberTable(
   }
 
   /**
-   * A change that is under way.
+   * A change in progress.
    *
    * @param number its number
-   * @param change one that also changes the configuration
+   * @param change a change that also affects the Raft configuration
    */
   public record Pending(long number, MemberChange change) {}
 
   /**
-   * A change that is over.
+   * A finished change.
    *
    * @param number its number
-   * @param done whether it was made; if not, it was taken back
+   * @param done true if it was completed, false if it was rolled back
    */
   public record Settled(long number, boolean done) {}
 
@@ -131,7 +130,7 @@ public record MemberTable(
 
   /** The member {@code id}. */
   public Optional<MemberEntry> get(MemberId id) {
-    // Asked for each request, so without a stream.
+    // Called for every request, so avoid a stream.
     for (MemberEntry member : members) {
       if (member.id().equals(id)) {
         return Optional.of(member);
@@ -150,16 +149,16 @@ public record MemberTable(
     return settled.stream().filter(one -> one.number() == number).findFirst();
   }
 
-  /** Whether the change {@code number} is under way. */
+  /** Whether the change {@code number} is in progress. */
   public boolean isPending(long number) {
     return pending.isPresent() && pending.get().number() == number;
   }
 
   /**
-   * The table with {@code change} begun, or made if nothing else is needed for it; this one if it
-   * was begun before.
+   * Returns the table with {@code change} pending, or completed if it needs no further step.
+   * Returns this table if the change was already begun.
    *
-   * @throws io.replistore.api.error.StoreException if it is refused
+   * @throws io.replistore.api.error.StoreException if the change is rejected
    */
   public MemberTable begin(long number, MemberChange change) {
     if (isPending(number) || settled(number).isPresent()) {
@@ -195,7 +194,7 @@ public record MemberTable(
         new MemberTable(present, removed, pending, settled, found.founding(), heldBy, replaced));
   }
 
-  /** Refuses {@code change} if it cannot be begun in this state. */
+  /** Throws if {@code change} cannot begin in this state. */
   public void check(MemberChange change) {
     if (change instanceof MemberChange.Hold) {
       return;
@@ -237,7 +236,7 @@ public record MemberTable(
     checkAddress(id, address);
   }
 
-  /** Addresses are compared as they are written. */
+  /** Addresses are compared as strings, without name resolution. */
   private void checkAddress(MemberId id, String address) {
     for (MemberEntry member : members) {
       if (member.address().equals(address) && !member.id().equals(id)) {
@@ -275,7 +274,7 @@ public record MemberTable(
     return changed;
   }
 
-  /** The new addresses that {@code change} gives to members; empty if it is another one. */
+  /** The new addresses that {@code change} assigns; empty for other kinds of change. */
   private static Map<MemberId, String> addressesIn(MemberChange change) {
     if (change instanceof MemberChange.Relocate relocate) {
       return relocate.addresses();
@@ -295,9 +294,10 @@ public record MemberTable(
   }
 
   /**
-   * The table after the pending change {@code number}; this one if that is not pending.
+   * Returns the table after the pending change {@code number}, or this table if that change is not
+   * pending.
    *
-   * @param done whether it was made, or taken back
+   * @param done true if the change was completed, false if it was rolled back
    */
   public MemberTable settle(long number, boolean done) {
     if (!isPending(number)) {
@@ -339,7 +339,7 @@ public record MemberTable(
         known);
   }
 
-  /** The table that remembers the change {@code number} as over. Another one stays pending. */
+  /** Records the change {@code number} as settled. A different pending change stays pending. */
   private MemberTable over(long number, boolean done) {
     Optional<Pending> other = pending.filter(one -> one.number() != number);
     List<Settled> kept = newest(settled, new Settled(number, done), SETTLED_MAX);

@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster, as values and rules: the replicated table of members and its changes.
- * Knows no storage, no log and no thread.
+ * The replicated member table and the rules for changing it. Independent of storage, the log and
+ * threads.
  */
 @NullMarked
 package io.replistore.core.members;

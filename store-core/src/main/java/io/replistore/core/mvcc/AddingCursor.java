@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Walks the newest versions in a snapshot, and adds those that are read to the cache. */
+/** Iterates over the newest versions in a snapshot and adds those that are read to the cache. */
 final class AddingCursor implements EntryCursor {
   private final RangeCache cache;
   private final LatestCursor stored;
   private final long revision;
   private final @Nullable Bytes end;
 
-  /** Where the span begins that is added next. */
+  /** The start of the next span to add. */
   private Bytes start;
 
-  /** Its keys so far: all that there are between its start and the key that this stands on. */
+  /** The keys of that span so far: all keys between its start and the current key. */
   private final List<Found> passed = new ArrayList<>();
 
   private long bytesLeft;
@@ -27,7 +27,7 @@ final class AddingCursor implements EntryCursor {
   private @Nullable Bytes key;
   private @Nullable IndexEntry entry;
 
-  /** A cursor that adds about {@code bytesMax} at most. */
+  /** A cursor that adds at most about {@code bytesMax} to the cache. */
   AddingCursor(
       RangeCache cache, StorageSnapshot snapshot, KeyRange range, long revision, long bytesMax) {
     this.cache = cache;
@@ -47,11 +47,11 @@ final class AddingCursor implements EntryCursor {
   public void next() {
     Found found = isAdding && key != null && entry != null ? new Found(key, entry) : null;
     if (isAdding && found == null) {
-      addPassed(); // From here on, somebody only counts.
+      addPassed(); // From here on, the caller is only counting.
     }
     key = null;
     entry = null;
-    isAdding = false; // If the storage fails, it is not known what follows.
+    isAdding = false; // If the storage throws, the next key is unknown.
     stored.next();
     if (found != null) {
       passed.add(found);

@@ -11,13 +11,13 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
- * Adds up the size of the entries in one answer, and throws as soon as the answer is too large. An
- * answer with a single entry is always allowed, so that every key that could be put can also be
- * read. For one thread.
+ * Sums the size of the entries in one response and throws as soon as it exceeds the limit. A
+ * response with a single entry is always allowed, so that every key that can be put can also be
+ * read. Not thread-safe.
  *
- * <p>Only the lengths of the values are needed, which are in the index. So an answer can be
- * measured before any value is read, and every member gets the same result, whether it builds the
- * answer or not.
+ * <p>Only the value lengths are needed, and those are in the index. A response can therefore be
+ * measured before any value is read, and every member gets the same result whether or not it builds
+ * the response.
  */
 public final class AnswerMeter {
   /** The approximate size of an entry on the heap, in addition to its key and its value. */
@@ -28,22 +28,22 @@ public final class AnswerMeter {
   private long bytes;
   private boolean hasEntry;
 
-  /** A meter for an answer of at most {@code bytesMax}. */
+  /** A meter for a response of at most {@code bytesMax}. */
   public AnswerMeter(long bytesMax) {
     this(bytesMax, size -> {});
   }
 
   /**
-   * The same for an answer that shares the heap with others.
+   * A meter for a response that shares a memory budget with others.
    *
-   * @param room is told the size of the answer before it grows, and may refuse that by an exception
+   * @param room called with the new size before the response grows; may throw to reject it
    */
   public AnswerMeter(long bytesMax, LongConsumer room) {
     this.bytesMax = bytesMax;
     this.room = room;
   }
 
-  /** A meter for an answer that was measured before. */
+  /** A meter for a response that was already measured. */
   public static AnswerMeter unlimited() {
     return new AnswerMeter(Long.MAX_VALUE);
   }
@@ -51,7 +51,8 @@ public final class AnswerMeter {
   /**
    * Adds an entry.
    *
-   * @throws AnswerTooLargeException if the answer is now too large, and this is not its first entry
+   * @throws AnswerTooLargeException if the response is now too large and this is not its first
+   *     entry
    */
   public void add(int keyBytes, int valueBytes) {
     bytes += (long) ENTRY_OVERHEAD_BYTES + keyBytes + valueBytes;

@@ -2,7 +2,7 @@ package io.replistore.core.mvcc;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** How many changes were made since the store was opened. Safe for use by many threads. */
+/** Counts the changes since the store was opened. Thread-safe. */
 public final class ChangeCounts {
   private final LongAdder puts = new LongAdder();
   private final LongAdder deletes = new LongAdder();
@@ -20,7 +20,7 @@ public final class ChangeCounts {
     return puts.sum();
   }
 
-  /** How many times a key or a range was deleted; one that had no keys counts too. */
+  /** The number of key and range deletes, including those that matched no keys. */
   public long deletes() {
     return deletes.sum();
   }

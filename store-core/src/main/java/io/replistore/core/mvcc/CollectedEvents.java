@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a batch for the {@link CommitListener}, as long as there is room for them on the
- * heap. From the first request on that does not fit, none are kept; they can be read from the
- * history. Confined to the applying thread.
+ * Collects the events of a batch for the {@link CommitListener}, up to a heap budget. Starting with
+ * the first request that does not fit, events are dropped and must be read from the history.
+ * Confined to the apply thread.
  */
 final class CollectedEvents {
   private final CommitListener listener;
@@ -23,7 +23,7 @@ final class CollectedEvents {
   private final List<Event> events = new ArrayList<>();
   private long bytes;
 
-  /** How many of the events are of requests that have ended, and the revision of the last one. */
+  /** The number of events from completed requests, and the revision of the last such request. */
   private int endedCount;
 
   private long endedRevision;
@@ -31,19 +31,20 @@ final class CollectedEvents {
 
   CollectedEvents(CommitListener listener, long baseRevision) {
     this.listener = listener;
-    // Asked once: a watcher that comes while a revision is being made must not get a part of it.
+    // Read once, so that a watcher that registers in the middle of a revision does not get only
+    // part of it.
     this.isWanted = listener.wantsEvents();
     this.wantsPrevious = listener.wantsPrevious();
     this.bytesMax = isWanted ? listener.eventBytesMax() : 0;
     this.endedRevision = baseRevision;
   }
 
-  /** Whether a watcher wants to know what was there before a change. */
+  /** Whether a watcher requested previous values. */
   boolean wantsPrevious() {
     return wantsPrevious;
   }
 
-  /** {@code key} was put, and is {@code entry} from now on; null is a key that did not exist. */
+  /** Records a put. {@code previous} is null if the key did not exist. */
   void put(Bytes key, Bytes value, IndexEntry entry, @Nullable IndexEntry previous) {
     if (isWanted && !full) {
       add(event(Event.Type.PUT, entry.toKeyValue(key, value), previous));
@@ -63,7 +64,7 @@ final class CollectedEvents {
     if (wantsPrevious && previous == null) {
       return new Event(type, after, Event.Previous.ABSENT, null);
     }
-    // Nothing is read for a watcher here: it reads what is not at hand itself, in its own time.
+    // Never read the storage here. A watcher reads a missing previous value itself, later.
     Bytes value = wantsPrevious && previous != null ? previous.value() : null;
     return previous == null || value == null
         ? new Event(type, after, Event.Previous.NOT_REQUESTED, null)
@@ -80,7 +81,7 @@ final class CollectedEvents {
     }
   }
 
-  /** The request in hand has ended; the store is at {@code revision} then. */
+  /** Ends the current request, after which the store is at {@code revision}. */
   void endRequest(long revision) {
     if (!full) {
       endedCount = events.size();
@@ -93,7 +94,7 @@ final class CollectedEvents {
     return isWanted && bytes > bytesMax / 2;
   }
 
-  /** Tells the listener that {@code revision} was committed. */
+  /** Notifies the listener that {@code revision} was committed. */
   void publish(long revision) {
     if (!full) {
       listener.onCommit(revision, events);

@@ -5,11 +5,11 @@ import io.replistore.api.watch.Event;
 import java.util.List;
 
 /**
- * Is called after each commit, by the applying thread; only {@link #onFailure} is called by others
- * as well. Must be quick and must not block.
+ * Called on the apply thread after each commit; only {@link #onFailure} is also called on other
+ * threads. Implementations must return quickly and must not block.
  */
 public interface CommitListener {
-  /** Listens to nothing. */
+  /** A no-op listener. */
   CommitListener NONE =
       new CommitListener() {
         @Override
@@ -33,9 +33,9 @@ public interface CommitListener {
   boolean wantsEvents();
 
   /**
-   * Whether the events should contain the entry before each change. Called once for each batch. If
-   * that is not in memory anyway, they say {@link Event.Previous#NOT_REQUESTED} all the same, and
-   * it has to be read from the history.
+   * Whether events should include the previous entry. Called once per batch. If the previous entry
+   * is not already in memory, the event still has {@link Event.Previous#NOT_REQUESTED}, and the
+   * entry must be read from the history.
    */
   boolean wantsPrevious();
 
@@ -52,8 +52,8 @@ public interface CommitListener {
   void onCommit(long revision, List<Event> events);
 
   /**
-   * The same for a commit whose changes since the last call are too many for the heap. They can be
-   * read from the history.
+   * Like {@link #onCommit}, for a commit whose changes since the last call exceed the heap budget.
+   * They can be read from the history.
    */
   default void onLargeCommit(long revision) {
     onCommit(revision, List.of());
@@ -63,8 +63,8 @@ public interface CommitListener {
   void onReset(long revision);
 
   /**
-   * The storage could not be read, or what is in it is damaged, so nothing that is read there can
-   * be trusted any more. On the thread that noticed it, which holds nothing.
+   * The storage is unreadable or corrupt, so no further read can be trusted. Called on the thread
+   * that detected it, which holds no lock or view.
    */
   default void onFailure(StoreException cause) {}
 }

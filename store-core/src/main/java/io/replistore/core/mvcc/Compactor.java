@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the versions that can no longer be read after a compaction. It works in the background,
- * in batches of limited size.
+ * Physically removes the versions that a compaction made unreadable, in the background and in
+ * bounded batches.
  *
- * <p>It walks the changes since the last compaction, not the keys. For a compaction at revision 9
+ * <p>It scans the changes since the last compaction, not the keys. For a compaction at revision 9
  * after one at 4:
  *
  * <pre>
@@ -37,20 +37,20 @@ import org.slf4j.LoggerFactory;
  * 9 delete b   so 7 goes; 9 stays, because a watch may begin at the compact revision
  * </pre>
  *
- * <p>It can be interrupted anywhere, and then begins again after the last part that it has
- * finished. This is possible because versions that depend on each other are removed in the same
- * batch, so a second run finds everything that the first one has left.
+ * <p>It can be interrupted at any point and resumes after the last completed part. This is safe
+ * because versions that depend on each other are removed in the same batch, so a second run finds
+ * everything that the first one left.
  */
 public final class Compactor {
   private static final Logger log = LoggerFactory.getLogger(Compactor.class);
   private static final int BATCH_RECORDS_MAX = 1000;
 
-  /** Nor has a batch many more bytes of records than this, since their keys may be long. */
+  /** An approximate byte limit per batch, because keys may be long. */
   private static final long BATCH_BYTES_MAX = 4 << 20;
 
   /**
-   * After so many batches it notes how far it has come, and goes on with another view: the disk
-   * cannot give back what a view still shows.
+   * After this many batches, progress is recorded and a new view is taken, because disk space
+   * cannot be reclaimed while a view still references it.
    */
   private static final int PART_BATCHES = 100;
 
@@ -78,7 +78,7 @@ public final class Compactor {
     this(store, executor, PART_BATCHES);
   }
 
-  /** One that makes parts of {@code partBatches}, for tests. */
+  /** For tests: a compactor with {@code partBatches} batches per part. */
   Compactor(MvccStore store, Executor executor, int partBatches) {
     this.store = store;
     this.executor = executor;
@@ -102,7 +102,7 @@ public final class Compactor {
     } catch (RejectedExecutionException e) {
       finish(new StoreClosedException());
     } catch (OutOfMemoryError e) {
-      // The system has no thread left. It begins again with the next change.
+      // No thread could be created. The next write restarts the removal.
       finish(StoreException.unexpected("compacted versions cannot be removed", e));
     }
   }
@@ -147,7 +147,7 @@ public final class Compactor {
   }
 
   /**
-   * Ends it permanently: like {@link #pause()}, and futures that wait fail with {@link
+   * Stops permanently. Like {@link #pause()}, but pending futures fail with {@link
    * StoreClosedException}.
    */
   public void stop() {
@@ -167,11 +167,11 @@ public final class Compactor {
       }
       finish(null);
     } catch (RuntimeException | Error e) {
-      // Errors too, such as OutOfMemoryError: whoever waits for the end of the run must not hang.
+      // Catch errors such as OutOfMemoryError too, so that threads waiting for the run do not hang.
       StoreException failure = StoreException.unexpected("compacted versions cannot be removed", e);
       finish(failure);
       if (!stopped) {
-        log.error("removing compacted versions failed; it begins again with the next change", e);
+        log.error("failed to remove compacted versions; will retry after the next write", e);
         store.onFailure(failure);
       }
       return;
@@ -194,7 +194,7 @@ public final class Compactor {
     }
   }
 
-  /** Returns the revision up to which nothing is left to remove, unless it was stopped. */
+  /** Returns the revision up to which removal is complete, unless the compactor was stopped. */
   private long removePart(long target) {
     try (ReadView view = store.read()) {
       long finished = view.meta().compactedRevision();
@@ -231,7 +231,10 @@ public final class Compactor {
     }
   }
 
-  /** Removes the version that this change replaced, and a delete that nobody needs any more. */
+  /**
+   * Removes the version that this change replaced, and the change itself if it is an obsolete
+   * tombstone.
+   */
   private static void removeBefore(
       StorageBatch batch,
       byte[] revisionKey,
@@ -242,7 +245,7 @@ public final class Compactor {
     long main = RevisionCodec.main(revisionKey);
     boolean isTombstone = RecordCodec.isTombstone(record);
     if (!isTombstone && RecordCodec.createRevision(record) == main) {
-      return; // The key did not exist before. If it was deleted, that delete goes by itself.
+      return; // The put created the key. An earlier tombstone is removed on its own.
     }
     if (isTombstone && main < target) {
       batch.delete(Table.REVISIONS, revisionKey);

@@ -4,11 +4,11 @@ import io.replistore.api.Bytes;
 import io.replistore.core.codec.IndexEntry;
 
 /**
- * Iterates over keys in ascending order, with their versions at one revision. The key and the entry
- * are only decoded when they are requested, so that counting is cheap. For one thread.
+ * Iterates over keys in ascending order, with their versions at one revision. Keys and entries are
+ * decoded on demand, so counting is cheap. Not thread-safe.
  */
 interface EntryCursor extends AutoCloseable {
-  /** Stands on no key. */
+  /** An empty cursor. */
   EntryCursor NONE =
       new EntryCursor() {
         @Override
@@ -18,30 +18,30 @@ interface EntryCursor extends AutoCloseable {
 
         @Override
         public void next() {
-          throw new IllegalStateException("there is no key");
+          throw new IllegalStateException("the cursor is empty");
         }
 
         @Override
         public Bytes key() {
-          throw new IllegalStateException("there is no key");
+          throw new IllegalStateException("the cursor is empty");
         }
 
         @Override
         public IndexEntry entry() {
-          throw new IllegalStateException("there is no key");
+          throw new IllegalStateException("the cursor is empty");
         }
 
         @Override
         public void close() {}
       };
 
-  /** Whether it stands on a key. */
+  /** Whether the cursor is positioned on a key. */
   boolean isValid();
 
-  /** Goes to the next key. */
+  /** Advances to the next key. */
   void next();
 
-  /** The key it stands on. */
+  /** The current key. */
   Bytes key();
 
   /** The version of that key. */

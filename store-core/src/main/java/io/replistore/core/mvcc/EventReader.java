@@ -17,20 +17,20 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads past changes from the storage, for watchers that are behind. Any thread. */
+/** Reads past changes from the storage for watchers that are catching up. Thread-safe. */
 public final class EventReader {
   /** A page ends after this many records, even if only a few of them are in the range. */
   private static final int RECORDS_MAX = 10_000;
 
   /**
-   * Who has looked at this many records looks whether the range has fewer versions, since those can
-   * be found without the changes of all other keys.
+   * After scanning this many records, check whether the range has fewer versions than that. Those
+   * can be found in the index without reading the changes to all other keys.
    */
   private static final int VERSIONS_MAX = 1_000;
 
   /**
-   * A page ends after this many bytes of events, even if it has only a few. The same number of
-   * bytes for others is reason enough to look for {@link #VERSIONS_MAX}.
+   * A page ends after this many bytes of events. Skipping this many bytes of unrelated changes also
+   * triggers the check described at {@link #VERSIONS_MAX}.
    */
   private static final long BYTES_MAX = 1 << 20;
 
@@ -38,14 +38,13 @@ public final class EventReader {
   private static final long PASSED_BYTES_MAX = 16 * BYTES_MAX;
 
   /**
-   * The events of a single revision are held on the heap up to this many bytes. Those of a larger
-   * one are read while they are used.
+   * The events of one revision are held on the heap up to this size. Those of a larger revision are
+   * read lazily.
    */
   static final long REVISION_BYTES_MAX = 8 << 20;
 
   private final MvccStore store;
 
-  /** Reads what {@code store} holds. */
   public EventReader(MvccStore store) {
     this.store = store;
   }
@@ -87,7 +86,7 @@ public final class EventReader {
       long bytes = 0;
       int before = 0; // how many events are of earlier revisions, and their size
       long bytesBefore = 0;
-      long passed = 0; // how many bytes were read in vain
+      long passed = 0; // bytes of skipped records
       boolean mayHaveFew = true;
       for (int looked = 0; records.isValid(); records.next(), looked++) {
         long main = RevisionCodec.main(records.key());
@@ -127,7 +126,7 @@ public final class EventReader {
     return new Page(events, Math.max(from, view.revision() + 1));
   }
 
-  /** The same for a range whose versions from some revision on are known. */
+  /** Reads a page from versions that were already found in the index. */
   private static Page readVersions(
       ReadView view, EventSelection selection, Versions versions, int eventsMax) {
     List<Event> events = new ArrayList<>();
@@ -148,7 +147,7 @@ public final class EventReader {
     return new Page(events, versions.next());
   }
 
-  /** All versions of some keys from some revision on that are below revision {@code next}. */
+  /** The versions of some keys, from a start revision up to but excluding {@code next}. */
   private record Versions(List<IndexEntry> oldestFirst, long next) {}
 
   /** All versions in {@code range} from revision {@code from} on; null if it has too many. */
@@ -175,9 +174,10 @@ public final class EventReader {
   }
 
   /**
-   * At most {@code max} versions of {@code key}. The index has the newest first, but the oldest are
-   * wanted. So this looks for those of a few revisions, then of twice as many, and so on, until it
-   * has enough or meets too many. The first time it cannot: a revision changes a key at most once.
+   * Finds at most {@code max} versions of {@code key}. The index is sorted newest first, but the
+   * oldest are needed, so this scans a window of revisions that doubles in size until it has enough
+   * versions or a window has too many. The first window cannot have too many, because a revision
+   * changes a key at most once.
    */
   private static Versions versions(ReadView view, Bytes key, long from, int max) {
     List<IndexEntry> versions = new ArrayList<>();
@@ -223,7 +223,7 @@ public final class EventReader {
     return record;
   }
 
-  /** Checks that the changes of revision {@code from}, and all after it, are still there. */
+  /** Checks that the changes from revision {@code from} on are not compacted. */
   static void checkReadable(ReadView view, long from) {
     if (from < view.compactRevision()) {
       throw new CompactedException(Revision.of(from), Revision.of(view.compactRevision()));

@@ -9,18 +9,18 @@ import io.replistore.core.codec.RecordCodec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of the past changes to read.
+ * Selects the past changes to read.
  *
  * @param range the keys
- * @param puts whether puts are wanted
- * @param deletes whether deletes are wanted
- * @param previous whether the events carry the entry before the change, or say why not
+ * @param puts whether to include puts
+ * @param deletes whether to include deletes
+ * @param previous whether events carry the previous entry, or the reason it is missing
  */
 public record EventSelection(KeyRange range, boolean puts, boolean deletes, boolean previous) {
   /** The approximate size of an event on the heap, in addition to its keys and values. */
   private static final int EVENT_OVERHEAD_BYTES = 200;
 
-  /** Whether {@code record} is one of them. */
+  /** Whether {@code record} is selected. */
   boolean includes(byte[] record) {
     return (RecordCodec.isTombstone(record) ? deletes : puts)
         && range.contains(RecordCodec.key(record));

@@ -12,47 +12,47 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where keys were deleted and there are none any more. Without this, a walk passes the
- * marks of all deleted keys until the storage has cleaned up: those of each holder before to find
- * out that a lock is free, and tens of thousands to find the first item of a queue.
+ * Tracks key ranges that are empty because their keys were deleted. Without it, a scan steps over
+ * every storage tombstone until the storage compacts them: one per previous holder to find that a
+ * lock is free, and tens of thousands to find the head of a queue.
  *
  * <pre>
  * keys 1, 2 and 3 are deleted:      there are gaps at 1, at 2 and at 3
- * a walk from 0 finds 7 first:      there is one from 0 to 7, and the next walk begins at 7
- * 5 is created:                     there is one from 0 to 5, and one from behind 5 to 7
+ * a scan from 0 finds 7 first:      there is one from 0 to 7, and the next scan starts at 7
+ * 5 is created:                     there is one from 0 to 5, and one from after 5 to 7
  * </pre>
  *
- * <p>A gap counts from a revision on, and readers of older states do not use it. The applying
- * thread tells of changes before it publishes them. Safe for use by many threads.
+ * <p>A gap is valid from a given revision; readers of older states ignore it. The apply thread
+ * reports changes before it publishes them. Thread-safe.
  */
 final class Gaps {
   private static final int GAPS_MAX = 1024;
   private static final int CREATED_MAX = 1024;
 
-  /** Longer keys bound no gap, so that all together take little memory. */
+  /** Longer keys are not used as gap bounds, which limits memory use. */
   private static final int BOUND_BYTES_MAX = 256;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** By their first keys; no two have a key in common. Guarded by lock. */
+  /** Disjoint gaps by start key. Guarded by lock. */
   private final TreeMap<Bytes, Gap> gaps = new TreeMap<>();
 
-  /** The keys that the newest batch has deleted, as far as they have a gap. Guarded by lock. */
+  /** The keys deleted by the newest batch that have a gap. Guarded by lock. */
   private final List<Bytes> newest = new ArrayList<>();
 
-  /** The newest keys, for those who tell of a walk in an older state. Guarded by lock. */
+  /** Recently created keys, to correct scans reported from an older state. Guarded by lock. */
   private final Deque<Created> created = new ArrayDeque<>();
 
-  /** The revision of the last key that was created and is not in that list. Guarded by lock. */
+  /** The revision of the newest created key that is not in {@link #created}. Guarded by lock. */
   private long unlisted;
 
   private volatile boolean isEmpty = true;
 
   /**
-   * A gap.
+   * An empty key range.
    *
-   * @param end the first key behind it; null if there can be none
-   * @param since the revision from which on it counts
+   * @param end the exclusive end; null if unbounded
+   * @param since the first revision at which the gap is valid
    */
   private record Gap(@Nullable Bytes end, long since) {
     boolean endsBehind(Bytes key) {
@@ -63,7 +63,7 @@ final class Gaps {
       return end != null && end.equals(key);
     }
 
-    /** With {@code next}, which begins where this one ends. */
+    /** Merges this gap with {@code next}, which starts where this one ends. */
     Gap joinedWith(Gap next) {
       return new Gap(next.end, Math.max(since, next.since));
     }
@@ -71,18 +71,21 @@ final class Gaps {
 
   private record Created(Bytes key, long revision) {}
 
-  /** Whether none is known. */
+  /** Whether no gaps are known. */
   boolean isEmpty() {
     return isEmpty;
   }
 
-  /** What is left of {@code range} behind the gap that it begins with at {@code revision}. */
+  /**
+   * The rest of {@code range} after skipping any gap at its start that is valid at {@code
+   * revision}.
+   */
   KeyRange skip(KeyRange range, long revision) {
     Bytes start = range.start();
     Bytes end = range.endExclusive();
     lock.lock();
     try {
-      // One may follow the other, because they count from different revisions on.
+      // Gaps can be adjacent, because they are valid from different revisions.
       for (Gap gap = at(start, revision); gap != null; gap = at(start, revision)) {
         start = gap.end();
         if (start == null || (end != null && start.compareTo(end) >= 0)) {
@@ -101,7 +104,7 @@ final class Gaps {
     return gap != null && gap.endsBehind(key) && gap.since() <= revision ? gap : null;
   }
 
-  /** A walk at {@code revision} has found no key from {@code start} to {@code end}, exclusive. */
+  /** Records that a scan at {@code revision} found no key in [{@code start}, {@code end}). */
   void found(Bytes start, @Nullable Bytes end, long revision) {
     lock.lock();
     try {
@@ -128,22 +131,22 @@ final class Gaps {
   }
 
   /**
-   * Takes in a batch that is about to be published.
+   * Records a batch that is about to be published.
    *
-   * @param ranges of which all keys were deleted, before {@code newKeys} were created
-   * @param newKeys keys that were not there all the time since the batch before
-   * @param deleted keys that are not there any more
+   * @param ranges ranges whose keys were all deleted, before {@code newKeys} were created
+   * @param newKeys keys that did not exist continuously since the previous batch
+   * @param deleted keys that no longer exist
    */
   void onChange(List<KeyRange> ranges, List<Bytes> newKeys, List<Bytes> deleted, long revision) {
     lock.lock();
     try {
-      // Not before, because nobody could use the joined ones until that batch was published.
+      // Merged only now, because the merged gaps were unusable until that batch was published.
       newest.forEach(this::join);
       newest.clear();
       ranges.forEach(range -> add(range.start(), range.endExclusive(), revision));
       newKeys.forEach(key -> create(key, revision));
       deleted.forEach(key -> add(key, after(key), revision));
-      // Not those for which there was no room: a batch can delete very many.
+      // Only keys that still have a gap, because a batch can delete very many.
       deleted.stream().filter(gaps::containsKey).forEach(newest::add);
       isEmpty = gaps.isEmpty();
     } finally {
@@ -177,7 +180,7 @@ final class Gaps {
     }
   }
 
-  /** Adds one in the place of all that it touches. */
+  /** Adds a gap, absorbing all gaps that it overlaps. */
   private void add(Bytes start, @Nullable Bytes end, long since) {
     if (start.length() > BOUND_BYTES_MAX || (end != null && end.length() > BOUND_BYTES_MAX)) {
       return;
@@ -200,7 +203,7 @@ final class Gaps {
     gaps.put(from, new Gap(to, latest));
   }
 
-  /** Forgets single keys first, which are of use only to those who walk past them. */
+  /** Evicts single-key gaps first, since they help only scans that pass over them. */
   private void makeRoom() {
     gaps.entrySet().removeIf(gap -> gap.getValue().endsAt(after(gap.getKey())));
     if (gaps.size() > GAPS_MAX / 2) {
@@ -208,7 +211,7 @@ final class Gaps {
     }
   }
 
-  /** Joins the one that begins with {@code start}, if there is one, with those beside it. */
+  /** Merges the gap that starts at {@code start}, if any, with its neighbors. */
   private void join(Bytes start) {
     Gap gap = gaps.get(start);
     if (gap == null) {
@@ -230,7 +233,7 @@ final class Gaps {
     return key.concat(Bytes.of((byte) 0));
   }
 
-  /** Forgets all, because the content was replaced by that of {@code revision}. */
+  /** Drops all gaps, because the content was replaced with that of {@code revision}. */
   void clear(long revision) {
     lock.lock();
     try {

@@ -28,7 +28,7 @@ final class HistoryCursor implements EntryCursor {
     try {
       settle();
     } catch (RuntimeException | Error e) {
-      iterator.close(); // Nobody else could, and the database would stay open.
+      iterator.close(); // The caller cannot close it, and it would keep the database open.
       throw e;
     }
   }
@@ -67,7 +67,7 @@ final class HistoryCursor implements EntryCursor {
         : HistoryCodec.decode(value, HistoryCodec.mod(at));
   }
 
-  /** Moves behind all versions of {@code candidate}, unless it is already there. */
+  /** Moves past all versions of {@code candidate}, unless already there. */
   private void skip(Bytes candidate) {
     byte[] behind = HistoryCodec.after(candidate);
     // Most keys have few versions: one step is cheaper than a seek.

@@ -32,10 +32,12 @@ public abstract class KeyReader {
   /** The newest version of {@code key}, or null if it does not exist. */
   abstract @Nullable IndexEntry latest(Bytes key);
 
-  /** Walks the newest versions of the keys in {@code range}. The caller closes it. */
+  /**
+   * Iterates over the newest versions of the keys in {@code range}. The caller closes the cursor.
+   */
   abstract EntryCursor latest(KeyRange range);
 
-  /** The committed state below this one, which contains the past versions. */
+  /** The underlying committed state, which contains the history. */
   abstract StorageSnapshot snapshot();
 
   /** The value of the version, from the entry or from its record. */
@@ -64,9 +66,9 @@ public abstract class KeyReader {
   }
 
   /**
-   * A key that exists.
+   * A live key.
    *
-   * @param key which
+   * @param key the key
    * @param entry its newest version
    */
   public record Found(Bytes key, IndexEntry entry) {}
@@ -74,10 +76,10 @@ public abstract class KeyReader {
   /**
    * The keys in {@code range} with their newest versions, in order.
    *
-   * @param values whether {@link #keyValue(Found)} will be asked of them; if nobody is, they are
-   *     found without the values that the index has beside them, as a range may be all there is
-   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} says that they are too
-   *     many
+   * @param values whether the caller will use {@link #keyValue(Found)}; if not, inline values are
+   *     dropped, because the range may cover the whole store
+   * @throws io.replistore.api.error.AnswerTooLargeException if the entries exceed the limit of
+   *     {@code meter}
    */
   public List<Found> find(KeyRange range, boolean values, AnswerMeter meter) {
     if (range.isEmpty()) {
@@ -99,7 +101,7 @@ public abstract class KeyReader {
     return found;
   }
 
-  /** What {@code found} looks like to the API, with its value. */
+  /** Converts {@code found} to an API entry, with its value. */
   public KeyValue keyValue(Found found) {
     return found.entry().toKeyValue(found.key(), value(found.key(), found.entry()));
   }
@@ -125,7 +127,7 @@ public abstract class KeyReader {
     }
   }
 
-  /** Walks the keys in {@code range} as they were at {@code at}. The caller closes it. */
+  /** Iterates over the keys in {@code range} as of {@code at}. The caller closes the cursor. */
   EntryCursor cursorAt(KeyRange range, long at) {
     return at == revision() ? latest(range) : new HistoryCursor(snapshot(), range, at);
   }

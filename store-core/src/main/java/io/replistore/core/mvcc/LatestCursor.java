@@ -8,7 +8,7 @@ import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 
-/** Walks the newest versions in a snapshot. */
+/** Iterates over the newest versions in a snapshot. */
 final class LatestCursor implements EntryCursor {
   private final StorageIterator iterator;
 

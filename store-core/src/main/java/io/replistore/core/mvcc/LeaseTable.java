@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All leases, kept on the heap for fast checks. The keys that are attached to them are only in the
- * storage. Changed by the applying thread before it changes the storage, so whoever reports a lease
- * together with its keys or a revision must read it from a {@link ReadView} instead.
+ * All leases, kept on the heap for fast checks. Attached keys are only in the storage. The apply
+ * thread updates this table before the storage, so code that reports a lease together with its keys
+ * or a revision must read it from a {@link ReadView} instead.
  */
 public final class LeaseTable {
   private final Map<LeaseId, LeaseCodec.Entry> leases = new ConcurrentHashMap<>();
@@ -90,7 +90,7 @@ public final class LeaseTable {
   /**
    * The keys attached to lease {@code id} in {@code view}, in order.
    *
-   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} refuses them
+   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} rejects them
    */
   public static List<Bytes> keys(ReadView view, LeaseId id, AnswerMeter meter) {
     List<Bytes> keys = new ArrayList<>();

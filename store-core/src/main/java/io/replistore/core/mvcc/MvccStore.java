@@ -36,28 +36,28 @@ public final class MvccStore implements AutoCloseable {
   private final ReadCache readCache;
   private final RangeCache rangeCache;
 
-  /** For the applying thread only. */
+  /** Confined to the apply thread. */
   private final WriteCache writeCache;
 
   private final ChangeCounts counts = new ChangeCounts();
   private final long partBytesMax;
 
-  /** Held while the storage is written, by the applying thread or the compactor. */
+  /** Held by the apply thread or the compactor while it writes to the storage. */
   private final ReentrantLock commitLock = new ReentrantLock();
 
   private final PublishedView published;
 
   /**
-   * Opens the store with the content of {@code storage}, which it closes at the end.
+   * Opens the store on {@code storage}, and takes over closing it.
    *
-   * @param cacheBytesMax the size of the cache for reads of single keys on the heap; that for
-   *     ranges has as much, and that for changes half
+   * @param cacheBytesMax the heap size of the single-key read cache; the range cache has the same
+   *     size and the write cache half of it
    */
   public MvccStore(OrderedStorage storage, CommitListener listener, long cacheBytesMax) {
     this(storage, listener, cacheBytesMax, WriterBatch.PART_BYTES_MAX);
   }
 
-  /** One that writes a large batch in parts of {@code partBytesMax}, for tests. */
+  /** For tests: writes large batches in parts of {@code partBytesMax}. */
   MvccStore(
       OrderedStorage storage, CommitListener listener, long cacheBytesMax, long partBytesMax) {
     this.partBytesMax = partBytesMax;
@@ -86,9 +86,9 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * The newest published state. The caller has to close it soon, because the disk space of removed
-   * versions cannot be released before. Who has one must not ask for another: a store that closes
-   * or takes in a snapshot waits for the first, and lets nobody in meanwhile.
+   * The newest published state. The caller must close it promptly, because it pins the disk space
+   * of removed versions. A thread that holds a view must not acquire a second one: a store that is
+   * closing or installing a snapshot waits for the first and blocks new readers meanwhile.
    *
    * @throws StoreClosedException if the store is closed
    */
@@ -97,12 +97,12 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * What {@code reader} makes of the newest published state. The listener hears of damage that it
-   * meets.
+   * Applies {@code reader} to the newest published state, and reports storage failures to the
+   * listener.
    *
    * @throws StoreClosedException if the store is closed
-   * @throws CorruptionException if what it reads is damaged
-   * @throws StorageException if it cannot be read
+   * @throws CorruptionException if the data is corrupt
+   * @throws StorageException if the data cannot be read
    */
   public <T> T read(Function<ReadView, T> reader) {
     try (ReadView current = read()) {
@@ -114,7 +114,7 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * The newest published state, for somebody who reads all of it.
+   * The newest published state, for a long-running full scan.
    *
    * @throws StoreClosedException if the store is closed
    */
@@ -127,7 +127,7 @@ public final class MvccStore implements AutoCloseable {
     }
   }
 
-  /** Tells the listener of {@code cause} if it means that the storage cannot be relied on. */
+  /** Reports {@code cause} to the listener if it means that the storage is no longer reliable. */
   public void onFailure(RuntimeException cause) {
     boolean isOfStorage = cause instanceof CorruptionException || cause instanceof StorageException;
     if (isOfStorage && !(cause instanceof MemoryExhaustedException)) {
@@ -144,8 +144,8 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * The newest version of {@code key} in {@code newest}, which is what was published last; perhaps
-   * without its value. Null if the key does not exist. For the applying thread.
+   * The newest version of {@code key} in {@code newest}, the last published view, possibly without
+   * its value. Null if the key does not exist. Apply thread only.
    */
   @Nullable IndexEntry latest(Bytes key, ReadView newest) {
     KeyValue read = readCache.peek(key);
@@ -171,8 +171,8 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * Removes {@code key} from the caches, since its deletion at {@code revision} will be published.
-   * Until then, nobody can add it again.
+   * Evicts {@code key} from the caches because its deletion at {@code revision} is about to be
+   * published. Until then, readers cannot add it again.
    */
   void forget(Bytes key, long revision) {
     readCache.remove(key, revision);
@@ -180,7 +180,7 @@ public final class MvccStore implements AutoCloseable {
     writeCache.remove(key);
   }
 
-  /** A writer for the next batch of changes. For the applying thread only, one at a time. */
+  /** A writer for the next batch of changes. Apply thread only, one writer at a time. */
   public MvccWriter newWriter() {
     ReadView newest = read();
     try {
@@ -209,7 +209,6 @@ public final class MvccStore implements AutoCloseable {
     }
   }
 
-  /** What {@link MvccWriter} needs. */
   CommitListener listener() {
     return listener;
   }
@@ -221,7 +220,7 @@ public final class MvccStore implements AutoCloseable {
   /**
    * Commits {@code batch}, updates the cache, publishes the new state, and calls the listener. The
    * order matters: the cache must never be older than the published state, and the listener must
-   * not be told of a revision that cannot be read yet.
+   * not be notified of a revision that cannot be read yet.
    */
   void commit(
       StorageBatch batch, StoreMeta changed, PendingChanges changes, CollectedEvents events) {
@@ -246,8 +245,8 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * Whether a batch may be written in parts. Release 0.1.0 does not take them back when the last
-   * one is missing, and it can open the directory until the cluster has the id of its founding.
+   * Whether a batch may be written in parts. Release 0.1.0 does not roll back the parts of an
+   * incomplete batch, and it can open the directory until the cluster has a cluster ID.
    */
   boolean mayWriteParts() {
     byte[] members = storage.get(Table.META, MembersCodec.key());
@@ -255,21 +254,21 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /**
-   * A part of the next commit is about to be written. From now on to {@link #endParts}, only that
-   * commit publishes a view, because every other one would show the part too.
+   * Called before the first part of the next commit is written. Until {@link #endParts}, only that
+   * commit may publish a view, because any other view would expose the parts.
    */
   @SuppressWarnings("LockNotBeforeTry") // held until endParts
   void beginParts() {
     commitLock.lock();
   }
 
-  /** The parts were committed, or never will be. */
+  /** Called once the parts are committed or abandoned. */
   void endParts() {
     commitLock.unlock();
   }
 
   /**
-   * Commits a {@code batch} that removes old versions. Called by the compactor, not by the applying
+   * Commits a {@code batch} that removes old versions. Called by the compactor, not the apply
    * thread.
    */
   void commitCompaction(StorageBatch batch) {
@@ -333,7 +332,7 @@ public final class MvccStore implements AutoCloseable {
     }
   }
 
-  /** Checks that a copy which {@link #checkpoint} wrote is not damaged. */
+  /** Verifies the integrity of a copy written by {@link #checkpoint}. */
   public void verify(Path directory) {
     storage.verify(directory);
   }

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of changes: any number of requests, each with a revision of its own, committed together.
- * Reading from it gives the state with the changes so far. Confined to the applying thread.
+ * A batch of changes: any number of requests, each with its own revision, committed together. Reads
+ * include the uncommitted changes. Confined to the apply thread.
  *
  * <pre>{@code
  * try (MvccWriter writer = store.newWriter()) {
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public class MvccWriter extends KeyReader implements AutoCloseable {
-  /** Deleted keys of one operation up to this are remembered one by one. */
+  /** Up to this many keys deleted by one operation are tracked individually. */
   public static final int LISTED_MAX = 256;
 
   private final MvccStore store;
@@ -46,7 +46,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   private final SizeAccount size;
   private long alarmQuotaBytes;
 
-  /** The number of changes of the request in hand; the sub revision of the next one. */
+  /** The number of changes in the current request, which is the sub revision of the next one. */
   private int sub;
 
   MvccWriter(MvccStore store, ReadView base) {
@@ -68,7 +68,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     this.events = new CollectedEvents(store.listener(), revision);
   }
 
-  /** The revision of the request in hand: a new one as soon as it has changed something. */
+  /** The revision of the current request. It advances with the request's first change. */
   @Override
   public long revision() {
     return sub == 0 ? revision : revision + 1;
@@ -86,7 +86,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
         && alarmQuotaBytes == base.meta().alarmQuotaBytes();
   }
 
-  /** Ends the request in hand; the next change makes a new revision. */
+  /** Ends the current request; the next change creates a new revision. */
   public void endRequest() {
     revision = revision();
     sub = 0;
@@ -94,17 +94,17 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     events.endRequest(revision);
   }
 
-  /** How much the store holds with the changes so far. */
+  /** The size of the store including the uncommitted changes. */
   public StoreSize size() {
     return size.size();
   }
 
-  /** The quota for which the store is too full, if that alarm is raised; else 0. */
+  /** The exceeded quota while the {@code NO_SPACE} alarm is raised; otherwise 0. */
   public long alarmQuotaBytes() {
     return alarmQuotaBytes;
   }
 
-  /** Raises the alarm that the store is too full for {@code quotaBytes}; 0 takes it back. */
+  /** Raises the {@code NO_SPACE} alarm for {@code quotaBytes}; 0 clears it. */
   public void setAlarm(long quotaBytes) {
     alarmQuotaBytes = quotaBytes;
   }
@@ -133,7 +133,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return base.latest(range);
   }
 
-  /** As many as before the batch, which may be known, and what the batch has added. */
+  /** The count before the batch, which may be cached, plus the batch's net change. */
   @Override
   long count(KeyRange range, long at, LongSupplier walk) {
     if (at != revision() || changes.isEmpty()) {
@@ -165,7 +165,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   /**
    * Puts {@code key}.
    *
-   * @param previous what {@link #latest(Bytes)} says of it
+   * @param previous the result of {@link #latest(Bytes)} for the key
    */
   public void put(Bytes key, Bytes value, LeaseId lease, @Nullable IndexEntry previous) {
     long main = revision + 1;
@@ -181,18 +181,18 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     sub++;
   }
 
-  /** Whether the keys that were changed so far are as many as should be remembered. */
+  /** Whether the tracked changes have reached their memory limit. */
   public boolean isFull() {
     return changes.isFull();
   }
 
-  /** Deletes {@code key}, of which {@link #latest(Bytes)} says {@code previous}. */
+  /** Deletes {@code key}; {@code previous} is the result of {@link #latest(Bytes)} for it. */
   public void delete(Bytes key, IndexEntry previous) {
     counts.onDelete();
     deleteListed(key, previous);
   }
 
-  /** Deletes what {@link #find} says of a range. */
+  /** Deletes the keys returned by {@link #find}. */
   public void delete(List<Found> found) {
     counts.onDelete();
     found.forEach(each -> deleteListed(each.key(), each.entry()));
@@ -204,8 +204,8 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   /**
-   * The same without remembering the key, of which there may be very many: from then on nothing may
-   * be read but keys that this writer has not changed, and {@link #mustCommit()}.
+   * Deletes a key without tracking it, for very large deletes. Afterwards only keys that this
+   * writer has not changed may be read, and {@link #mustCommit()} returns true.
    */
   public void deleteUnlisted(Bytes key, IndexEntry previous) {
     counts.onDelete();
@@ -213,26 +213,29 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     deleteForgotten(key, previous);
   }
 
-  /** Deletes a key that the commit will not know of, so that the caches must forget it now. */
+  /**
+   * Deletes an untracked key. The commit will not see it, so it must be evicted from the caches
+   * now.
+   */
   private void deleteForgotten(Bytes key, IndexEntry previous) {
     forget(key);
     writeTombstone(key, previous);
   }
 
-  /** Has the caches forget {@code key}, which is deleted by the request in hand. */
+  /** Evicts {@code key}, which the current request deletes, from the caches. */
   void forget(Bytes key) {
     store.forget(key, revision + 1);
   }
 
-  /** Whether it must be committed, and another one taken, before the next request. */
+  /** Whether this writer must be committed and replaced before the next request. */
   public boolean mustCommit() {
     return changes.isIncomplete() || changes.isFull() || events.isAlmostFull();
   }
 
   /**
-   * Deletes all keys in {@code range}, however many: on the heap only the first of them are held.
+   * Deletes all keys in {@code range}. Only the first few are held on the heap.
    *
-   * @return how many there were
+   * @return the number of deleted keys
    */
   public long delete(KeyRange range) {
     counts.onDelete();
@@ -288,43 +291,43 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return super.find(range, values || events.wantsPrevious(), meter);
   }
 
-  /** Writes a lease that is not there yet. */
+  /** Writes a new lease. */
   public void addLease(LeaseId id, LeaseCodec.Entry lease) {
     size.addLeases(1);
     putLease(id, lease);
   }
 
-  /** Writes a lease that is there. */
+  /** Updates an existing lease. */
   public void putLease(LeaseId id, LeaseCodec.Entry lease) {
     byte[] record = LeaseCodec.encode(lease);
     batch.atCommit(last -> last.put(Table.LEASES, LeaseCodec.key(id.value()), record));
   }
 
-  /** Removes a lease that is there; its keys are deleted before. */
+  /** Removes an existing lease. Its keys must have been deleted first. */
   public void deleteLease(LeaseId id) {
     size.addLeases(-1);
     batch.atCommit(last -> last.delete(Table.LEASES, LeaseCodec.key(id.value())));
   }
 
-  /** Whether the keys of lease {@code id} may be others than the committed state has. */
+  /** Whether the keys of lease {@code id} may differ from those in the committed state. */
   public boolean hasMovedKeys(LeaseId id) {
     return batch.hasMovedKeys(id.value());
   }
 
-  /** Writes the table of members. */
+  /** Writes the member table. */
   public void putMembers(MemberTable members) {
     byte[] table = MembersCodec.encode(members);
     batch.atCommit(last -> last.put(Table.META, MembersCodec.key(), table));
   }
 
-  /** Has {@code change} made with the commit. */
+  /** Defers {@code change} until the commit. */
   void atCommit(Consumer<StorageBatch> change) {
     batch.atCommit(change);
   }
 
   /**
-   * Gives up what is below {@code to}, which has been checked. What is not committed yet is not
-   * seen, so nothing may be pending.
+   * Compacts the history below {@code to}, which the caller has validated. Reads only committed
+   * data, so no changes may be pending.
    */
   public void compact(long to) {
     size.compact(snapshot(), to, revision);

@@ -12,13 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the newest outcomes of commands, so that a second copy of a command is recognized.
- * Outcomes are added in the order of the log, and the oldest ones are removed when there are too
- * many. So the content only depends on the log, and not on how its entries were combined into
- * batches.
+ * Remembers the newest outcomes of commands, so that duplicate commands are detected. Outcomes are
+ * added in the order of the log, and the oldest ones are removed when there are too many. So the
+ * content only depends on the log, and not on how its entries were combined into batches.
  *
  * <p>An outcome takes 80 bytes on the heap and about 50 bytes in the storage. The outcomes of a
- * batch are written as one record, in the same commit as the changes. For the applying thread only.
+ * batch are written as one record, in the same commit as the changes. Confined to the apply thread.
  */
 public final class OutcomeTable {
   /**
@@ -63,8 +62,8 @@ public final class OutcomeTable {
       for (; iterator.isValid(); iterator.next()) {
         records.add(OutcomesCodec.index(iterator.key()));
         Outcomes record = OutcomesCodec.decode(iterator.value());
-        // The oldest record may contain outcomes that were already forgotten. Adding the later ones
-        // removes them.
+        // The oldest record may contain outcomes that were already evicted. Adding the later ones
+        // evicts them again.
         record.outcomes().forEach(outcomes::add);
         forgottenIndex = record.forgottenIndex();
         newest = record.outcomes();
@@ -77,7 +76,7 @@ public final class OutcomeTable {
     return outcomes.get(id);
   }
 
-  /** The log index of the newest outcome that was forgotten; 0 if none was. */
+  /** The log index of the newest evicted outcome; 0 if there is none. */
   public long forgottenIndex() {
     return forgottenIndex;
   }
@@ -104,7 +103,7 @@ public final class OutcomeTable {
     long last = unwritten.get(unwritten.size() - 1).index();
     Long before = records.peekLast();
     if (before != null && before == last) {
-      // An entry with several commands that is committed in parts: the record takes them all.
+      // An entry with several commands is committed in parts: one record holds all its outcomes.
       unwritten.addAll(0, newest);
     } else {
       records.add(last);
@@ -113,7 +112,8 @@ public final class OutcomeTable {
     byte[] record = OutcomesCodec.encode(new Outcomes(forgottenIndex, newest));
     writer.atCommit(batch -> batch.put(Table.META, OutcomesCodec.key(last), record));
     unwritten.clear();
-    // An entry has many outcomes. If the newest that was forgotten is one of them, others are not.
+    // An entry can have many outcomes. If the newest evicted one is among them, others may still be
+    // remembered.
     for (Long oldest = records.peek();
         oldest != null && oldest < forgottenIndex;
         oldest = records.peek()) {

@@ -5,14 +5,14 @@ import io.replistore.core.codec.RememberedOutcome.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table of the newest outcomes, stored in a ring buffer. It consists of numbers alone: so
- * many small objects that live for long would keep the garbage collector busy.
+ * A hash table of the newest outcomes in a ring buffer. It uses only primitive arrays, because this
+ * many small, long-lived objects would burden the garbage collector.
  */
 final class OutcomeWindow {
-  /** Outcomes in one array; the arrays are created when they are needed. */
+  /** The number of outcomes per page. Pages are allocated on demand. */
   private static final int PAGE_OUTCOMES = 1024;
 
-  /** The numbers that an outcome is stored as; see {@link #write}. */
+  /** The number of longs per outcome; see {@link #write}. */
   private static final int FIELDS = 8;
 
   private static final int INDEX_FIELD = 2;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The changes of a batch that is not committed yet, as later requests of the batch see them. */
 final class PendingChanges {
-  /** When what is remembered has this size, the changes should be committed. */
+  /** The tracked size at which the changes should be committed. */
   private static final long BYTES_MAX = 8L << 20;
 
   /** The approximate size of an entry on the heap, in addition to its key and value. */
@@ -26,15 +26,15 @@ final class PendingChanges {
   private final TreeMap<Bytes, Optional<IndexEntry>> latest = new TreeMap<>();
 
   /**
-   * Ranges of which so many keys were deleted that they are not listed one by one; what was put
-   * into them afterwards is in {@link #latest}.
+   * Ranges with too many deleted keys to list individually. Keys put into them afterwards are in
+   * {@link #latest}.
    */
   private final RangeSet deletedRanges = new RangeSet();
 
   /** The approximate size of {@link #latest} on the heap. */
   private long bytes;
 
-  /** Whether keys were deleted that are not remembered here. */
+  /** Whether keys were deleted without being tracked here. */
   private boolean incomplete;
 
   private long revision;
@@ -83,15 +83,15 @@ final class PendingChanges {
   }
 
   /**
-   * A key was deleted that is not remembered. From now on these changes are incomplete and must not
-   * be read.
+   * Records that an untracked key was deleted. These changes are now incomplete and must not be
+   * read.
    */
   void deleteUnlisted(long atRevision) {
     incomplete = true;
     revision = atRevision;
   }
 
-  /** Whether they should be committed before they become more. */
+  /** Whether the changes should be committed before more are added. */
   boolean isFull() {
     return bytes >= BYTES_MAX;
   }
@@ -120,8 +120,8 @@ final class PendingChanges {
   }
 
   /**
-   * Updates what is remembered of the newest state with these changes, before they are published.
-   * The keys that are not listed were forgotten when they were deleted.
+   * Applies these changes to the caches before they are published. Unlisted keys were already
+   * evicted when they were deleted.
    */
   void bringUpToDate(ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, Gaps gaps) {
     List<Bytes> newKeys = new ArrayList<>();

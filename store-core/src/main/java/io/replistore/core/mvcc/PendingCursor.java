@@ -33,7 +33,7 @@ final class PendingCursor implements EntryCursor {
       this.change = nextChange();
       settle();
     } catch (RuntimeException | Error e) {
-      stored.close(); // Nobody else could.
+      stored.close(); // The caller cannot close it.
       throw e;
     }
   }

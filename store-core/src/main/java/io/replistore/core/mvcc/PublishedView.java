@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The newest state that readers may see. One is published after another, and each is released when
- * its last reader has finished. While the whole content of the storage is being replaced there is
- * none, and readers wait for the next one.
+ * The newest state visible to readers. Each view is released when it has been superseded and its
+ * last reader has finished. While the content of the storage is being replaced there is no view,
+ * and readers wait for the next one.
  *
- * <p>Any number of threads read. The others hold the lock of {@link MvccStore} for commits; only
- * {@link #close} does without.
+ * <p>Any number of threads may read. All other operations except {@link #close} require the commit
+ * lock of {@link MvccStore}.
  */
 final class PublishedView {
   private final OrderedStorage storage;
@@ -22,16 +22,16 @@ final class PublishedView {
   private final Gaps gaps = new Gaps();
   private final RangeCache ranges;
 
-  /** Held while the whole content is being replaced. Readers that come in between wait for it. */
+  /** Held while the content is being replaced. New readers wait on it. */
   private final ReentrantLock replaceLock = new ReentrantLock();
 
-  /** Tells those who read a copy of the present content that it goes away. */
+  /** Signals readers of a {@link StateCopy} that the current content is about to go away. */
   private volatile AtomicBoolean recalled = new AtomicBoolean();
 
   private volatile ReadView view;
   private volatile boolean closed;
 
-  /** Publishes the content of {@code storage}, of which {@code ranges} caches what is read. */
+  /** Publishes the content of {@code storage}, with {@code ranges} as its range cache. */
   PublishedView(OrderedStorage storage, RangeCache ranges) {
     this.storage = storage;
     this.ranges = ranges;
@@ -52,7 +52,7 @@ final class PublishedView {
     return view.meta();
   }
 
-  /** Where there are no keys. */
+  /** The key ranges known to be empty. */
   Gaps gaps() {
     return gaps;
   }
@@ -76,13 +76,13 @@ final class PublishedView {
     }
   }
 
-  @SuppressWarnings("LockNotBeforeTry") // only waits until whoever replaces the content is done
+  @SuppressWarnings("LockNotBeforeTry") // only waits for the replacement to finish
   private void awaitReplacement() {
     replaceLock.lock();
     replaceLock.unlock();
   }
 
-  /** The view as a copy. The caller holds the lock for commits, so that nothing else is there. */
+  /** A copy of the view. The caller holds the commit lock, so the storage matches the view. */
   StateCopy copy() {
     AtomicBoolean flag = recalled;
     StorageSnapshot snapshot = storage.snapshot();
@@ -100,15 +100,15 @@ final class PublishedView {
   }
 
   /**
-   * Waits until all readers have finished, has {@code replacement} replace the content of the
-   * storage, and publishes that. If it throws, the old content is published again if it is still
-   * there; otherwise there is none.
+   * Waits for all readers, runs {@code replacement} to replace the content of the storage, and
+   * publishes the result. If it throws, the old content is published again if it still exists;
+   * otherwise there is no view.
    */
   void replace(Runnable replacement) {
     replaceLock.lock();
     try {
       if (closed) {
-        throw new StoreClosedException(); // There is no view any more whose readers could end.
+        throw new StoreClosedException(); // There is no view left whose readers could be awaited.
       }
       replaceOpen(replacement);
     } finally {
@@ -146,7 +146,7 @@ final class PublishedView {
     old.awaitReaders();
   }
 
-  /** Waits until all readers have finished; there will be no others. Closing twice does nothing. */
+  /** Rejects new readers and waits for the current ones. Idempotent. */
   void close() {
     replaceLock.lock();
     try {

@@ -13,8 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches ranges that are read again and again, with a limit on their total size. It holds spans:
- * all keys from one to another, so that a walk needs nothing from the storage.
+ * A size-bounded cache of frequently read ranges. It holds spans, each containing all keys between
+ * two bounds, so a scan needs nothing from the storage.
  *
  * <pre>
  * ["a", "d") is read for the second time: there is a span with its keys
@@ -23,47 +23,47 @@ import org.jspecify.annotations.Nullable;
  * "c" is put:                             the first span is replaced by one with the new version
  * </pre>
  *
- * <p><b>Invariant.</b> A span is right for all published revisions from its own on. The applying
- * thread changes the spans <em>before</em> it publishes a revision, so readers of older ones may
- * meet a span that is too new for them; these read from the storage. What a reader wants to add is
- * refused if anything at all was changed after the revision that it reads.
+ * <p><b>Invariant.</b> A span is valid for all published revisions from its own onward. The apply
+ * thread updates spans <em>before</em> it publishes a revision, so a reader of an older revision
+ * may find a span that is too new; it then reads from the storage. A span that a reader adds is
+ * rejected if any key changed after the revision that was read.
  *
- * <p>A span that nobody has read since its last change is removed by the next one, so that keys
- * which are only written cost next to nothing. Safe for use by many threads.
+ * <p>A span that was not read since its last update is evicted by the next update, so write-only
+ * keys cost almost nothing. Thread-safe.
  */
 final class RangeCache {
   /** Changing a key copies the span it is in. */
   static final int SPAN_KEYS_MAX = 128;
 
-  /** One walk may fill this part of the cache. */
+  /** One scan may fill at most 1/{@code WALK_PART} of the cache. */
   private static final int WALK_PART = 4;
 
   private static final int WALKS_REMEMBERED = 1024;
 
   private final long bytesMax;
 
-  /** The hashes of keys with which walks began. */
+  /** The hashes of the start keys of recent scans. */
   private final AtomicIntegerArray walks = new AtomicIntegerArray(WALKS_REMEMBERED);
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** By their first possible keys; no two have a key in common. Changed under the lock. */
+  /** Disjoint spans by start key. Modified under the lock. */
   private final ConcurrentSkipListMap<Bytes, Span> spans = new ConcurrentSkipListMap<>();
 
-  /** What all spans take. Guarded by lock. */
+  /** The total size of all spans. Guarded by lock. */
   private long bytes;
 
   /** The revision of the last change, which may not be published yet. Guarded by lock. */
   private long newest;
 
-  /** Where to look next for a span to remove. Guarded by lock. */
+  /** The clock hand for eviction. Guarded by lock. */
   private Bytes hand = Bytes.empty();
 
   RangeCache(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** Walks {@code range} in {@code snapshot}, which is the state at {@code revision}. */
+  /** Scans {@code range} in {@code snapshot}, which is the state at {@code revision}. */
   EntryCursor walk(StorageSnapshot snapshot, KeyRange range, long revision) {
     Span first = find(range.start(), revision);
     if (first != null) {
@@ -74,12 +74,12 @@ final class RangeCache {
         : new LatestCursor(snapshot, range);
   }
 
-  /** Walks {@code range} in the storage, and adds what is found. */
+  /** Scans {@code range} in the storage and caches the result. */
   EntryCursor walkAndAdd(StorageSnapshot snapshot, KeyRange range, long revision) {
     return new AddingCursor(this, snapshot, range, revision, bytesMax / WALK_PART);
   }
 
-  /** Whether a walk has begun with {@code start} not long ago. */
+  /** Whether a recent scan started at {@code start}. */
   private boolean isRepeated(Bytes start) {
     int hash = start.hashCode();
     int slot = (hash ^ (hash >>> 16)) & (WALKS_REMEMBERED - 1);
@@ -90,7 +90,7 @@ final class RangeCache {
     return false;
   }
 
-  /** The span that {@code key} would be in, if it is right for {@code revision}; otherwise null. */
+  /** The span that covers {@code key} if it is valid at {@code revision}; otherwise null. */
   @Nullable Span find(Bytes key, long revision) {
     Span span = holding(key);
     if (span == null || span.since() > revision) {
@@ -107,7 +107,7 @@ final class RangeCache {
     return before != null && before.getValue().reaches(key) ? before.getValue() : null;
   }
 
-  /** Adds what a walk has found, in the place of all that it overlaps with. */
+  /** Adds the result of a scan, replacing all spans that it overlaps. */
   void add(Span span) {
     lock.lock();
     try {
@@ -148,7 +148,7 @@ final class RangeCache {
     bytes -= span.bytes();
   }
 
-  /** Takes in the new versions that will be published next, with {@code revision}. */
+  /** Applies the changes that are about to be published as {@code revision}. */
   void update(Map<Bytes, Optional<IndexEntry>> changes, long revision) {
     lock.lock();
     try {
@@ -175,13 +175,15 @@ final class RangeCache {
     }
   }
 
-  /** The entry as it is in the storage, which has large values elsewhere. */
+  /** The entry as it is stored in the index, where large values are not inline. */
   private static IndexEntry stored(IndexEntry entry) {
     Bytes value = entry.value();
     return value == null || LatestCodec.isInline(value) ? entry : entry.withoutValue();
   }
 
-  /** Forgets what is around {@code key}, whose deletion will be published with {@code revision}. */
+  /**
+   * Evicts the span that covers {@code key}, whose deletion will be published as {@code revision}.
+   */
   void forget(Bytes key, long revision) {
     lock.lock();
     try {
@@ -195,7 +197,7 @@ final class RangeCache {
     }
   }
 
-  /** Forgets all, because the content was replaced by that of {@code revision}. */
+  /** Evicts everything, because the content was replaced with that of {@code revision}. */
   void clear(long revision) {
     lock.lock();
     try {

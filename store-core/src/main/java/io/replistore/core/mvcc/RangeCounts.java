@@ -14,9 +14,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers how many keys were counted in large ranges. Every answer tells how many keys its range
- * has, also those behind the limit; so without this, reading a range in pages would count the rest
- * of it for each page.
+ * Caches the key counts of large ranges. Every response reports the number of keys in its range,
+ * including those beyond the limit, so without this cache a paginated read would recount the rest
+ * of the range for every page.
  *
  * <pre>
  * page 1: ["a", "z") at revision 7 has 80,000 keys: they are counted
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  *         and without the keys in ["a", "c"), which are those of page 1
  * </pre>
  *
- * <p>So a page costs as much as it returns, and as was changed since the one before. Safe for use
- * by many threads.
+ * <p>The cost of a page is thus proportional to its size plus the changes since the previous page.
+ * Thread-safe.
  */
 final class RangeCounts {
   /** How many ranges are remembered. */
   private static final int RANGES_MAX = 64;
 
-  /** Fewer keys are counted again each time. */
+  /** Smaller counts are not cached. */
   private static final long REMEMBERED_MIN = 512;
 
   /** A change with a value of this size takes as long to read as two keys in the index. */
@@ -45,7 +45,7 @@ final class RangeCounts {
 
   private record Counted(KeyRange range, long revision, long count) {}
 
-  /** Forgets everything, because the content was replaced. */
+  /** Evicts everything, because the content was replaced. */
   void clear() {
     lock.lock();
     try {
@@ -58,7 +58,7 @@ final class RangeCounts {
   /**
    * The number of keys in {@code range} at {@code at}.
    *
-   * @param walk counts them, if that is not quicker in another way
+   * @param walk counts by scanning, if there is no faster way
    */
   long count(ReadView view, KeyRange range, long at, LongSupplier walk) {
     Counted known = find(range, view.compactRevision(), at);
@@ -73,8 +73,8 @@ final class RangeCounts {
   }
 
   /**
-   * The smallest remembered range that holds {@code range} and ends with it. The changes since it
-   * was counted must not be compacted.
+   * The smallest cached range that contains {@code range} and has the same end. The changes since
+   * it was counted must not be compacted.
    */
   private @Nullable Counted find(KeyRange range, long compactRevision, long at) {
     Counted best = null;
@@ -109,7 +109,7 @@ final class RangeCounts {
     }
   }
 
-  /** What follows from {@code known}; negative if it is quicker to count. */
+  /** Derives the count from {@code known}; negative if scanning is faster. */
   private static long derive(ReadView view, Counted known, KeyRange range, long at) {
     long stepsMax = known.count() / 2;
     long count = known.count();

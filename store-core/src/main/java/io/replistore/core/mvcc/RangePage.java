@@ -4,10 +4,10 @@ import io.replistore.api.KeyValue;
 import java.util.List;
 
 /**
- * What a range read found.
+ * The result of a range read.
  *
- * @param keyValues the entries, in the order asked for
- * @param more whether the limit cut entries off
- * @param count how many keys are in the range, whatever limit and filter say
+ * @param keyValues the entries, in the requested order
+ * @param more whether the limit truncated the result
+ * @param count the number of keys in the range, regardless of limit and filter
  */
 public record RangePage(List<KeyValue> keyValues, boolean more, long count) {}

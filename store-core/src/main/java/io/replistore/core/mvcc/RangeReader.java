@@ -18,7 +18,7 @@ import java.util.Optional;
  * Reads a range: filters, sorts, applies the limit, and counts. In the order of the keys, the limit
  * is applied while iterating. For any other order, all matching entries have to be collected first,
  * because the limit applies after sorting. Every entry that is held in memory is counted, and the
- * read fails when they are larger than an answer may be.
+ * read fails when they exceed the response size limit.
  */
 public final class RangeReader {
   private RangeReader() {}
@@ -28,7 +28,7 @@ public final class RangeReader {
    *
    * @throws io.replistore.api.error.CompactedException if that revision is compacted
    * @throws io.replistore.api.error.FutureRevisionException if that revision does not exist yet
-   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} refuses the answer
+   * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} rejects the response
    */
   public static RangePage read(
       KeyReader reader, KeyRange range, RangeOptions options, AnswerMeter meter) {
@@ -163,7 +163,7 @@ public final class RangeReader {
     return new RangePage(cut, more, count);
   }
 
-  /** The order asked for; entries that tie keep the order of their keys. */
+  /** The requested order; ties keep their key order. */
   private static Comparator<KeyValue> comparator(Sort sort) {
     Comparator<KeyValue> ascending =
         switch (sort.target()) {

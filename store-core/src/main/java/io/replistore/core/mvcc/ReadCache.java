@@ -10,19 +10,19 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the newest versions of keys that are read often, with a limit on their total size. Readers
- * add them; the applying thread keeps them up to date.
+ * A size-bounded cache of the newest versions of frequently read keys. Readers add entries; the
+ * apply thread keeps them current.
  *
- * <p><b>Invariant.</b> An entry is never older than the newest published version of its key. To
- * ensure this, the applying thread updates the cache <em>before</em> it publishes a revision. So an
- * entry may be newer than the revision R of a reader. The reader may use it if its modRevision is
- * at most R, and must ignore it otherwise.
+ * <p><b>Invariant.</b> An entry is never older than the newest published version of its key,
+ * because the apply thread updates the cache <em>before</em> it publishes a revision. An entry may
+ * therefore be newer than a reader's revision R. The reader may use it if its modRevision is at
+ * most R, and must ignore it otherwise.
  *
- * <p><b>Filling the cache.</b> A reader at R that adds what it has read could bring back an old
- * version, if the key was changed in the meantime. Therefore keys are divided into stripes. Each
- * change first marks the stripe of its key with its revision, and a reader only adds an entry if
- * the mark is not above R. Most keys that are changed are not cached; such a change is done after a
- * look at the cache, unless a reader is just adding something to the stripe.
+ * <p><b>Filling the cache.</b> A reader at R could insert a stale version if the key changed after
+ * it was read. To prevent this, keys are divided into stripes. Each change first marks its key's
+ * stripe with its revision, and a reader inserts only if the mark is not above R. Most changed keys
+ * are not cached; such a change costs only one lookup, unless a reader is filling the same stripe
+ * at that moment.
  */
 final class ReadCache {
   private static final int STRIPES = 4096;
@@ -59,8 +59,8 @@ final class ReadCache {
   }
 
   /**
-   * The newest version of {@code key}, if it is cached; otherwise null. For the applying thread,
-   * whose look-ups do not make a key one that is read often.
+   * The cached newest version of {@code key}, or null. For the apply thread, whose lookups must not
+   * count toward the key's access frequency.
    */
   @Nullable KeyValue peek(Bytes key) {
     return entries.policy().getIfPresentQuietly(key);
@@ -90,7 +90,7 @@ final class ReadCache {
     if (filling.get(stripe) > 0 || peek(key) != null) {
       Bytes value = entry.value();
       if (value == null) {
-        throw new IllegalStateException("a pending version has its value");
+        throw new IllegalStateException("a pending version has no value");
       }
       entries.put(key, entry.toKeyValue(key, value));
     }
@@ -111,7 +111,7 @@ final class ReadCache {
   private void markAll(long revision) {
     for (int i = 0; i < STRIPES; i++) {
       lastChange.set(i, revision);
-      // Whoever has looked at the mark before may add something that a walk has just passed.
+      // A reader that saw the old mark may still insert an entry that the invalidation would miss.
       while (filling.get(i) > 0) {
         Thread.onSpinWait();
       }

@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One committed state of the store. It never changes, and any number of threads can read it. New
- * readers are let in until the store retires it, and the last one to leave after that releases it.
+ * An immutable, thread-safe view of one committed state. It admits new readers until the store
+ * retires it; the last reader to finish after that releases it.
  */
 public final class ReadView extends KeyReader implements AutoCloseable {
   private final StoreMeta meta;
@@ -35,18 +35,18 @@ public final class ReadView extends KeyReader implements AutoCloseable {
     this.readers = new UseCount(snapshot::close);
   }
 
-  /** Lets a reader in, which has to close the view; false if it is retired. */
+  /** Registers a reader, which must close the view. Returns false if the view is retired. */
   boolean tryAcquire() {
     return readers.tryAcquire();
   }
 
-  /** A reader leaves. */
+  /** Releases one reader's reference. */
   @Override
   public void close() {
     readers.release();
   }
 
-  /** Lets no other reader in. */
+  /** Stops admitting readers. */
   void retire() {
     readers.close();
   }
@@ -60,7 +60,7 @@ public final class ReadView extends KeyReader implements AutoCloseable {
     return meta;
   }
 
-  /** The table of members. */
+  /** The member table. */
   public MemberTable members() {
     return members(snapshot);
   }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A writer that starts with the state at a past revision and whose changes are never committed.
- * Repeating a request with it gives the same answer as at that time.
+ * Repeating a request with it gives the original response.
  */
 public final class Rehearsal extends MvccWriter {
   private final ReadView view;
@@ -34,6 +34,6 @@ public final class Rehearsal extends MvccWriter {
 
   @Override
   public void commit(long index, long term) {
-    throw new IllegalStateException("the past cannot be changed");
+    throw new IllegalStateException("a rehearsal cannot be committed");
   }
 }

@@ -11,7 +11,7 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the size of the store while changes are made. Confined to the applying thread. */
+/** Computes the size of the store while changes are made. Confined to the apply thread. */
 final class SizeAccount {
   private StoreSize size;
   private long supersededBefore;
@@ -25,7 +25,7 @@ final class SizeAccount {
     return size;
   }
 
-  /** The superseded bytes before the present request; see {@link StoreSize#supersededBytes()}. */
+  /** The superseded bytes before the current request; see {@link StoreSize#supersededBytes()}. */
   long supersededBefore() {
     return supersededBefore;
   }

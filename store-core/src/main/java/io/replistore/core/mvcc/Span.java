@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All keys that there are from one key to another, with their newest versions, as {@link
- * RangeCache} holds them. Its content never changes.
+ * An entry of {@link RangeCache}: all keys between two bounds, with their newest versions. The
+ * content is immutable.
  */
 final class Span {
-  /** What a key takes on the heap in addition to its bytes and those of its value. */
+  /** The heap overhead per key, beyond its key and value bytes. */
   private static final long KEY_OVERHEAD_BYTES = 180;
 
-  /** What a span takes in addition to its keys. */
+  /** The heap overhead per span. */
   private static final long OVERHEAD_BYTES = 200;
 
   private final Bytes start;
@@ -24,16 +24,16 @@ final class Span {
   private final long bytes;
 
   /**
-   * Whether it was read since its last change, or since it was looked at for removal. It does not
-   * matter if a thread sees that late.
+   * Whether the span was read since its last update or eviction check. Stale reads of this flag are
+   * harmless.
    */
   private boolean used = true;
 
   /**
-   * What a walk has found.
+   * Creates a span from the result of a scan.
    *
-   * @param end the first possible key behind it; null if there can be none
-   * @param since the revision from which on it counts
+   * @param end the exclusive end; null if unbounded
+   * @param since the first revision at which the span is valid
    */
   Span(Bytes start, @Nullable Bytes end, List<Found> keys, long since) {
     this(
@@ -77,7 +77,7 @@ final class Span {
     return keys[index];
   }
 
-  /** What it takes on the heap, roughly. */
+  /** The approximate heap size. */
   long bytes() {
     return bytes;
   }
@@ -90,12 +90,12 @@ final class Span {
     used = isUsed;
   }
 
-  /** Whether {@code key}, which is not below its start, could be in it. */
+  /** Whether the span covers {@code key}, which must not be below its start. */
   boolean reaches(Bytes key) {
     return end == null || key.compareTo(end) < 0;
   }
 
-  /** Where the first of its keys is that is not below {@code key}. */
+  /** The position of the first key that is not below {@code key}. */
   int indexOf(Bytes key) {
     int low = 0;
     int high = keys.length;
@@ -110,7 +110,7 @@ final class Span {
     return low;
   }
 
-  /** The same after {@code key}, which is in it, has got the version {@code entry}, or none. */
+  /** A copy in which the covered {@code key} has the version {@code entry}; null deletes it. */
   Span with(Bytes key, @Nullable IndexEntry entry, long revision) {
     int at = indexOf(key);
     boolean isThere = at < keys.length && keys[at].key().equals(key);

@@ -6,7 +6,7 @@ import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.storage.StorageSnapshot;
 import org.jspecify.annotations.Nullable;
 
-/** Walks cached spans as long as one follows the other, and from there on in the storage. */
+/** Iterates over cached spans while they are contiguous, then continues in the storage. */
 final class SpanCursor implements EntryCursor {
   private final RangeCache cache;
   private final StorageSnapshot snapshot;
@@ -14,10 +14,10 @@ final class SpanCursor implements EntryCursor {
   private final @Nullable Bytes end;
   private Span span;
 
-  /** Which key of the span it stands on. */
+  /** The current position in the span. */
   private int at;
 
-  /** Behind the last key of the span that is in the range. */
+  /** The position after the span's last key within the range. */
   private int to;
 
   private @Nullable EntryCursor rest;
@@ -39,7 +39,7 @@ final class SpanCursor implements EntryCursor {
     return end == null || !in.reaches(end) ? in.size() : in.indexOf(end);
   }
 
-  /** Goes on behind the span if all of its keys were walked. */
+  /** Moves past the current span once it is exhausted. */
   private void settle() {
     while (at == to) {
       Bytes next = span.end();
@@ -53,7 +53,7 @@ final class SpanCursor implements EntryCursor {
         return;
       }
       span = following;
-      at = following.indexOf(next); // It may begin earlier, if it was added during this walk.
+      at = following.indexOf(next); // It may start earlier if it was added during this scan.
       to = behindLast(following);
     }
   }

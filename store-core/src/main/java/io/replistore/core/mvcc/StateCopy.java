@@ -7,14 +7,14 @@ import io.replistore.core.storage.StorageSnapshot;
 import java.util.function.BooleanSupplier;
 
 /**
- * One committed state for somebody who reads all of it, which can take long. Nobody waits for that,
- * except the storage for a few seconds when it is closed or replaced. So the reader has to look at
- * {@code isRecalled} every now and then, and to close it if it is.
+ * A committed state for a long-running full scan. It blocks nothing, except that the storage waits
+ * a few seconds for it when it is closed or replaced. The reader must therefore poll {@code
+ * isRecalled} and close the copy when that returns true.
  *
- * @param meta what the state says of itself
- * @param members the table of members in it
- * @param snapshot all of it
- * @param isRecalled whether the store is being closed, or its whole content replaced
+ * @param meta the state's metadata
+ * @param members its member table
+ * @param snapshot its content
+ * @param isRecalled whether the store is being closed or its content replaced
  */
 public record StateCopy(
     StoreMeta meta, MemberTable members, StorageSnapshot snapshot, BooleanSupplier isRecalled)
@@ -26,7 +26,7 @@ public record StateCopy(
         PublishedView.storedMeta(storage), ReadView.members(snapshot), snapshot, () -> false);
   }
 
-  /** Closing it twice does nothing. */
+  /** Idempotent. */
   @Override
   public void close() {
     snapshot.close();

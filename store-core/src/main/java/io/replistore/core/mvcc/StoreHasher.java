@@ -21,7 +21,7 @@ public final class StoreHasher {
   /**
    * The hash of {@code copy} up to {@code revision}.
    *
-   * @param check throws if {@code copy} must not be read any longer; called for every version
+   * @param check called for every version; throws to abort reading
    * @throws io.replistore.api.error.CompactedException if that is below the compact revision
    * @throws io.replistore.api.error.FutureRevisionException if that does not exist yet
    */
@@ -68,7 +68,7 @@ public final class StoreHasher {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * The events of a revision that is too large for the heap. It holds the piece that was used last,
- * and the place of every 256th event, so that the others are found quickly.
+ * The events of a revision that is too large for the heap. Caches the most recently used piece, and
+ * the position of every 256th event for fast access to the rest.
  */
 final class StoredRevision extends StoredList<Event> {
   private static final int MARKED_EVERY = 256;
@@ -46,7 +46,7 @@ final class StoredRevision extends StoredList<Event> {
     this.marks = marks;
   }
 
-  /** The events of revision {@code main} in {@code selection}. Looks at all of its changes once. */
+  /** The events of revision {@code main} in {@code selection}. Scans the revision once. */
   static StoredRevision of(MvccStore store, ReadView view, EventSelection selection, long main) {
     int size = 0;
     IntStream.Builder marks = IntStream.builder();

@@ -14,10 +14,9 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 
 /**
- * Takes back changes that were written in parts, of which the last one is missing because the
- * process has ended. They are those of revisions that the store has not come to. What was there
- * before is in the history, since no compaction can have gone so far. It can be interrupted
- * anywhere, and then begins again.
+ * Rolls back a batch that was written in parts if the process exited before the last part. Its
+ * changes are those above the store's revision. The previous versions are still in the history,
+ * because no compaction can have reached them. An interrupted rollback can safely be repeated.
  */
 final class UnfinishedChanges {
   private static final int BATCH_CHANGES_MAX = 100;
@@ -32,7 +31,7 @@ final class UnfinishedChanges {
     this.revision = revision;
   }
 
-  /** Takes back what {@code storage} has of revisions after {@code revision}. */
+  /** Rolls back all changes in {@code storage} after {@code revision}. */
   static void undo(OrderedStorage storage, long revision) {
     try (StorageSnapshot before = storage.snapshot()) {
       new UnfinishedChanges(storage, before, revision).undo();
@@ -64,7 +63,7 @@ final class UnfinishedChanges {
     restore(batch, key);
   }
 
-  /** Makes the newest version of {@code key} what it was at the revision. */
+  /** Resets the newest version of {@code key} to the one it had at {@link #revision}. */
   private void restore(StorageBatch batch, Bytes key) {
     byte[] wanted = HistoryCodec.key(key, revision);
     try (StorageIterator versions = before.iterator(Table.INDEX, wanted, HistoryCodec.after(key))) {

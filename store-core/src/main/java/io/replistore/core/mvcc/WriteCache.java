@@ -6,22 +6,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the next change of a key has to know of its newest version, or that there is none, for the
- * keys that were changed or looked up last, with a limit on their total size. It holds no values.
- * Confined to the applying thread.
+ * A size-bounded cache of what a write needs to know about a key: the metadata of its newest
+ * version, or that it does not exist. It covers recently changed or looked-up keys and holds no
+ * values. Confined to the apply thread.
  *
- * <p>That a key does not exist is worth as much as a version: whoever creates a key asks for it
- * several times, locks and queues use the same keys again and again, and RocksDB takes longer to
- * miss a key than to find one.
+ * <p>Negative entries are as valuable as positive ones: creating a key looks it up several times,
+ * locks and queues reuse the same keys, and a miss in RocksDB is slower than a hit.
  *
- * <p>A key lies in one of the four slots of its set. If all are taken, it replaces the one that was
- * changed the longest time ago. Versions are kept as numbers, because references from old to new
- * objects are expensive for the garbage collector: a key that changes again costs none.
+ * <p>The cache is 4-way set-associative; a full set evicts the least recently changed key. Versions
+ * are stored as longs, because references from old to young objects are expensive for the garbage
+ * collector. Updating a cached key creates no such reference.
  */
 final class WriteCache {
   private static final int SLOTS_OF_SET = 4;
 
-  /** The numbers that a version is stored as; see {@link #write}. */
+  /** The number of longs per version; see {@link #write}. */
   private static final int FIELDS = 5;
 
   /** Puts since the creation; 0 if the key does not exist. */
@@ -29,7 +28,7 @@ final class WriteCache {
 
   private static final int SLOT_BYTES = FIELDS * Long.BYTES + 2 * Integer.BYTES;
 
-  /** What a key takes on the heap in addition to its bytes. */
+  /** The heap overhead per key. */
   private static final int KEY_OVERHEAD_BYTES = 40;
 
   private static final int SETS_MIN = 64;
@@ -41,7 +40,7 @@ final class WriteCache {
   private int count;
   private long keyBytes;
 
-  /** The slot that is emptied next if the keys take too much. */
+  /** The next slot to evict when the cache is over its size limit. */
   private int hand;
 
   WriteCache(long bytesMax) {
@@ -77,7 +76,7 @@ final class WriteCache {
     }
   }
 
-  /** The slot of {@code key}, which it is given if it has none; negative if there is no room. */
+  /** The slot of {@code key}, allocated if necessary; negative if there is no space. */
   private int slotFor(Bytes key) {
     int slot = find(key);
     if (slot < 0) {
@@ -87,7 +86,7 @@ final class WriteCache {
     return slot;
   }
 
-  /** Gives a slot to {@code key}, which has none. */
+  /** Allocates a slot for {@code key}, which has none. */
   private int take(Bytes key) {
     int slot = slotToReplace(key);
     empty(slot);
@@ -191,7 +190,9 @@ final class WriteCache {
             null));
   }
 
-  /** Doubles the slots when half of them are taken, as long as they leave room for the keys. */
+  /**
+   * Doubles the table when it is half full, as long as enough of the budget remains for the keys.
+   */
   private void growIfNeeded() {
     int slots = Math.max(SETS_MIN * SLOTS_OF_SET, keys.length * 2);
     if (count * 2 < keys.length || (long) slots * SLOT_BYTES > bytesMax / 2) {

@@ -17,35 +17,35 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a writer changes in the storage. A request can change any number of keys at once, so a large
- * batch is written in parts. Nobody sees them before the commit: readers use the view that was
- * published last, and no other is published meanwhile. If the process ends in between, {@link
- * UnfinishedChanges} takes them back at the next start.
+ * The storage changes of a writer. A request can change any number of keys, so a large batch is
+ * written in parts. The parts are invisible until the commit: readers use the last published view,
+ * and no other is published meanwhile. If the process exits in between, {@link UnfinishedChanges}
+ * rolls them back at the next start.
  *
- * <p>Only changes of keys are written early, because these are the ones that can be taken back;
- * everything else waits for the commit. Confined to the applying thread.
+ * <p>Only key changes are written early, because only they can be rolled back; everything else
+ * waits for the commit. Confined to the apply thread.
  */
 final class WriterBatch implements AutoCloseable {
   /**
-   * A part is written when it has this many bytes. It lies in native memory. If it were larger, the
-   * C library would get new pages from the system for each part, which takes longer than all else.
+   * The size at which a part is written. Parts live in native memory. For larger ones the C
+   * allocator would request fresh pages from the OS each time, which would dominate the cost.
    */
   static final long PART_BYTES_MAX = 2L << 20;
 
-  /** Leases whose keys have changed are remembered one by one up to this number. */
+  /** Up to this many leases with changed keys are tracked individually. */
   private static final int MOVED_MAX = 1024;
 
-  /** So much of the history waits on the heap. */
+  /** The maximum size of the history entries buffered on the heap. */
   private static final int HISTORY_BYTES_MAX = 64 << 10;
 
   private final MvccStore store;
   private final boolean isKept;
   private final List<Consumer<StorageBatch>> atCommit = new ArrayList<>();
 
-  /** The leases that have got keys or lost some; see {@link #hasMovedKeys}. */
+  /** The leases that gained or lost keys; see {@link #hasMovedKeys}. */
   private final Set<Long> moved = new HashSet<>();
 
-  /** Keys and values of the history, in turns; see {@link #addHistory}. */
+  /** Alternating keys and values of history entries; see {@link #addHistory}. */
   private final List<byte[]> history = new ArrayList<>();
 
   private int historyBytes;
@@ -160,8 +160,8 @@ final class WriterBatch implements AutoCloseable {
   }
 
   /**
-   * Adds the history behind all other entries of the index, which are in another place. RocksDB
-   * finds the place of a key at once if it is the next one after the key before it, as in a queue.
+   * Adds the history entries after the other index entries, which are in a different key range.
+   * RocksDB inserts a key fastest if it directly follows the previous one, as in a queue.
    */
   private void addHistory() {
     for (int i = 0; i < history.size(); i += 2) {
@@ -178,7 +178,7 @@ final class WriterBatch implements AutoCloseable {
     }
   }
 
-  /** The change of a key is complete, so that what follows may be in another part. */
+  /** Ends the change of one key. A new part may start here. */
   private void endChange() {
     if (partBytes >= store.partBytesMax() && !isWhole) {
       if (!hasParts) {
@@ -197,12 +197,12 @@ final class WriterBatch implements AutoCloseable {
     }
   }
 
-  /** Has {@code change} made with the commit. */
+  /** Defers {@code change} until the commit. */
   void atCommit(Consumer<StorageBatch> change) {
     atCommit.add(change);
   }
 
-  /** The last part, with everything that has waited for the commit. */
+  /** The last part, including the deferred changes. */
   StorageBatch last() {
     addHistory();
     atCommit.forEach(change -> change.accept(part));

@@ -1,6 +1,6 @@
 package io.replistore.core.storage;
 
-/** A run for storages to which it makes no difference in which order entries come. */
+/** A run for storages that gain nothing from sorted input. */
 final class BatchedRun implements SortedRun {
   private final OrderedStorage storage;
   private final Table table;

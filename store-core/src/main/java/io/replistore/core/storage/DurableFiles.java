@@ -13,22 +13,25 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What has to happen to files and directories before they can be relied on after a power cut. */
+/** File operations that survive a power failure. */
 public final class DurableFiles {
-  /** There a directory cannot be opened, and the file system keeps its entries safe by itself. */
+  /**
+   * Windows cannot open a directory for fsync, and its file system keeps the entries durable
+   * itself.
+   */
   private static final boolean WINDOWS =
       System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
   private DurableFiles() {}
 
-  /** Makes the content of {@code file} durable. Its name is so only with its directory. */
+  /** Fsyncs the content of {@code file}. Its name is durable only once the directory is synced. */
   public static void syncFile(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
   }
 
-  /** Makes durable which names {@code directory} holds: what was created, renamed and deleted. */
+  /** Fsyncs {@code directory}, making creations, renames and deletions in it durable. */
   public static void syncDirectory(Path directory) throws IOException {
     if (WINDOWS) {
       return;
@@ -38,15 +41,14 @@ public final class DurableFiles {
     }
   }
 
-  /** Creates {@code directory} and the parents that it lacks, and makes their names durable. */
+  /** Creates {@code directory} and any missing parents, and makes their names durable. */
   public static void createDirectories(Path directory) throws IOException {
     createDirectories(directory.toAbsolutePath(), DurableFiles::syncDirectory);
   }
 
-  /** How a directory is made durable. */
+  /** Fsyncs a directory. */
   @FunctionalInterface
   public interface Sync {
-    /** Does it with {@code directory}. */
     void accept(Path directory) throws IOException;
   }
 
@@ -60,7 +62,9 @@ public final class DurableFiles {
     sync.accept(parent);
   }
 
-  /** Writes a file that is there completely, or as it was before, also after a loss of power. */
+  /**
+   * Replaces {@code file} atomically: even after a power failure it has the old or the new content.
+   */
   public static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     Files.write(temporary, content);
@@ -91,12 +95,12 @@ public final class DurableFiles {
     }
   }
 
-  /** Everything under {@code root} and then {@code root}: each directory after what is in it. */
+  /** Lists {@code root} and everything under it, children before their parent. */
   private static List<Path> walk(Path root) throws IOException {
     try (Stream<Path> paths = Files.walk(root)) {
       return paths.sorted(Comparator.reverseOrder()).toList();
     } catch (UncheckedIOException e) {
-      throw e.getCause(); // Such as a file that somebody else has just deleted.
+      throw e.getCause(); // For example, a file was deleted concurrently.
     }
   }
 }

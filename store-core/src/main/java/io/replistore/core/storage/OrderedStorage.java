@@ -7,75 +7,75 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables of bytes, each ordered by unsigned comparison of its keys.
+ * Tables of byte strings, each sorted by unsigned comparison of its keys.
  *
- * <p>One thread commits and restores; any number of threads read, take snapshots, flush and take
- * checkpoints at the same time. Byte arrays that are given away or handed out are not changed by
- * either side afterwards. A failure of the medium is thrown as {@link StorageException}, damage as
- * {@link CorruptionException}, and the batch was then not applied as far as this process can tell.
- * After {@link #close()} all others throw {@link StoreClosedException}.
+ * <p>One thread commits and restores; any number of threads may concurrently read, take snapshots,
+ * flush and take checkpoints. Neither side may modify a byte array after it was passed in or
+ * returned. I/O failures throw {@link StorageException} and corruption throws {@link
+ * CorruptionException}; in both cases the batch was not applied, as far as this process can
+ * determine. After {@link #close()}, all other methods throw {@link StoreClosedException}.
  */
 public interface OrderedStorage extends AutoCloseable {
   /** The value under {@code key} in the newest committed state, or null. */
   byte @Nullable [] get(Table table, byte[] key);
 
-  /** The newest committed state, unchanging from now on. The caller closes it. */
+  /** An immutable view of the newest committed state. The caller closes it. */
   StorageSnapshot snapshot();
 
   /** An empty batch. The caller closes it. */
   StorageBatch newBatch();
 
   /**
-   * Makes everything in {@code batch} visible at once, or nothing. It survives a crash of the
-   * process only after {@link #flush()}; what does survive is always a prefix of the commits. The
-   * batch is one of this storage, and is committed once.
+   * Applies {@code batch} atomically. It is guaranteed to survive a process crash only after {@link
+   * #flush()}; what survives is always a prefix of the commits. The batch must come from this
+   * storage and may be committed only once.
    */
   void commit(StorageBatch batch);
 
   /**
-   * An empty run of entries for {@code table}: the quickest way to fill a storage. Others may add
-   * to the table meanwhile. The caller closes it.
+   * Creates an empty sorted run for {@code table}, the fastest way to bulk-load a storage. Other
+   * writers may add to the table concurrently. The caller closes the run.
    */
   default SortedRun newRun(Table table) {
     return new BatchedRun(this, table);
   }
 
-  /** Makes all commits so far durable; returns when they are. Does nothing in memory. */
+  /** Blocks until all commits so far are durable. A no-op for in-memory storage. */
   void flush();
 
   /**
-   * Writes a complete, synced copy of the newest committed state into {@code directory}, which does
-   * not exist yet, but whose parent does. With commits going on, it is one of the states since the
-   * call. If it throws, nothing in {@code directory} is to be trusted.
+   * Writes a complete, fsynced copy of the newest committed state to {@code directory}, which must
+   * not exist but whose parent must. With concurrent commits, the copy is one of the states since
+   * the call. If this throws, the content of {@code directory} is undefined.
    */
   void checkpoint(Path directory);
 
   /**
-   * Reads all of {@code checkpoint}, which {@link #checkpoint} wrote and shares files with this
-   * storage, to see whether it is as it was written. Any thread; what comes meanwhile does not
-   * wait.
+   * Verifies the integrity of {@code checkpoint} by reading all of it. The checkpoint was written
+   * by {@link #checkpoint} and shares files with this storage. May be called from any thread and
+   * does not block other operations.
    *
-   * @throws CorruptionException if it is not
+   * @throws CorruptionException if the checkpoint is corrupt
    */
   default void verify(Path checkpoint) {}
 
   /**
-   * Replaces all content by that of {@code checkpoint}, a directory that {@link #checkpoint} wrote,
-   * perhaps on another member; it is not changed and not needed afterwards. All snapshots,
-   * iterators and batches must be closed before, and nobody else may read until it returns. After a
-   * crash on the way either the old or the new content is there.
+   * Replaces all content with that of {@code checkpoint}, a directory written by {@link
+   * #checkpoint}, possibly on another member. The directory is not modified and is not needed
+   * afterwards. All snapshots, iterators and batches must be closed first, and no thread may read
+   * until this returns. A crash during the restore leaves either the old or the new content.
    *
-   * @throws CorruptionException if {@code checkpoint} is damaged, and the old content is as before;
-   *     or if the storage fails, and is closed then
+   * @throws CorruptionException if {@code checkpoint} is corrupt, in which case the old content is
+   *     unchanged; or if the storage fails, in which case it is closed
    */
   void restore(Path checkpoint);
 
-  /** About how many bytes everything takes, superseded data that is still there included. */
+  /** The approximate size in bytes, including superseded data that was not yet reclaimed. */
   long sizeBytes();
 
   /**
-   * Gives everything back. All snapshots, iterators and batches must be closed before. What was not
-   * flushed may be lost. Closing twice does nothing.
+   * Releases all resources. All snapshots, iterators and batches must be closed first. Unflushed
+   * commits may be lost. Idempotent.
    */
   @Override
   void close();

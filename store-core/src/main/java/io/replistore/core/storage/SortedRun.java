@@ -1,23 +1,23 @@
 package io.replistore.core.storage;
 
 /**
- * Many entries of one table, added in the order of their keys. No other entry of the table lies
- * between the first and the last of them.
+ * A bulk load of entries into one table, in key order. No other entry of the table may lie between
+ * the first and the last key.
  *
- * <p>For one thread at a time, which need not be the one that commits to the storage. Only {@link
- * #commit()} is for that one.
+ * <p>Not thread-safe. Any thread may fill it, but only the storage's committing thread may call
+ * {@link #commit()}.
  */
 public interface SortedRun extends AutoCloseable {
-  /** Adds an entry, whose key is above all before. */
+  /** Adds an entry. Its key must be greater than all previous keys. */
   void put(byte[] key, byte[] value);
 
   /**
-   * Makes all of them visible. A crash may leave them there without earlier commits. So this is for
-   * a storage that is thrown away then.
+   * Makes all entries visible. After a crash they may be present while earlier commits are lost, so
+   * use this only on a storage that is discarded after a crash.
    */
   void commit();
 
-  /** Gives everything back. What was not committed is lost. */
+  /** Releases all resources and discards uncommitted entries. */
   @Override
   void close();
 }

@@ -1,9 +1,6 @@
 package io.replistore.core.storage;
 
-/**
- * Changes that become visible together, applied in the order in which they were added. For one
- * thread.
- */
+/** Changes that are applied atomically, in the order they were added. Not thread-safe. */
 public interface StorageBatch extends AutoCloseable {
   /** Sets {@code key}. */
   void put(Table table, byte[] key, byte[] value);

@@ -1,40 +1,35 @@
 package io.replistore.core.storage;
 
-/** A position in a table, between the bounds that it was made with. For one thread. */
+/** An iterator over a key range of a table. Not thread-safe. */
 public interface StorageIterator extends AutoCloseable {
-  /** Whether it stands on an entry. */
+  /** Whether the iterator is positioned on an entry. */
   boolean isValid();
 
-  /** Goes to the next entry. Only while {@link #isValid()}. */
+  /** Advances to the next entry. Requires {@link #isValid()}. */
   void next();
 
   /**
-   * Goes to the first entry at or above {@code key}, forward or back, never outside the bounds: a
-   * key below the lower bound goes to the lower bound.
+   * Moves, forward or backward, to the first entry at or above {@code key}. A key below the lower
+   * bound is clamped to it; the iterator never leaves its bounds.
    */
   void seek(byte[] key);
 
-  /** The key of the entry. Only while {@link #isValid()}. Each call may copy it. */
+  /** The current key, possibly copied on each call. Requires {@link #isValid()}. */
   byte[] key();
 
-  /** The value of the entry. Only while {@link #isValid()}. Each call may copy it. */
+  /** The current value, possibly copied on each call. Requires {@link #isValid()}. */
   byte[] value();
 
-  /** What {@code decoder} makes of the key, without more copies. Only while {@link #isValid()}. */
+  /** Decodes the current key without an extra copy. Requires {@link #isValid()}. */
   <T> T readKey(Decoder<T> decoder);
 
-  /**
-   * What {@code decoder} makes of the value, without more copies. Only while {@link #isValid()}.
-   */
+  /** Decodes the current value without an extra copy. Requires {@link #isValid()}. */
   <T> T readValue(Decoder<T> decoder);
 
-  /**
-   * Reads a key or a value in memory that is used for the next one afterwards. It must not use the
-   * iterator.
-   */
+  /** Decodes a key or value from a buffer that is reused afterwards. Must not call the iterator. */
   @FunctionalInterface
   interface Decoder<T> {
-    /** Makes something of the first {@code length} bytes, and keeps nothing but copies. */
+    /** Decodes the first {@code length} bytes. Must not retain {@code bytes}. */
     T decode(byte[] bytes, int length);
   }
 

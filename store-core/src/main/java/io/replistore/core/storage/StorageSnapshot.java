@@ -2,15 +2,15 @@ package io.replistore.core.storage;
 
 import org.jspecify.annotations.Nullable;
 
-/** One state of the storage, unchanging. May be read by any number of threads. */
+/** An immutable state of the storage. Thread-safe. */
 public interface StorageSnapshot extends AutoCloseable {
   /** The value under {@code key}, or null. */
   byte @Nullable [] get(Table table, byte[] key);
 
   /**
-   * Walks the keys from {@code from}, inclusive, to {@code to}, exclusive, in ascending order; a
-   * null {@code to} has no end. It stands on the first key at once. The caller closes it before the
-   * snapshot, and uses it on one thread.
+   * Iterates in ascending order from {@code from} (inclusive) to {@code to} (exclusive; null means
+   * unbounded). The iterator starts on the first key. The caller uses it on one thread and closes
+   * it before the snapshot.
    */
   StorageIterator iterator(Table table, byte[] from, byte @Nullable [] to);
 

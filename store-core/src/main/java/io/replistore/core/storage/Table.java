@@ -1,8 +1,8 @@
 package io.replistore.core.storage;
 
 /**
- * The tables of a store; each is a column family of its own on disk. What their keys and values
- * look like is in {@code io.replistore.core.codec}.
+ * The tables of a store, each a separate column family on disk. {@code io.replistore.core.codec}
+ * defines the layout of their keys and values.
  */
 public enum Table {
   /** Every version of every key, by revision. */
@@ -11,7 +11,7 @@ public enum Table {
   INDEX("index"),
   /** Leases, and the keys attached to them. */
   LEASES("leases"),
-  /** Single facts about the store: format, applied index, revisions. */
+  /** Store metadata: format, applied index, revisions. */
   META("meta");
 
   private final String familyName;

@@ -1,6 +1,6 @@
 /**
- * Ordered tables of bytes with atomic batches and snapshots: all that the layers above ask of a
- * disk or a heap. Knows nothing of revisions, keys or leases.
+ * Ordered byte tables with atomic batches and snapshots: the only interface that higher layers need
+ * to a disk or the heap. Independent of revisions, keys and leases.
  */
 @NullMarked
 package io.replistore.core.storage;

@@ -132,7 +132,8 @@ class CopiesInTheLogTest {
       } else if (original != null) {
         retold++;
         assertThat(original).as(where).doesNotStartWith("Forgotten");
-        if (!(outcome instanceof Outcome.AnswerLost) && !outcome.toString().contains("any more")) {
+        if (!(outcome instanceof Outcome.AnswerLost)
+            && !outcome.toString().contains("no longer known")) {
           assertThat(outcome).as(where).hasToString(original);
         }
       } else {

@@ -142,7 +142,7 @@ class DamagedBackupTest {
 
     assertThatThrownBy(() -> InMemoryStore.restore(unordered))
         .isInstanceOf(InvalidBackupException.class)
-        .hasMessageContaining("not in their order");
+        .hasMessageContaining("out of order");
   }
 
   @Test
@@ -170,7 +170,7 @@ class DamagedBackupTest {
     assertThat(refusal.problem()).isEqualTo(Problem.NEWER);
     assertThat(refusal)
         .hasMessageEndingWith(
-            "backup was written by a newer release: it has format 2, and this one reads up to 1");
+            "backup was written by a newer release: it has format 2, but this release reads formats up to 1");
   }
 
   @Test

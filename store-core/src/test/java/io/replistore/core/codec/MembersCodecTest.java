@@ -152,7 +152,7 @@ class MembersCodecTest {
       try {
         assertThat(MembersCodec.decode(broken)).isNotEqualTo(TABLE);
       } catch (CorruptionException e) {
-        assertThat(e).hasMessageContaining("members");
+        assertThat(e).hasMessageContaining("member table");
       }
     }
   }

@@ -257,7 +257,7 @@ class BackupJobTest {
     store.kv().put("k", "v");
     clock.advance(HOUR);
     assertThat(target.list()).isEqualTo(good);
-    assertThat(lastFailure()).contains("another backup");
+    assertThat(lastFailure()).contains("differs from the one written");
   }
 
   private String lastFailure() {

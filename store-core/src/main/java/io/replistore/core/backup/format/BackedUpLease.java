@@ -3,9 +3,9 @@ package io.replistore.core.backup.format;
 /**
  * A lease in a backup.
  *
- * @param id its id
- * @param ttlMillis the time to live that it was granted
- * @param remainingMillis the time that it had left when that was last written down; zero for all
+ * @param id the lease ID
+ * @param ttlMillis the granted TTL
+ * @param remainingMillis the remaining TTL at the last checkpoint; zero means the full TTL
  */
 public record BackedUpLease(long id, long ttlMillis, long remainingMillis) {
   void writeTo(ByteWriter out) {

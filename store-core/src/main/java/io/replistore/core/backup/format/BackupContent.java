@@ -3,6 +3,6 @@ package io.replistore.core.backup.format;
 /** What goes into a backup: all leases, and then all versions in their order. */
 @FunctionalInterface
 public interface BackupContent {
-  /** Adds all of it to {@code blocks}. */
+  /** Adds the content to {@code blocks}. */
   void addTo(BlockMaker blocks);
 }

@@ -13,8 +13,8 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /**
- * A backup that is looked at. Its parts can be found without reading all of it, if the source lets
- * that. May be used by any number of threads.
+ * A backup opened for inspection. If the source supports random access, keys are found without
+ * reading the whole file. Thread-safe.
  */
 public final class BackupContents {
   private final BackupSource source;
@@ -28,9 +28,9 @@ public final class BackupContents {
   }
 
   /**
-   * Looks at the backup that {@code source} has.
+   * Opens the backup in {@code source}.
    *
-   * @throws InvalidBackupException if it is none, or if it is seen to be damaged
+   * @throws InvalidBackupException if it is not a backup, or if corruption is detected
    */
   public static BackupContents open(BackupSource source) {
     BackupHeader header;
@@ -42,7 +42,7 @@ public final class BackupContents {
       Marks marks = size.isEmpty() ? new Marks() : readMarks(source, size.getAsLong());
       return new BackupContents(source, header, marks);
     } catch (InvalidBackupException e) {
-      // Whoever reads all of it can tell what is wrong, or where it ends if something was added.
+      // A full read either finds the exact problem or, if bytes were appended, the real end.
       return new BackupContents(source, header, readMarks(source, verify(source).bytes()));
     } catch (IOException e) {
       throw BackupInput.failure(source.name(), e);
@@ -56,13 +56,13 @@ public final class BackupContents {
       try (BackupInput in = new BackupInput(source.name(), source.openAt(trailer))) {
         offset = ByteBuffer.wrap(in.readExactly(8)).getLong();
         if (offset < 0 || offset > trailer) {
-          throw in.changed("it does not tell where its marks are");
+          throw in.changed("its trailer has an invalid offset for the marks block");
         }
       }
       try (BlockInput blocks = open(source, offset)) {
         if (blocks.kind() != BackupFormat.MARKS) {
           throw new InvalidBackupException(
-              source.name(), Problem.CHANGED, "its marks are not where they should be");
+              source.name(), Problem.CHANGED, "its trailer does not point to the marks block");
         }
         return blocks.read(Marks::read);
       }
@@ -82,12 +82,11 @@ public final class BackupContents {
     }
   }
 
-  /** Where and when it was made. */
   public BackupHeader header() {
     return header;
   }
 
-  /** Reads all of it, and checks that it is whole. */
+  /** Reads the whole backup and verifies its integrity. */
   public BackupSummary verify() {
     return verify(source);
   }
@@ -99,10 +98,10 @@ public final class BackupContents {
   }
 
   /**
-   * Checks that the store as it was at {@code revision} can be read from it.
+   * Checks that {@code revision} can be read from the backup.
    *
-   * @throws CompactedException if that is not in its history any more
-   * @throws FutureRevisionException if that is not in it yet
+   * @throws CompactedException if the revision is older than its history
+   * @throws FutureRevisionException if the revision is newer than the backup
    */
   public static void checkReadable(BackupHeader header, Revision revision) {
     if (revision.isAfter(header.revision())) {
@@ -114,10 +113,10 @@ public final class BackupContents {
   }
 
   /**
-   * The keys from {@code start} on, as they were at {@code revision}. The caller closes them.
+   * The keys from {@code start} on, as of {@code revision}. The caller closes the result.
    *
-   * @throws CompactedException if that revision is not in its history any more
-   * @throws FutureRevisionException if that revision is not in it yet
+   * @throws CompactedException if the revision is older than the backup's history
+   * @throws FutureRevisionException if the revision is newer than the backup
    */
   public KeysAt keys(Bytes start, Revision revision) {
     checkReadable(header, revision);

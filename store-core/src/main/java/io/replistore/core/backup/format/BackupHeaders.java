@@ -8,7 +8,7 @@ import io.replistore.core.mvcc.StateCopy;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What a new backup says of itself. */
+/** Builds the headers of new backups. */
 public final class BackupHeaders {
   private static final String RELEASE =
       Optional.ofNullable(BackupHeaders.class.getPackage().getImplementationVersion())
@@ -16,7 +16,7 @@ public final class BackupHeaders {
 
   private BackupHeaders() {}
 
-  /** The header of a backup of {@code state}, which {@code member} makes. */
+  /** The header of a backup of {@code state} taken by {@code member}. */
   public static BackupHeader of(
       StateCopy state, String cluster, MemberId member, boolean withHistory, Instant now) {
     StoreMeta meta = state.meta();
@@ -37,17 +37,17 @@ public final class BackupHeaders {
         RELEASE);
   }
 
-  /** The id of a founding as backups have it; 0 is none. */
+  /** Formats a cluster ID for a backup header; 0 means none. */
   public static Optional<String> founding(long id) {
     return id == 0 ? Optional.empty() : Optional.of(String.format("%016x", id));
   }
 
-  /** The same of a file that ends earlier. */
+  /** A copy of {@code header} for a file that ends at an earlier revision. */
   public static BackupHeader endingAt(long revision, BackupHeader header) {
     return spanning(header.compactRevision(), Revision.of(revision), header);
   }
 
-  /** The same of a file that holds other revisions. */
+  /** A copy of {@code header} for a file with a different revision range. */
   public static BackupHeader spanning(Optional<Revision> from, Revision to, BackupHeader header) {
     return new BackupHeader(
         header.format(),

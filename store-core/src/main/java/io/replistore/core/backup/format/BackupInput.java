@@ -10,16 +10,19 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/** The bytes of a backup while they are read. Adds up their digest. */
+/** Reads the bytes of a backup and computes their digest. */
 public final class BackupInput extends FilterInputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** An array for more than this is made as the bytes come, as there may be fewer. */
+  /**
+   * Above this length a buffer grows as bytes arrive, because the input may be shorter than
+   * claimed.
+   */
   private static final int BELIEVED_BYTES_MAX = 1 << 20;
 
   private static final int ETCDCTL_BLOCK_BYTES = 512;
 
-  /** What the application gives. Whatever it throws is an IOException. */
+  /** Wraps the application's stream and converts its unchecked exceptions to IOException. */
   private static final class Source extends FilterInputStream {
     Source(InputStream in) {
       super(in);
@@ -30,7 +33,7 @@ public final class BackupInput extends FilterInputStream {
       try {
         return super.read(bytes, offset, length);
       } catch (RuntimeException e) {
-        // Clients of object stores have exceptions of their own.
+        // Object store clients throw their own unchecked exceptions.
         throw new IOException(e);
       }
     }
@@ -45,7 +48,7 @@ public final class BackupInput extends FilterInputStream {
     this.backup = backup;
   }
 
-  /** The backup that {@code source} has, from its beginning. */
+  /** Opens the backup in {@code source} at its first byte. */
   static BackupInput open(BackupSource source) {
     try {
       return new BackupInput(source.name(), source.open());
@@ -67,7 +70,7 @@ public final class BackupInput extends FilterInputStream {
     return position;
   }
 
-  /** The digest of what was read so far. It begins anew. */
+  /** Returns the digest of the bytes read so far, and resets it. */
   byte[] digest() {
     return digest.digest();
   }
@@ -108,8 +111,8 @@ public final class BackupInput extends FilterInputStream {
   }
 
   /**
-   * Checks that nothing follows, except what {@code etcdctl} wants at the end of a snapshot: zeros
-   * up to the next full block, and a digest.
+   * Checks that nothing follows except the suffix that {@code etcdctl} expects on a snapshot: zero
+   * padding to the next full block, and a digest.
    */
   void checkEnd() {
     int padding = (int) (-position & (ETCDCTL_BLOCK_BYTES - 1));
@@ -119,7 +122,7 @@ public final class BackupInput extends FilterInputStream {
       boolean isOfEtcdctl =
           rest.length == added && Arrays.equals(rest, 0, padding, new byte[padding], 0, padding);
       if (rest.length > 0 && !isOfEtcdctl) {
-        throw changed("something follows its end");
+        throw changed("it has unexpected trailing bytes");
       }
     } catch (IOException e) {
       throw failure(backup, e);

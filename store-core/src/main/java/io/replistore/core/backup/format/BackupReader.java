@@ -9,11 +9,11 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a backup from its beginning to its end: first the leases, then the versions of the keys,
- * and last what tells whether all of it is as it was written. For one thread.
+ * Reads a backup sequentially: the leases, then the key versions, then the trailer that verifies
+ * its integrity. Not thread-safe.
  *
- * <p>Every method throws {@link io.replistore.api.error.InvalidBackupException} if it meets damage,
- * and {@link io.replistore.api.error.StorageException} if the backup cannot be read.
+ * <p>Every method throws {@link io.replistore.api.error.InvalidBackupException} on corruption, and
+ * {@link io.replistore.api.error.StorageException} on an I/O error.
  */
 public final class BackupReader implements KeysAt.Closing {
   private final BackupInput in;
@@ -28,36 +28,40 @@ public final class BackupReader implements KeysAt.Closing {
     this.codec = new VersionCodec(heading.header().revision().value());
   }
 
-  /** Begins to read the whole backup that {@code source} has. */
+  /** Opens the full backup in {@code source}. */
   public static BackupReader open(BackupSource source) {
     BackupReader reader = openAny(source);
     if (reader.heading.after().isPresent()) {
       reader.close();
       throw new InvalidBackupException(
-          source.name(), Problem.NO_BACKUP, "it only holds the changes since another one");
+          source.name(),
+          Problem.NO_BACKUP,
+          "it is an incremental backup, but a full backup is required");
     }
     return reader;
   }
 
-  /** Begins to read the changes that {@code source} has. */
+  /** Opens the incremental backup in {@code source}. */
   public static BackupReader openChanges(BackupSource source) {
     BackupReader reader = openAny(source);
     if (reader.heading.after().isEmpty()) {
       reader.close();
       throw new InvalidBackupException(
-          source.name(), Problem.NO_BACKUP, "it is a whole one, not the changes since another");
+          source.name(),
+          Problem.NO_BACKUP,
+          "it is a full backup, but an incremental backup is required");
     }
     return reader;
   }
 
-  /** What the backup, or the changes, that {@code source} has say of themselves. */
+  /** Reads the header of the full or incremental backup in {@code source}. */
   public static BackupHeader headerOf(BackupSource source) {
     try (BackupReader reader = openAny(source)) {
       return reader.header();
     }
   }
 
-  /** Begins to read the backup, or the changes, that {@code source} has. */
+  /** Opens the full or incremental backup in {@code source}. */
   public static BackupReader openAny(BackupSource source) {
     BackupInput in = BackupInput.open(source);
     try {
@@ -70,7 +74,6 @@ public final class BackupReader implements KeysAt.Closing {
     }
   }
 
-  /** Where and when it was made. */
   public BackupHeader header() {
     return heading.header();
   }
@@ -85,8 +88,8 @@ public final class BackupReader implements KeysAt.Closing {
   }
 
   /**
-   * The next version, in the order of the keys, the newest of each key first; null after the last
-   * one. Leases that were not read are passed over.
+   * The next version, in key order and newest first within a key, or null at the end. Unread leases
+   * are skipped.
    */
   public @Nullable KeyVersion nextVersion() {
     while (blocks.kind() == BackupFormat.LEASES) {
@@ -95,7 +98,7 @@ public final class BackupReader implements KeysAt.Closing {
     return blocks.hasMore(BackupFormat.VERSIONS) ? blocks.read(codec::read) : null;
   }
 
-  /** Reads what is left, and checks that the backup is whole. */
+  /** Reads the rest of the backup and verifies its integrity. */
   public BackupSummary finish() {
     while (blocks.kind() != BackupFormat.END) {
       blocks.next();
@@ -104,7 +107,7 @@ public final class BackupReader implements KeysAt.Closing {
     in.readExactly(BackupFormat.TRAILER_BYTES - BackupFormat.DIGEST_BYTES);
     byte[] digest = in.digest();
     if (!Arrays.equals(digest, in.readExactly(BackupFormat.DIGEST_BYTES))) {
-      throw in.changed("its digest is wrong");
+      throw in.changed("its SHA-256 digest does not match");
     }
     long bytes = in.position();
     in.checkEnd();

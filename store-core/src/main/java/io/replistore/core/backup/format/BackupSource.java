@@ -8,32 +8,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** Where a backup can be read, as often as necessary. */
+/** A backup that can be opened any number of times. */
 public interface BackupSource {
-  /** What to call it in errors; its path if it is a file. */
+  /** The name used in error messages; for a file, its path. */
   String name();
 
-  /** Its first byte, and all that follow. The caller closes the stream. */
+  /** Opens the backup at its first byte. The caller closes the stream. */
   InputStream open() throws IOException;
 
-  /** Its size; empty if it can only be read from its beginning. */
+  /** The size in bytes; empty if the source does not support random access. */
   default OptionalLong size() throws IOException {
     return OptionalLong.empty();
   }
 
-  /** The bytes from {@code offset} on. Only if it has a size. */
+  /** Opens the backup at {@code offset}. Supported only if {@link #size} is present. */
   default InputStream openAt(long offset) throws IOException {
-    throw new UnsupportedOperationException("it can only be read from its beginning");
+    throw new UnsupportedOperationException("this backup source does not support random access");
   }
 
   /** Opens a backup. */
   @FunctionalInterface
   interface Opening {
-    /** Its first byte, and all that follow. */
+    /** Opens the backup at its first byte. */
     InputStream open() throws IOException;
   }
 
-  /** The backup that {@code opening} gives, called {@code name} in errors. */
+  /** A source backed by {@code opening}, named {@code name} in error messages. */
   static BackupSource of(String name, Opening opening) {
     return new BackupSource() {
       @Override

@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.function.Consumer;
 
 /**
- * Writes one backup. Usually a thread of its own reads the store meanwhile. So the two share the
- * work, and a target that is slow or blocks does not keep the state of the store in use.
+ * Writes one backup. Usually a separate thread reads the store, so the two threads share the work,
+ * and a slow or blocked target cannot keep the store's snapshot pinned.
  */
 public final class BackupWriter implements AutoCloseable {
   private final Heading heading;
@@ -24,7 +24,7 @@ public final class BackupWriter implements AutoCloseable {
   /**
    * Writes {@code content} to {@code out}.
    *
-   * @param check throws if the content must not be read any longer; called every now and then
+   * @param check called periodically; throws to abort reading
    * @param hasThreads whether a thread may be started to read the content
    * @throws IOException if {@code out} fails
    */
@@ -63,8 +63,8 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   private Counts writeFromThread(BackupContent content, Runnable check) throws IOException {
-    // While the writer is busy, the reader compresses blocks too. From now on nothing waits for the
-    // target that the store needs.
+    // While the writer is busy, the reader also compresses blocks. From here on, nothing that the
+    // store needs waits for the target.
     try (BlockCompressor compressor = new BlockCompressor();
         Handover<Block, Counts> handover =
             new Handover<>(

@@ -3,10 +3,7 @@ package io.replistore.core.backup.format;
 import io.replistore.api.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A block of a backup that is made. Whoever has time first packs it, as it will be stored. For one
- * thread at a time.
- */
+/** A block to be written. The first thread that has time compresses it. Not thread-safe. */
 final class Block {
   private final byte kind;
   private final @Nullable Bytes firstKey;
@@ -17,10 +14,10 @@ final class Block {
   private boolean isPacked;
 
   /**
-   * Takes over what was written to {@code content}.
+   * Takes ownership of the bytes in {@code content}.
    *
-   * @param kind what it holds
-   * @param firstKey the first key in it, if it holds versions
+   * @param kind the kind of entries
+   * @param firstKey the first key, if the block holds versions
    */
   Block(byte kind, @Nullable Bytes firstKey, ByteWriter content) {
     this.kind = kind;
@@ -38,12 +35,12 @@ final class Block {
     return firstKey;
   }
 
-  /** The length of its content. */
+  /** The uncompressed length. */
   int length() {
     return length;
   }
 
-  /** Compresses it if that is worth it, unless somebody has done so. */
+  /** Compresses the block if worthwhile. Later calls do nothing. */
   void pack(BlockCompressor compressor) {
     if (isPacked) {
       return;
@@ -57,7 +54,7 @@ final class Block {
     }
   }
 
-  /** What is stored, and perhaps more behind it. */
+  /** The stored bytes; the array may be longer than {@link #storedLength}. */
   byte[] stored() {
     return stored;
   }

@@ -5,14 +5,14 @@ import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compresses blocks where it is worth the time. Data that is compressed or encrypted already does
- * not become smaller, and would take the longest. So the beginning of a block is tried first.
+ * Compresses blocks when that is worth the CPU time. Data that is already compressed or encrypted
+ * does not shrink and takes longest, so the start of a block is tried first.
  *
- * <p>What comes out depends on the block alone. Founders of a cluster compare the digests of their
- * backups, which each of them may have assembled for itself.
+ * <p>The output depends only on the block, because the members that bootstrap a cluster compare the
+ * digests of backups that each may have assembled independently.
  */
 final class BlockCompressor implements AutoCloseable {
-  /** A compressed block has at most this part of its size, or it is not worth it. */
+  /** Compression is used only if it shrinks a block to at most this fraction. */
   private static final double WORTHWHILE_SIZE = 0.75;
 
   private static final int BEGINNING_BYTES = 4 << 10;
@@ -20,7 +20,7 @@ final class BlockCompressor implements AutoCloseable {
   private final Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
   private byte[] buffer = new byte[0];
 
-  /** The first {@code length} of {@code bytes}, compressed; null if that is not worth it. */
+  /** Compresses the first {@code length} bytes, or returns null if that is not worthwhile. */
   byte @Nullable [] compress(byte[] bytes, int length) {
     if (length < BEGINNING_BYTES || deflate(bytes, BEGINNING_BYTES) < 0) {
       return null;
@@ -29,10 +29,10 @@ final class BlockCompressor implements AutoCloseable {
     return compressed < 0 ? null : Arrays.copyOf(buffer, compressed);
   }
 
-  /** Compresses into the buffer, and returns to how many bytes; -1 if there are too many. */
+  /** Compresses into the buffer and returns the compressed length, or -1 if it is too large. */
   private int deflate(byte[] bytes, int length) {
     int worthwhile = (int) (length * WORTHWHILE_SIZE);
-    // A single large block must not take its memory until the end.
+    // Do not retain the buffer of one large block for the rest of the backup.
     if (buffer.length < worthwhile || buffer.length > 2 * BackupFormat.BLOCK_BYTES) {
       buffer = new byte[Math.max(worthwhile, BackupFormat.BLOCK_BYTES)];
     }

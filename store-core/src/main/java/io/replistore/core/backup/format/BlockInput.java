@@ -14,29 +14,29 @@ final class BlockInput implements KeysAt.Closing {
   private byte kind;
   private ByteReader content = ByteReader.EMPTY;
 
-  /** Begins with the block at which {@code in} stands. */
+  /** Starts with the block at the current position of {@code in}. */
   BlockInput(BackupInput in) {
     this.in = in;
   }
 
-  /** What the block in hand holds. */
+  /** The kind of the current block. */
   byte kind() {
     return kind;
   }
 
-  /** Goes to the next block. */
+  /** Advances to the next block. */
   void next() {
     ByteBuffer head = ByteBuffer.wrap(in.readExactly(BackupFormat.HEAD_BYTES));
     int summed = BackupFormat.HEAD_BYTES - 4;
     if (BlockOutput.checksum(head.array(), summed) != head.getInt(summed)) {
-      throw in.changed("the head of a block has a wrong checksum");
+      throw in.changed("a block header's checksum does not match");
     }
     kind = head.get();
     byte encoding = head.get();
     int length = head.getInt();
     byte[] stored = in.readExactly(head.getInt());
     if (BlockOutput.checksum(stored, stored.length) != head.getInt()) {
-      throw in.changed("a block has a wrong checksum");
+      throw in.changed("a block's checksum does not match");
     }
     content = new ByteReader(encoding == BackupFormat.PLAIN ? stored : inflate(stored, length));
   }
@@ -47,7 +47,7 @@ final class BlockInput implements KeysAt.Closing {
       inflater.reset();
       inflater.setInput(stored);
       if (inflater.inflate(inflated) != length) {
-        throw in.changed("a block is shorter than it should be");
+        throw in.changed("a block is shorter than its declared length");
       }
       return inflated;
     } catch (DataFormatException e) {
@@ -57,8 +57,8 @@ final class BlockInput implements KeysAt.Closing {
   }
 
   /**
-   * Whether there is another entry in blocks of {@code wanted}. If not, it stands on the block
-   * after them.
+   * Whether another entry of kind {@code wanted} follows. If not, the reader is positioned on the
+   * first block after those of that kind.
    */
   boolean hasMore(byte wanted) {
     while (kind == wanted && !content.hasMore()) {
@@ -67,13 +67,13 @@ final class BlockInput implements KeysAt.Closing {
     return kind == wanted;
   }
 
-  /** What {@code decoder} makes of the content of the block from where it stands. */
+  /** Applies {@code decoder} to the current block at the current position. */
   <T> T read(Function<ByteReader, T> decoder) {
     try {
       return decoder.apply(content);
     } catch (IndexOutOfBoundsException | ArithmeticException e) {
       throw new InvalidBackupException(
-          in.backup(), Problem.CHANGED, "a block has an impossible content", e);
+          in.backup(), Problem.CHANGED, "a block's content is malformed", e);
     }
   }
 

@@ -4,9 +4,9 @@ import io.replistore.api.Bytes;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the blocks of a backup. For one thread. */
+/** Builds the blocks of a backup. Not thread-safe. */
 public final class BlockMaker {
-  /** What may come in addition before a block is full, without a larger array. */
+  /** Spare capacity, so that the entry that fills a block rarely forces a larger array. */
   private static final int ROOM_BYTES = 8 << 10;
 
   private final Runnable check;
@@ -21,9 +21,9 @@ public final class BlockMaker {
   private long leases;
 
   /**
-   * Hands the blocks of a backup of {@code revision} to {@code sink}.
+   * Passes the blocks of a backup at {@code revision} to {@code sink}.
    *
-   * @param check throws if the content must not be read any longer
+   * @param check throws to abort reading
    */
   BlockMaker(long revision, Runnable check, Consumer<Block> sink) {
     this.check = check;
@@ -36,21 +36,21 @@ public final class BlockMaker {
   }
 
   /**
-   * Throws if the content must not be read any longer. Adding to it does so too, but not for each
-   * entry; this is for whoever may read much without adding anything.
+   * Throws if reading must be aborted. Adding entries also checks, once per block; this method is
+   * for callers that may read a lot without adding anything.
    */
   public void check() {
     check.run();
   }
 
-  /** Adds a lease. They are in the order of their ids, and before all versions. */
+  /** Adds a lease. Leases must be added in ID order, before all versions. */
   public void add(BackedUpLease lease) {
     lease.writeTo(content);
     leases++;
     endBlockIfFull(BackupFormat.LEASES);
   }
 
-  /** Adds a version. They are in the order of the keys, the newest of each key first. */
+  /** Adds a version. Versions must be added in key order, newest first within a key. */
   public void add(KeyVersion version) {
     if (!hasVersions) {
       endBlock(BackupFormat.LEASES);
@@ -69,7 +69,7 @@ public final class BlockMaker {
     endBlockIfFull(BackupFormat.VERSIONS);
   }
 
-  /** Hands over what is left, and tells how much there was. */
+  /** Emits the last block and returns the totals. */
   Counts end() {
     endBlock(hasVersions ? BackupFormat.VERSIONS : BackupFormat.LEASES);
     return new Counts(keys, versions, leases);

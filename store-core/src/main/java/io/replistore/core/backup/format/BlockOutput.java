@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.zip.CRC32C;
 
-/** Writes the blocks of a backup, and adds up its digest. */
+/** Writes the blocks of a backup and computes its digest. */
 final class BlockOutput implements AutoCloseable {
   private final OutputStream out;
   private final MessageDigest digest = Digests.sha256();
@@ -47,7 +47,7 @@ final class BlockOutput implements AutoCloseable {
   }
 
   /**
-   * Writes what follows the last block, and says that the marks are at {@code marks}.
+   * Writes the trailer, which records {@code marks} as the offset of the marks block.
    *
    * @return the digest
    */
@@ -60,7 +60,7 @@ final class BlockOutput implements AutoCloseable {
     return sum;
   }
 
-  /** Frees what compressing needs; the stream is left open. */
+  /** Frees the compressor. The stream stays open. */
   @Override
   public void close() {
     compressor.close();

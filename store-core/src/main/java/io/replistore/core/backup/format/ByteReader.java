@@ -5,8 +5,8 @@ import io.replistore.api.UnsafeBytes;
 import java.util.Arrays;
 
 /**
- * The content of a block while it is read; see {@link ByteWriter}. What lies outside of it throws
- * {@link IndexOutOfBoundsException}.
+ * Decodes the content of a block; see {@link ByteWriter}. Reading past the end throws {@link
+ * IndexOutOfBoundsException}.
  */
 final class ByteReader {
   static final ByteReader EMPTY = new ByteReader(new byte[0]);
@@ -43,14 +43,14 @@ final class ByteReader {
         return value;
       }
     }
-    throw new IndexOutOfBoundsException("a number has no end");
+    throw new IndexOutOfBoundsException("unterminated varint");
   }
 
-  /** Bytes of which the first {@code shared} are those of {@code previous}. */
+  /** Reads a byte string that shares its first {@code shared} bytes with {@code previous}. */
   Bytes getBytes(Bytes previous, int shared) {
     int count = Math.toIntExact(getNumber());
     if (count < 0 || count > bytes.length - at || shared > previous.length()) {
-      throw new IndexOutOfBoundsException("there are no " + count + " bytes");
+      throw new IndexOutOfBoundsException("cannot read " + count + " bytes");
     }
     byte[] read;
     if (shared == 0) {

@@ -4,7 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.UnsafeBytes;
 import java.util.Arrays;
 
-/** The content of a block while it is written. */
+/** Encodes the content of a block. */
 final class ByteWriter {
   private byte[] bytes;
   private int length;
@@ -13,7 +13,7 @@ final class ByteWriter {
     bytes = new byte[capacity];
   }
 
-  /** What was written, and perhaps more behind it. */
+  /** The backing array, which may be longer than {@link #length}. */
   byte[] array() {
     return bytes;
   }
@@ -34,7 +34,7 @@ final class ByteWriter {
     }
   }
 
-  /** A number in as many groups of 7 bits as it needs, the lowest first. */
+  /** Writes a varint: groups of 7 bits, lowest first. */
   void putNumber(long value) {
     reserve(10);
     long rest = value;
@@ -45,7 +45,7 @@ final class ByteWriter {
     bytes[length++] = (byte) rest;
   }
 
-  /** The length of {@code value} without its first {@code from} bytes, and then these. */
+  /** Writes {@code value} without its first {@code from} bytes, prefixed by the length. */
   void putBytes(Bytes value, int from) {
     int count = value.length() - from;
     putNumber(count);

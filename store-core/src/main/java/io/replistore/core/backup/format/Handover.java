@@ -11,23 +11,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands parts of the data from a thread that reads them to the one that writes them. A few of them
- * wait in between.
+ * A small bounded queue that passes chunks of data from a reader thread to the writer thread.
  *
- * @param <T> a part
- * @param <R> what the reader tells at the end
+ * @param <T> a chunk
+ * @param <R> the reader's result
  */
 public final class Handover<T, R> implements AutoCloseable {
   private static final int WAITING_MAX = 16;
 
-  /** How soon a reader that waits notices that it has to stop. */
+  /** How often a blocked reader checks whether it must stop. */
   private static final long CHECK_MILLIS = 20;
 
   private final String source;
   private final Runnable check;
   private final Thread thread;
 
-  /** The parts; empty at the end. */
+  /** An empty element marks the end. */
   private final BlockingQueue<Optional<T>> parts = new ArrayBlockingQueue<>(WAITING_MAX);
 
   private volatile boolean isClosed;
@@ -35,11 +34,11 @@ public final class Handover<T, R> implements AutoCloseable {
   private volatile @Nullable Throwable failure;
 
   /**
-   * Runs {@code reader} in a thread of its own, and gives it where to hand the parts.
+   * Runs {@code reader} on a new thread and gives it the sink for its chunks.
    *
-   * @param source what it reads, for errors
-   * @param check is called every now and then; if it throws, the reader stops
-   * @param help does some of the writer's work with a part, while the writer cannot take more
+   * @param source what is being read, for error messages
+   * @param check called periodically; throws to stop the reader
+   * @param help does some of the writer's work on a chunk while the queue is full
    */
   public Handover(
       String source, Function<Consumer<T>, R> reader, Runnable check, Consumer<T> help) {
@@ -62,7 +61,7 @@ public final class Handover<T, R> implements AutoCloseable {
         // The writer is slow, and still has parts to take.
       }
     } catch (InterruptedException e) {
-      // It takes nothing any more.
+      // The writer has stopped taking parts.
     }
   }
 
@@ -81,7 +80,7 @@ public final class Handover<T, R> implements AutoCloseable {
   private void checkIsWanted() {
     check.run();
     if (isClosed) {
-      throw new IllegalStateException("nobody takes what was read any more");
+      throw new IllegalStateException("the consumer has stopped; reading is aborted");
     }
   }
 
@@ -89,11 +88,11 @@ public final class Handover<T, R> implements AutoCloseable {
     try {
       return parts.offer(part, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody takes what was read any more", e);
+      throw new IllegalStateException("the consumer has stopped; reading is aborted", e);
     }
   }
 
-  /** The next part; null after the last one. Throws what the reader has thrown. */
+  /** The next part, or null at the end. Rethrows the reader's failure. */
   public @Nullable T take() throws InterruptedIOException {
     try {
       T part = parts.take().orElse(null);
@@ -108,7 +107,7 @@ public final class Handover<T, R> implements AutoCloseable {
     }
   }
 
-  /** What the reader has told, after the last part. */
+  /** The reader's result, available after the last part. */
   public R result() {
     R told = result;
     if (told == null) {
@@ -117,7 +116,7 @@ public final class Handover<T, R> implements AutoCloseable {
     return told;
   }
 
-  /** Ends the reader, which may wait for its source, and returns when it uses nothing any more. */
+  /** Interrupts the reader, which may be blocked on its source, and waits until it has exited. */
   @Override
   public void close() {
     isClosed = true;

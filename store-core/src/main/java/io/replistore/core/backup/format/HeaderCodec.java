@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The beginning of a backup: lines of text, so that people can read it with any tool. An empty line
- * ends it. Lines that a reader does not know are passed over.
+ * The header of a backup. It is plain text, so that any tool can display it, and ends with an empty
+ * line. Readers ignore unknown lines.
  *
  * <pre>
  * replistore-backup
@@ -37,14 +37,14 @@ import java.util.Optional;
  * checksum=5a1c90de
  * </pre>
  *
- * <p>One that only holds changes has the line {@code after=119000} too.
+ * <p>An incremental backup also has a line such as {@code after=119000}.
  */
 final class HeaderCodec {
   private static final String FIRST_LINE = "replistore-backup";
   private static final String CHECKSUM = "checksum";
   private static final String NONE = "none";
 
-  /** Whoever is given another file should notice early. */
+  /** Bounds the header, so that a file that is not a backup is rejected early. */
   private static final int LENGTH_MAX = 4 << 10;
 
   private HeaderCodec() {}
@@ -91,7 +91,7 @@ final class HeaderCodec {
         throw new InvalidBackupException(backup, Problem.CUT_OFF, "it ends within its header");
       }
       if (rest.size() == LENGTH_MAX) {
-        throw new InvalidBackupException(backup, Problem.CHANGED, "its header has no end");
+        throw new InvalidBackupException(backup, Problem.CHANGED, "its header is not terminated");
       }
       rest.write(next);
       last = next;
@@ -133,7 +133,10 @@ final class HeaderCodec {
         throw new InvalidBackupException(
             backup,
             Problem.NEWER,
-            "it has format " + format + ", and this one reads up to " + BackupFormat.VERSION);
+            "it has format "
+                + format
+                + ", but this release reads formats up to "
+                + BackupFormat.VERSION);
       }
       String summed = FIRST_LINE + "\n" + text.substring(0, text.lastIndexOf(CHECKSUM + "="));
       if (!checksum(summed).equals(get(lines, CHECKSUM))) {
@@ -146,7 +149,7 @@ final class HeaderCodec {
         | IndexOutOfBoundsException
         | DateTimeParseException
         | InvalidArgumentException e) {
-      throw new InvalidBackupException(backup, Problem.CHANGED, "its header is damaged", e);
+      throw new InvalidBackupException(backup, Problem.CHANGED, "its header is corrupt", e);
     }
   }
 
@@ -166,7 +169,7 @@ final class HeaderCodec {
   private static String get(Map<String, String> lines, String name) {
     String value = lines.get(name);
     if (value == null) {
-      throw new IllegalArgumentException("there is no " + name);
+      throw new IllegalArgumentException("missing header field " + name);
     }
     return value;
   }

@@ -5,13 +5,13 @@ import io.replistore.api.backup.BackupHeader;
 import java.util.Optional;
 
 /**
- * The beginning of a file.
+ * The header of a full or incremental backup.
  *
- * @param header where and when it was made
- * @param after if it only holds changes: the revision after which they begin
+ * @param header the public header fields
+ * @param after for an incremental backup, the revision after which its changes start
  */
 public record Heading(BackupHeader header, Optional<Revision> after) {
-  /** That of a whole backup. */
+  /** The heading of a full backup. */
   public static Heading of(BackupHeader header) {
     return new Heading(header, Optional.empty());
   }

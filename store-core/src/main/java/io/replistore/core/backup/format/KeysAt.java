@@ -4,25 +4,25 @@ import io.replistore.api.Bytes;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The keys that existed at a revision, in order, out of all versions. For one thread. */
+/** Filters a stream of versions to the keys that existed at a revision. Not thread-safe. */
 public final class KeysAt implements AutoCloseable {
   private final Supplier<@Nullable KeyVersion> versions;
   private final Bytes start;
   private final long revision;
   private final Closing source;
 
-  /** The key that was decided last; empty before the first one. */
+  /** The last key that was returned or found deleted; initially empty. */
   private Bytes decided = Bytes.empty();
 
-  /** Ends reading. */
+  /** Closes the underlying source. */
   interface Closing extends AutoCloseable {
     @Override
     void close();
   }
 
   /**
-   * Takes from {@code versions}, which has them in the order of the keys, the newest first, and
-   * null at the end. Keys below {@code start} are passed over.
+   * Reads from {@code versions}, which supplies them in key order, newest first, and null at the
+   * end. Keys below {@code start} are skipped.
    */
   public KeysAt(
       Supplier<@Nullable KeyVersion> versions, Bytes start, long revision, Closing source) {

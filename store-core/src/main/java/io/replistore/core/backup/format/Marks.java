@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where keys lie in a backup: the first key of a block, and its offset. There are at most 4096
- * marks, of at most 64 bytes of a key each, however large the backup is: when there are too many,
- * every second one is dropped.
+ * A sparse index of a backup. Each mark holds the first key of a block and the block's offset.
+ * Whatever the backup's size, there are at most 4096 marks with at most 64 key bytes each: when the
+ * limit is reached, every second mark is dropped.
  *
  * <pre>
  * for each mark: offset(8) length key
@@ -19,13 +19,13 @@ public final class Marks {
 
   private final List<Mark> marks = new ArrayList<>();
 
-  /** Every how many blocks there is a mark. */
+  /** The number of blocks per mark. */
   private int every = 1;
 
   private int blocks;
 
   private record Mark(Bytes key, long offset) {
-    /** Whether the block surely begins below {@code wanted}. */
+    /** Whether the block is certain to start below {@code wanted}. */
     boolean isBelow(Bytes wanted) {
       boolean isPart = key.length() == KEY_BYTES_MAX && wanted.startsWith(key);
       return key.compareTo(wanted) < 0 && !isPart;
@@ -46,7 +46,7 @@ public final class Marks {
     }
   }
 
-  /** Where to begin in order to find {@code key}; -1 for the beginning. */
+  /** The offset from which to scan for {@code key}, or -1 for the start of the backup. */
   public long before(Bytes key) {
     int low = 0;
     int high = marks.size();

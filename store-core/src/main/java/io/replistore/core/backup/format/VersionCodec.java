@@ -12,13 +12,13 @@ import java.util.Arrays;
  * </pre>
  *
  * <p>A key is written as the number of bytes that it shares with the one before it in the block,
- * and the rest. Numbers without a size take as many bytes as they need. {@code mod} is counted back
- * from the revision of the backup, and {@code create} from {@code mod}, so that both are small.
+ * and the rest. Numbers without a size are varints. {@code mod} is counted back from the revision
+ * of the backup, and {@code create} from {@code mod}, so that both are small.
  */
 final class VersionCodec {
   private static final int DELETED = 1;
 
-  /** It created the key, so that nothing has to be said of that. */
+  /** The version created the key, so {@code create} and {@code version} are omitted. */
   private static final int FIRST = 2;
 
   private static final int ON_LEASE = 4;
@@ -26,12 +26,11 @@ final class VersionCodec {
   private final long revision;
   private Bytes previous = Bytes.empty();
 
-  /** For a backup of {@code revision}. */
   VersionCodec(long revision) {
     this.revision = revision;
   }
 
-  /** A block begins, which can be read without the one before it. */
+  /** Starts a new block, which can be decoded independently of the previous one. */
   void beginBlock() {
     previous = Bytes.empty();
   }

@@ -18,7 +18,7 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint of the storage in memory: a directory with one file.
+ * A checkpoint of the in-memory storage: a directory with one file.
  *
  * <pre>
  * magic (4)  format version (4)
@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  *                  -1 (4)
  * CRC32C of everything before (4)
  * </pre>
- *
- * All numbers are big-endian.
  */
 final class CheckpointFile {
   private static final String FILE_NAME = "tables";
@@ -83,15 +81,16 @@ final class CheckpointFile {
             new CheckedInputStream(
                 new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES), checksum);
         DataInputStream in = new DataInputStream(checked)) {
-      require(in.readInt() == MAGIC, "the checkpoint is not one of a storage in memory", file);
+      require(
+          in.readInt() == MAGIC, "the checkpoint was not written by an in-memory storage", file);
       require(in.readInt() == FORMAT_VERSION, "the checkpoint has an unknown format", file);
       MemoryState state = readTables(new EntryReader(in, file, fileBytes));
       int expected = (int) checksum.getValue();
-      require(in.readInt() == expected, "the checksum of the checkpoint is wrong", file);
-      require(in.read() < 0, "the checkpoint is longer than it should be", file);
+      require(in.readInt() == expected, "the checkpoint's checksum does not match", file);
+      require(in.read() < 0, "the checkpoint has trailing bytes", file);
       return state;
     } catch (EOFException | UTFDataFormatException e) {
-      throw new CorruptionException("the checkpoint is cut off or damaged: " + file, e);
+      throw new CorruptionException("the checkpoint is truncated or corrupt: " + file, e);
     }
   }
 
@@ -115,7 +114,7 @@ final class CheckpointFile {
     }
   }
 
-  /** Reads byte arrays whose length, as long as the checksum is not known, may be any number. */
+  /** Reads length-prefixed arrays. Lengths are untrusted until the checksum is verified. */
   private record EntryReader(DataInputStream in, Path file, long fileBytes) {
     /** The next array, or null at the end of the table. */
     byte @Nullable [] bytesOrEnd() throws IOException {
@@ -128,7 +127,8 @@ final class CheckpointFile {
     }
 
     private byte[] bytes(int length) throws IOException {
-      require(length >= 0 && length <= fileBytes, "the checkpoint has a wrong length", file);
+      require(
+          length >= 0 && length <= fileBytes, "the checkpoint has an invalid entry length", file);
       byte[] bytes = new byte[length];
       in.readFully(bytes);
       return bytes;

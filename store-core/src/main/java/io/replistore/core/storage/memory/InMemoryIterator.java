@@ -4,13 +4,13 @@ import io.replistore.core.storage.StorageIterator;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Walks a tree. For one thread. */
+/** Iterates over a tree. Not thread-safe. */
 final class InMemoryIterator implements StorageIterator {
   private final @Nullable MemoryEntry root;
   private final byte[] from;
   private final byte @Nullable [] to;
 
-  /** The current node, on top, and under it each ancestor that is still to be visited. */
+  /** A stack: the current node on top of the ancestors that are still to be visited. */
   private final MemoryEntry[] path;
 
   private int depth;
@@ -85,7 +85,7 @@ final class InMemoryIterator implements StorageIterator {
 
   private MemoryEntry current() {
     if (!isValid()) {
-      throw new IllegalStateException("the iterator stands on no entry");
+      throw new IllegalStateException("the iterator is not positioned on an entry");
     }
     return path[depth - 1];
   }

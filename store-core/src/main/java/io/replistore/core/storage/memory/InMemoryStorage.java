@@ -23,13 +23,9 @@ public final class InMemoryStorage implements OrderedStorage {
   /** The newest state; null once closed. Written by the committing thread. */
   private volatile @Nullable MemoryState newest = MemoryState.EMPTY;
 
-  /** An empty storage. */
   public InMemoryStorage() {}
 
-  /**
-   * A storage of its own that begins with the content of this one. It costs nothing, however much
-   * there is, as the two share what neither ever changes.
-   */
+  /** An independent storage with the same content. O(1), because both share the immutable state. */
   public InMemoryStorage copy() {
     InMemoryStorage copy = new InMemoryStorage();
     copy.newest = newest();
@@ -77,7 +73,7 @@ public final class InMemoryStorage implements OrderedStorage {
     try {
       newest = CheckpointFile.read(checkpoint);
     } catch (NoSuchFileException e) {
-      throw new CorruptionException("the checkpoint lacks a file: " + checkpoint, e);
+      throw new CorruptionException("the checkpoint is missing a file: " + checkpoint, e);
     } catch (IOException e) {
       throw new StorageException("the storage failed to read a checkpoint: " + checkpoint, e);
     }
@@ -101,7 +97,7 @@ public final class InMemoryStorage implements OrderedStorage {
     newest = null;
   }
 
-  /** Changes on the heap, replayed at commit. For one thread. */
+  /** Changes buffered on the heap and replayed at commit. Not thread-safe. */
   private static final class InMemoryBatch implements StorageBatch {
     private final List<Change> changes = new ArrayList<>();
     private boolean closed;
@@ -154,7 +150,7 @@ public final class InMemoryStorage implements OrderedStorage {
     }
   }
 
-  /** A state that somebody reads. Closing it frees nothing, but is checked as if it did. */
+  /** Closing frees nothing, but use after close is still rejected. */
   private static final class InMemorySnapshot implements StorageSnapshot {
     private final MemoryState state;
     private volatile boolean closed;

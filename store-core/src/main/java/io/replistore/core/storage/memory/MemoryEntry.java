@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A key and its value in a tree. */
 final class MemoryEntry extends AvlTree<byte[], MemoryEntry> {
-  /** What an entry costs beside its key and value: this object and the headers of two arrays. */
+  /** The heap overhead per entry: this object and two array headers. */
   private static final int OVERHEAD_BYTES = 72;
 
   final byte[] key;

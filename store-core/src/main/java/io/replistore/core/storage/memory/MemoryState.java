@@ -24,14 +24,14 @@ final class MemoryState {
     return roots.values().stream().mapToLong(MemoryEntry::bytes).sum();
   }
 
-  /** A copy to change, for one thread. */
+  /** A mutable copy. Not thread-safe. */
   Builder toBuilder() {
     Builder builder = new Builder();
     builder.roots.putAll(roots);
     return builder;
   }
 
-  /** The next state while it is being made. */
+  /** Builds the next state. */
   static final class Builder {
     private final EnumMap<Table, MemoryEntry> roots = new EnumMap<>(Table.class);
 
@@ -50,7 +50,7 @@ final class MemoryState {
       }
     }
 
-    /** The state; the builder is not used afterwards. */
+    /** The builder must not be used afterwards. */
     MemoryState build() {
       return new MemoryState(roots);
     }

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locked directory of one storage. It contains the database, and while its content is being
- * replaced also the new or the old one. After a crash it is in one of the following states, and the
- * next {@link #open} completes or undoes the replacement:
+ * The locked directory of one storage. It contains the database and, during a restore, the new or
+ * the old database as well. A crash leaves one of the following states, and the next {@link #open}
+ * completes or rolls back the restore:
  *
  * <pre>
  * db                 at rest
@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * db db.old the old one is being deleted: it is deleted
  * </pre>
  *
- * <p>Each rename is made durable before the next step, so no other state is possible. Beside them,
- * {@code db.runs} has files that the database does not know yet; the next {@link #open} deletes it.
+ * <p>Each rename is made durable before the next step, so no other state is possible. In addition,
+ * {@code db.runs} holds files that were not yet ingested; the next {@link #open} deletes it.
  */
 final class DatabaseDirectory implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DatabaseDirectory.class);
@@ -59,9 +59,10 @@ final class DatabaseDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates {@code root} if need be, locks it, and tidies up after a crash.
+   * Creates {@code root} if necessary, locks it, and recovers from a crash.
    *
-   * @throws DataDirectoryInUseException if another storage holds it, in this process or another
+   * @throws DataDirectoryInUseException if another storage in this or another process holds the
+   *     lock
    */
   static DatabaseDirectory open(Path root) throws IOException {
     DurableFiles.createDirectories(root);
@@ -76,7 +77,7 @@ final class DatabaseDirectory implements AutoCloseable {
     }
   }
 
-  /** RocksDB has a lock of its own, but inside the directory that a restore replaces. */
+  /** RocksDB has its own lock, but it is inside the directory that a restore replaces. */
   private static FileChannel lock(Path root) throws IOException {
     FileChannel channel =
         FileChannel.open(root.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -111,12 +112,11 @@ final class DatabaseDirectory implements AutoCloseable {
     DurableFiles.syncDirectory(root);
   }
 
-  /** Where all of it is. */
   Path root() {
     return root;
   }
 
-  /** Where the database is. */
+  /** The directory of the live database. */
   Path live() {
     return live;
   }
@@ -126,15 +126,15 @@ final class DatabaseDirectory implements AutoCloseable {
     return next;
   }
 
-  /** A file for entries that are not in the database yet, and that nobody knows after a crash. */
+  /** A path for a table file that is not yet ingested. It is discarded after a crash. */
   Path newRunFile() throws IOException {
     Files.createDirectories(runs);
     return runs.resolve(UUID.randomUUID() + TABLE_FILE_SUFFIX);
   }
 
   /**
-   * Deletes what is left of a run, and the directory with the last one. What cannot be deleted is
-   * so by the next {@link #open}.
+   * Deletes the remaining files of a run, and the directory once it is empty. The next {@link
+   * #open} deletes whatever cannot be deleted now.
    */
   void deleteRun(List<Path> files) {
     try {
@@ -143,7 +143,8 @@ final class DatabaseDirectory implements AutoCloseable {
       }
       Files.deleteIfExists(runs);
     } catch (IOException e) {
-      log.debug("left for the next start to delete path={}", runs, e);
+      log.debug(
+          "cannot delete temporary table files; will retry at the next start path={}", runs, e);
     }
   }
 
@@ -158,7 +159,7 @@ final class DatabaseDirectory implements AutoCloseable {
     return isTable(file) || file.endsWith("CURRENT");
   }
 
-  /** Builds the next database from the files of {@code checkpoint}, which stay as they are. */
+  /** Builds the next database from the files of {@code checkpoint}, without modifying them. */
   void stage(Path checkpoint) throws IOException {
     DurableFiles.deleteTree(next);
     Files.createDirectory(next);
@@ -169,22 +170,24 @@ final class DatabaseDirectory implements AutoCloseable {
     }
   }
 
-  /** Table files are never changed once written, and may have two names; the others are changed. */
+  /**
+   * Table files are immutable and can be hard-linked. Other files are modified, so they are copied.
+   */
   private static void linkOrCopy(Path from, Path to) throws IOException {
     if (isTable(from)) {
       try {
         Files.createLink(to, from);
         return;
       } catch (FileSystemException | UnsupportedOperationException e) {
-        // Another file system, or one without links: copied instead.
+        // A different file system, or one without hard links: fall back to copying.
       }
     }
     Files.copy(from, to);
   }
 
   /**
-   * Reads all table files in {@code directory}, and compares each block with its checksum. Throws
-   * before the next file if this thread is interrupted, because all of them may take minutes.
+   * Verifies the block checksums of all table files in {@code directory}. This can take minutes, so
+   * it checks for interruption before each file.
    */
   static void verifyTables(Path directory) throws IOException, RocksDBException {
     try (Stream<Path> files = Files.list(directory);
@@ -205,7 +208,7 @@ final class DatabaseDirectory implements AutoCloseable {
     return file.toString().endsWith(TABLE_FILE_SUFFIX);
   }
 
-  /** Puts the next database in the place of the live one; neither may be open. */
+  /** Replaces the live database with the staged one. Neither may be open. */
   void swap() throws IOException {
     DurableFiles.syncTree(next);
     move(live, last);
@@ -218,7 +221,7 @@ final class DatabaseDirectory implements AutoCloseable {
     DurableFiles.syncDirectory(root);
   }
 
-  /** Gives the lock back. */
+  /** Releases the lock. */
   @Override
   public void close() throws IOException {
     lockFile.close();

@@ -4,13 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.rocksdb.AbstractNativeReference;
 
-/**
- * Owns native memory, and frees it in the reverse order of its making. For one thread at a time.
- */
+/** Owns native handles and frees them in reverse order of creation. Not thread-safe. */
 final class NativeHandles implements AutoCloseable {
   private final Deque<AbstractNativeReference> handles = new ArrayDeque<>();
 
-  /** Takes over {@code handle}. */
+  /** Takes ownership of {@code handle}. */
   <T extends AbstractNativeReference> T own(T handle) {
     handles.push(handle);
     return handle;

@@ -14,17 +14,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The native library of RocksDB, which has to be loaded before anything of RocksDB is used.
+ * Loads RocksDB's native library, which must happen before any other use of RocksDB.
  *
- * <p>RocksDB can do that itself, but only once: after a failure, its next call waits for ever. And
- * where the file has a fixed name, a second class loader cannot load it as long as the first one
- * exists. So it is unpacked here, into a directory of its own.
+ * <p>RocksDB's own loader works only once: after a failure, the next call blocks forever. And if
+ * the file has a fixed name, a second class loader cannot load it while the first exists. So this
+ * class extracts the library into a unique directory.
  */
 public final class NativeLibrary {
   private static final Logger log = LoggerFactory.getLogger(NativeLibrary.class);
   private static final String PREFIX = "replistore-rocksdb-";
 
-  /** Longer than it takes to load one. */
+  /** The age at which an extracted library counts as abandoned; longer than any load takes. */
   private static final Duration LEFT_BEHIND = Duration.ofHours(1);
 
   private static boolean isLoaded;
@@ -32,9 +32,9 @@ public final class NativeLibrary {
   private NativeLibrary() {}
 
   /**
-   * Loads it, unless that was done. If this fails, the next call tries again.
+   * Loads the library unless it is already loaded. After a failure, the next call retries.
    *
-   * @throws StorageException if the directory for it cannot be used, which it names
+   * @throws StorageException if the extraction directory is unusable; the message names it
    */
   public static synchronized void load() {
     if (!isLoaded) {
@@ -43,7 +43,7 @@ public final class NativeLibrary {
     }
   }
 
-  /** The same variable that RocksDB itself looks at. */
+  /** Uses the same environment variable as RocksDB's own loader. */
   private static String directory() {
     String chosen = System.getenv("ROCKSDB_SHAREDLIB_DIR");
     return chosen == null || chosen.isEmpty() ? System.getProperty("java.io.tmpdir", "") : chosen;
@@ -51,8 +51,8 @@ public final class NativeLibrary {
 
   private static void load(Path parent) {
     @Nullable Path own = null;
-    // RocksDB starts a process to see which C library there is. The JDK's thread for processes
-    // stays for others, and must not keep the classes of the application.
+    // RocksDB spawns a process to detect the C library. The JDK's process reaper thread outlives it
+    // and must not retain the application's class loader.
     Thread caller = Thread.currentThread();
     ClassLoader ofApplication = caller.getContextClassLoader();
     caller.setContextClassLoader(ClassLoader.getSystemClassLoader());
@@ -60,7 +60,7 @@ public final class NativeLibrary {
       deleteLeftBehind(parent);
       own = Files.createTempDirectory(parent, PREFIX);
       NativeLibraryLoader.getInstance().loadLibrary(own.toString());
-      // Finds the library loaded, and has nothing left that could fail.
+      // The library is already loaded, so this cannot fail.
       RocksDB.loadLibrary();
     } catch (IOException | UnsatisfiedLinkError e) {
       throw new StorageException(
@@ -75,13 +75,15 @@ public final class NativeLibrary {
     } finally {
       caller.setContextClassLoader(ofApplication);
       if (own != null) {
-        // A process does not need the file of a library that it has loaded.
+        // The file is not needed once the library is loaded.
         delete(own);
       }
     }
   }
 
-  /** By a JVM that was killed, or where the file of a loaded library cannot be deleted. */
+  /**
+   * Deletes directories left by a killed JVM, or on systems that cannot delete a loaded library.
+   */
   private static void deleteLeftBehind(Path parent) {
     long limit = System.currentTimeMillis() - LEFT_BEHIND.toMillis();
     File[] left = parent.toFile().listFiles((in, name) -> name.startsWith(PREFIX));
@@ -96,7 +98,10 @@ public final class NativeLibrary {
     try {
       DurableFiles.deleteTree(directory);
     } catch (IOException e) {
-      log.debug("left for a later start to delete path={}", directory, e);
+      log.debug(
+          "cannot delete the extracted RocksDB library; will retry at a later start path={}",
+          directory,
+          e);
     }
   }
 }

@@ -25,7 +25,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** One open database and all native memory that it needs, freed when nobody uses it any more. */
+/** An open database and its native memory, which is freed when the last user releases it. */
 final class RocksDatabase {
   private final UseCount uses;
   private final RocksDB db;
@@ -51,7 +51,7 @@ final class RocksDatabase {
     this.allFamilies = allFamilies;
     this.families = byTable(allFamilies);
     this.families.forEach((table, family) -> familyIds.put(table, family.getID()));
-    // The log of commands above is the write-ahead log.
+    // The command log above this layer is the write-ahead log.
     this.writeOptions = handles.own(new WriteOptions().setDisableWAL(true));
     this.flushOptions = handles.own(new FlushOptions().setWaitForFlush(true));
   }
@@ -99,7 +99,7 @@ final class RocksDatabase {
     return options;
   }
 
-  /** The default family, which RocksDB insists on and nobody uses, and then one for each table. */
+  /** The default family, which RocksDB requires but we do not use, then one family per table. */
   private static List<ColumnFamilyDescriptor> descriptors(
       ColumnFamilyOptions unused, Map<Table, ColumnFamilyOptions> familyOptions) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
@@ -120,7 +120,7 @@ final class RocksDatabase {
     return families;
   }
 
-  /** Who uses it. All that follows is for users, and those who are done release it. */
+  /** The reference count. The methods below may be called only while holding a reference. */
   UseCount uses() {
     return uses;
   }
@@ -133,21 +133,18 @@ final class RocksDatabase {
     return Objects.requireNonNull(families.get(table), "a family for each table");
   }
 
-  /**
-   * The number of the family in a {@link SerializedBatch}. Kept, because to ask RocksDB for it is a
-   * call of native code.
-   */
+  /** The family's ID in a {@link SerializedBatch}, cached to avoid a native call. */
   int familyId(Table table) {
     return Objects.requireNonNull(familyIds.get(table), "a family for each table");
   }
 
-  /** An empty batch on the heap, to be given back. */
+  /** An empty heap batch, to be returned with {@link #giveBack}. */
   SerializedBatch takeHeapBatch() {
     SerializedBatch idle = idleBatch.getAndSet(null);
     return idle == null ? new SerializedBatch() : idle;
   }
 
-  /** Keeps {@code batch} for the next one, which will hardly need more memory than it has. */
+  /** Keeps {@code batch} for reuse; the next batch rarely needs a larger buffer. */
   void giveBack(SerializedBatch batch) {
     batch.clear();
     idleBatch.set(batch);
@@ -157,13 +154,13 @@ final class RocksDatabase {
     db.write(writeOptions, batch);
   }
 
-  /** How files of {@code table} are written. The caller closes it. */
+  /** The options for writing files of {@code table}. The caller closes them. */
   Options fileOptions(Table table) {
     return new Options(
         dbOptions, Objects.requireNonNull(familyOptions.get(table), "options for each table"));
   }
 
-  /** Takes over table files, whose keys lie apart from all others in {@code table}. */
+  /** Ingests table files whose key range overlaps no other key in {@code table}. */
   void ingest(Table table, List<String> files) throws RocksDBException {
     try (IngestExternalFileOptions options = new IngestExternalFileOptions().setMoveFiles(true)) {
       db.ingestExternalFile(family(table), files, options);
@@ -174,7 +171,7 @@ final class RocksDatabase {
     db.flush(flushOptions, allFamilies);
   }
 
-  /** What is on disk, and what is still in the write buffers. */
+  /** The size on disk plus the size of the memtables. */
   long sizeBytes() throws RocksDBException {
     long bytes = 0;
     for (ColumnFamilyHandle family : families.values()) {

@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** A write batch of RocksDB. For one thread; uses the database until it is closed. */
+/** A RocksDB write batch. Holds a database reference until closed. Not thread-safe. */
 final class RocksDbBatch implements StorageBatch {
   private final Path directory;
   private final RocksDatabase database;
   private final SerializedBatch heapBatch;
 
-  /** Takes over from {@link #heapBatch} at the commit, or when an entry does not fit there. */
+  /** Replaces {@link #heapBatch} at commit, or when an entry does not fit in it. */
   private @Nullable WriteBatch nativeBatch;
 
   private boolean closed;
 
-  /** The batch takes over a use of {@code database}. */
+  /** Takes over the caller's reference to {@code database}. */
   RocksDbBatch(Path directory, RocksDatabase database) {
     this.directory = directory;
     this.database = database;

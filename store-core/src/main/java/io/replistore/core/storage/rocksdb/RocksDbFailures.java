@@ -15,7 +15,7 @@ import org.rocksdb.Status;
 public final class RocksDbFailures {
   private RocksDbFailures() {}
 
-  /** What it means that the database in {@code directory} cannot be opened. */
+  /** Translates a failure to open the database in {@code directory}. */
   public static StoreException opening(Path directory, Exception e) {
     if (isLocked(e)) {
       return new DataDirectoryInUseException(directory);
@@ -25,25 +25,25 @@ public final class RocksDbFailures {
         : new CorruptionException("the storage cannot be opened: " + directory, e);
   }
 
-  /** What it means that the database in {@code directory} has failed. */
+  /** Translates a failure of the open database in {@code directory}. */
   public static StoreException of(Path directory, Exception e) {
     if (isOutOfMemory(e)) {
       return new MemoryExhaustedException("the storage failed: " + directory, e);
     }
     return isOfTheMedium(e)
         ? new StorageException("the storage failed: " + directory, e)
-        : new CorruptionException("the storage is damaged: " + directory, e);
+        : new CorruptionException("the storage is corrupt: " + directory, e);
   }
 
   static StoreException of(Path directory, IOException e) {
     return e instanceof NoSuchFileException
-        ? new CorruptionException("the storage lacks a file: " + directory, e)
+        ? new CorruptionException("the storage is missing a file: " + directory, e)
         : new StorageException("the storage failed: " + directory, e);
   }
 
   /**
-   * Whether the disk has failed. A missing file does not count, because it means that somebody has
-   * deleted it. RocksDB has a code for that, but none in Java.
+   * Whether this is a disk failure. A missing file is not: it means the file was deleted. RocksDB
+   * has a subcode for that, but its Java API does not.
    */
   private static boolean isOfTheMedium(Exception e) {
     return hasCode(e, Status.Code.IOError)
@@ -58,13 +58,13 @@ public final class RocksDbFailures {
         && failure.getStatus().getSubCode() == Status.SubCode.MemoryLimit;
   }
 
-  /** Whether this build of RocksDB lacks the compression that it was told to use. */
+  /** Whether this build of RocksDB lacks the configured compression. */
   static boolean isCompressionMissing(Exception e) {
     return hasCode(e, Status.Code.InvalidArgument)
         && message(e).contains("is not linked with the binary");
   }
 
-  /** By another process, or by this one. RocksDB has no code of its own for it. */
+  /** Whether this or another process holds the lock. RocksDB has no status code for that. */
   private static boolean isLocked(Exception e) {
     String message = message(e);
     return hasCode(e, Status.Code.IOError)

@@ -11,9 +11,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
-/** An iterator of RocksDB. For one thread; uses the snapshot until it is closed. */
+/** A RocksDB iterator. Holds a snapshot reference until closed. Not thread-safe. */
 final class RocksDbIterator implements StorageIterator {
-  /** Enough for an entry with the longest value that a range reads in one walk. */
+  /** Large enough for an index entry with the longest inline value. */
   private static final int BUFFER_BYTES = 2 << 10;
 
   private final RocksDbSnapshot snapshot;
@@ -22,13 +22,13 @@ final class RocksDbIterator implements StorageIterator {
   private final NativeHandles handles = new NativeHandles();
   private final RocksIterator iterator;
 
-  /** For small keys and values. An array that RocksDB makes itself takes longer. */
+  /** Reused for small keys and values, which is faster than letting RocksDB allocate an array. */
   private final byte[] buffer = new byte[BUFFER_BYTES];
 
   private boolean valid;
   private boolean closed;
 
-  /** The iterator takes over a use of {@code snapshot}, unless this throws. */
+  /** Takes over the caller's reference to {@code snapshot}, unless this throws. */
   RocksDbIterator(RocksDbSnapshot snapshot, Table table, byte[] from, byte @Nullable [] to) {
     this.snapshot = snapshot;
     this.from = from;
@@ -45,9 +45,9 @@ final class RocksDbIterator implements StorageIterator {
   }
 
   /**
-   * Sets the upper bound in RocksDB. Without it, RocksDB could read many deleted entries behind the
-   * bound, in search of the next existing one. The lower bound is enforced by {@link #seek}, which
-   * is cheaper.
+   * Sets RocksDB's upper bound. Without it, RocksDB could scan many tombstones beyond the bound
+   * while looking for the next live entry. The lower bound is enforced by {@link #seek}, which is
+   * cheaper.
    */
   private ReadOptions readOptions(byte @Nullable [] to) {
     if (to == null) {
@@ -83,8 +83,7 @@ final class RocksDbIterator implements StorageIterator {
   }
 
   /**
-   * Throws if RocksDB has found a damaged block, because the iterator then looks as if it were at
-   * its end.
+   * Throws if RocksDB hit a corrupt block, which would otherwise look like the end of the range.
    */
   private void arrive() {
     valid = iterator.isValid();
@@ -122,10 +121,10 @@ final class RocksDbIterator implements StorageIterator {
   }
 
   /**
-   * Reads a part of the entry. By way of a buffer, because older versions of RocksDB, which an
-   * application may bring, have no method for arrays.
+   * Reads the key or the value. Uses a ByteBuffer because older RocksDB versions, which an
+   * application may supply, have no array overload.
    *
-   * @param part copies as much of it as fits, and returns its length
+   * @param part copies as many bytes as fit and returns the full length
    */
   private <T> T read(ToIntFunction<ByteBuffer> part, Decoder<T> decoder) {
     checkValid();
@@ -140,7 +139,7 @@ final class RocksDbIterator implements StorageIterator {
 
   private void checkValid() {
     if (!isValid()) {
-      throw new IllegalStateException("the iterator stands on no entry");
+      throw new IllegalStateException("the iterator is not positioned on an entry");
     }
   }
 

@@ -1,25 +1,23 @@
 package io.replistore.core.storage.rocksdb;
 
 /**
- * What RocksDB may take of the machine. Its memory is outside the Java heap; expect up to
+ * Resource limits for RocksDB. Its memory is off-heap; expect up to
  *
  * <pre>{@code blockCacheBytes + 3 * writeBufferBytes + about 10 MiB}</pre>
  *
- * and for each open iterator the few blocks that it stands on. The default stays under 140 MiB.
- *
- * @param blockCacheBytes data, index and filter blocks that are kept for reading; at least 1 MiB
- * @param writeBufferBytes commits that are kept in memory, over all tables, before they are written
- *     to disk; two more such buffers may be on their way to disk at a time. What a crash takes
- *     back, and so has to be applied again, is at most in these. At least 4 MiB
- * @param maxBackgroundJobs writes and compactions that run at once, each on a thread of a pool that
- *     all stores of the process share; at least 2
- * @param maxOpenFiles files that are kept open; at least 32
+ * @param blockCacheBytes the cache for data, index and filter blocks; at least 1 MiB
+ * @param writeBufferBytes the memtable size across all tables at which commits are flushed to disk.
+ *     Up to two more buffers may be flushing at a time. A crash loses at most these buffers, whose
+ *     commits are then applied again. At least 4 MiB
+ * @param maxBackgroundJobs concurrent flushes and compactions, on a thread pool shared by all
+ *     stores in the process; at least 2
+ * @param maxOpenFiles the maximum number of open files; at least 32
  */
 public record RocksDbOptions(
     long blockCacheBytes, long writeBufferBytes, int maxBackgroundJobs, int maxOpenFiles) {
   /**
-   * The format of the tables of every database, that of the log as well. Fixed, so that a newer
-   * RocksDB goes on writing files that an older one can read.
+   * The table format of every database, including the Raft log's. Pinned so that a newer RocksDB
+   * keeps writing files that an older one can read.
    */
   public static final int TABLE_FORMAT_VERSION = 5;
 
@@ -29,13 +27,13 @@ public record RocksDbOptions(
   private static final int BACKGROUND_JOBS_MIN = 2;
   private static final int OPEN_FILES_MIN = 32;
 
-  /** Right for some gigabytes in a process that has other things to do. */
+  /** Suits a few gigabytes of data in a process that also runs an application. */
   public static final RocksDbOptions DEFAULT = new RocksDbOptions(32 * MIB, 32 * MIB, 2, 512);
 
   /**
-   * Checks the bounds.
+   * Validates the options.
    *
-   * @throws IllegalArgumentException if a number is below its least
+   * @throws IllegalArgumentException if a value is below its minimum
    */
   public RocksDbOptions {
     requireAtLeast("blockCacheBytes", blockCacheBytes, BLOCK_CACHE_BYTES_MIN);

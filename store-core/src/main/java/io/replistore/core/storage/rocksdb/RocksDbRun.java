@@ -12,12 +12,11 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
 /**
- * Writes table files of its own, which RocksDB takes over as they are. What passes through its
- * memory instead is sorted there, written, and merged with other files later. Uses the database
- * until it is closed.
+ * Writes SST files that RocksDB ingests directly. This bypasses the memtable, where entries would
+ * be sorted, flushed and later compacted with other files. Holds a database reference until closed.
  */
 final class RocksDbRun implements SortedRun {
-  /** As large as RocksDB makes its own. */
+  /** RocksDB's own target file size. */
   private static final long FILE_BYTES_MAX = 64 << 20;
 
   private final DatabaseDirectory directory;
@@ -26,15 +25,15 @@ final class RocksDbRun implements SortedRun {
   private final NativeHandles handles = new NativeHandles();
   private final SstFileWriter writer;
 
-  /** Those that the database does not have yet. The last one may be open. */
+  /** The files that are not yet ingested. The last may still be open. */
   private final List<Path> files = new ArrayList<>();
 
-  /** What was put into the file that is open; zero if none is. */
+  /** The bytes written to the open file; zero if none is open. */
   private long fileBytes;
 
   private boolean closed;
 
-  /** The run takes over a use of {@code database}. */
+  /** Takes over the caller's reference to {@code database}. */
   RocksDbRun(DatabaseDirectory directory, RocksDatabase database, Table table) {
     this.directory = directory;
     this.database = database;

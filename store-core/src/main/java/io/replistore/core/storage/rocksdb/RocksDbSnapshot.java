@@ -12,7 +12,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
-/** A snapshot of RocksDB. Uses the database until it and all its iterators are closed. */
+/** A RocksDB snapshot. Holds a database reference until it and all its iterators are closed. */
 final class RocksDbSnapshot implements StorageSnapshot {
   private final UseCount uses = new UseCount(this::free);
   private final Path directory;
@@ -20,7 +20,7 @@ final class RocksDbSnapshot implements StorageSnapshot {
   private final Snapshot snapshot;
   private final ReadOptions readOptions;
 
-  /** The snapshot takes over a use of {@code database}. */
+  /** Takes over the caller's reference to {@code database}. */
   RocksDbSnapshot(Path directory, RocksDatabase database) {
     this.directory = directory;
     this.database = database;
@@ -34,8 +34,8 @@ final class RocksDbSnapshot implements StorageSnapshot {
     try {
       ColumnFamilyHandle family = database.family(table);
       if (table == Table.INDEX) {
-        // Often asked for keys that do not exist. To say so, `get` throws an exception within the
-        // native code, which takes longer than to look.
+        // Lookups often miss. On a miss, `get` throws an exception inside the native code, which
+        // costs more than the lookup.
         Holder<byte[]> value = new Holder<>();
         if (!database.db().keyMayExist(family, readOptions, key, value)) {
           return null;
@@ -70,7 +70,7 @@ final class RocksDbSnapshot implements StorageSnapshot {
     }
   }
 
-  /** Who reads it. An iterator releases it when it is closed. */
+  /** The reference count. An iterator releases its reference when it is closed. */
   UseCount uses() {
     return uses;
   }

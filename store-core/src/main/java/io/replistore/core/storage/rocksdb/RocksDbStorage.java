@@ -20,12 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tables on disk, in RocksDB: a column family each, one write batch for each commit, and no
- * write-ahead log, since the log of commands above is one.
+ * Tables on disk in RocksDB: one column family per table, one write batch per commit, and no
+ * write-ahead log, because the command log above this layer serves as one.
  *
- * <p>The caller should not close it while somebody still reads, but if that happens, the process
- * does not crash: the native memory is freed when the last reader has finished, and later calls
- * throw {@link StoreClosedException}.
+ * <p>It should not be closed while reads are in progress, but doing so does not crash the process:
+ * native memory is freed when the last reader finishes, and later calls throw {@link
+ * StoreClosedException}.
  */
 public final class RocksDbStorage implements OrderedStorage {
   private static final Logger log = LoggerFactory.getLogger(RocksDbStorage.class);
@@ -38,7 +38,7 @@ public final class RocksDbStorage implements OrderedStorage {
   private final Duration readersPatience;
   private final DatabaseDirectory directory;
 
-  /** Replaced by a restore. Once it is closed, so is the storage. */
+  /** Replaced by a restore. When it is closed, the storage is closed. */
   private volatile RocksDatabase database;
 
   private RocksDbStorage(
@@ -55,11 +55,11 @@ public final class RocksDbStorage implements OrderedStorage {
 
   /**
    * Opens the storage in {@code directory}, or creates it. A restore that a crash interrupted is
-   * finished or undone.
+   * completed or rolled back.
    *
    * @throws DataDirectoryInUseException if another storage is open there, in this process or
    *     another
-   * @throws CorruptionException if the files are damaged
+   * @throws CorruptionException if the files are corrupt
    * @throws StorageException if they cannot be read or written, or if the native library cannot be
    *     loaded
    */
@@ -178,10 +178,7 @@ public final class RocksDbStorage implements OrderedStorage {
     }
   }
 
-  /**
-   * Opens the staged database once to check it, so that damage is detected while the old one still
-   * exists.
-   */
+  /** Opens the staged database once, to detect corruption while the old one still exists. */
   private void checkStaged() throws RocksDBException {
     RocksDatabase.open(directory.next(), options, false).uses().close();
   }
@@ -205,7 +202,7 @@ public final class RocksDbStorage implements OrderedStorage {
     }
   }
 
-  /** Takes a use of the database, which the caller has to release. */
+  /** Acquires a database reference, which the caller must release. */
   private RocksDatabase acquire() {
     RocksDatabase current = database;
     if (!current.uses().tryAcquire()) {
@@ -218,7 +215,9 @@ public final class RocksDbStorage implements OrderedStorage {
   public void close() {
     database.uses().close();
     if (!database.uses().awaitFreed(readersPatience)) {
-      log.warn("closed while it is still being read; kept in memory until then path={}", root);
+      log.warn(
+          "storage closed with reads in progress; native memory is freed when they finish path={}",
+          root);
     }
     try {
       directory.close();

@@ -17,36 +17,35 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 
-/** How RocksDB is set up for the store. */
+/** The RocksDB configuration of the store. */
 final class RocksTuning {
   private static final double BLOOM_BITS_PER_KEY = 10;
 
   /**
-   * Ranges and compactions look each block up, so they are quicker with larger ones than the usual
-   * 4 KiB: with a million keys by 45 %, while gets are 7 % slower.
+   * Range scans and compactions look up every block, so blocks larger than the default 4 KiB make
+   * them faster: by 45 % with a million keys, while gets are 7 % slower.
    */
   private static final long BLOCK_BYTES = 16 << 10;
 
-  /** Few shards: one must have room for the block of a large value. */
+  /** Few shards, because each must be able to hold the block of a large value. */
   private static final int CACHE_SHARD_BITS = 2;
 
   private static final double CACHE_HIGH_PRIORITY_RATIO = 0.5;
 
-  /** The size of one part of an index. An entry may be as long as a key, and a part holds many. */
+  /**
+   * The size of an index partition. It must hold many entries, and each can be as long as a key.
+   */
   private static final long INDEX_PART_BYTES = 64 << 10;
 
-  /**
-   * Of this many entries of an index, all but the first leave out what they share with the one
-   * before.
-   */
+  /** Index entries are prefix-compressed, with a full key at this interval. */
   private static final int INDEX_RESTART_INTERVAL = 16;
 
   private static final int WRITE_BUFFER_COUNT_MAX = 3;
 
-  /** RocksDB's own number. */
+  /** RocksDB's default. */
   private static final int LEVELS = 7;
 
-  /** The smallest part of the write buffers that a table uses. */
+  /** The minimum write buffer memory that a table uses. */
   private static final long ARENA_BLOCK_BYTES = 128 << 10;
 
   /** Kept small, because this file is copied into each checkpoint and read at each start. */
@@ -59,9 +58,9 @@ final class RocksTuning {
   private static final long BYTES_PER_SYNC = 1 << 20;
 
   /**
-   * How long a file is kept as it is, if all there is to do about it is to drop what a snapshot had
-   * needed when it was written. RocksDB would do that at once. But the store always holds a
-   * snapshot, so every file would be written twice.
+   * Delays compactions whose only purpose is to drop data that a snapshot needed when the file was
+   * written. RocksDB would run them immediately, and since the store always holds a snapshot, every
+   * file would be written twice.
    */
   private static final Duration SETTLED_FILES_DELAY = Duration.ofDays(1);
 
@@ -81,8 +80,8 @@ final class RocksTuning {
     return handles
         .own(new DBOptions())
         .setCreateMissingColumnFamilies(true)
-        // A batch writes to several tables. Without a write-ahead log, only this option prevents
-        // that a crash loses a part of a batch.
+        // A batch spans several tables. Without a write-ahead log, only this option keeps a crash
+        // from losing part of a batch.
         .setAtomicFlush(true)
         .setDbWriteBufferSize(options.writeBufferBytes())
         .setMaxBackgroundJobs(options.maxBackgroundJobs())
@@ -100,21 +99,22 @@ final class RocksTuning {
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
         .setKeepLogFileNum(INFO_LOG_COUNT_MAX)
-        // They are taken by a thread that goes on while the process ends, and can crash it.
+        // Statistics are collected by a thread that keeps running during process exit and can crash
+        // the process.
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0);
   }
 
   /**
-   * Options for a family whose files are not written again, because its keys come in order. All
-   * families share the cache and the filter.
+   * Options for a family whose keys arrive in order, so its files are never rewritten. All families
+   * share the cache and the filter.
    */
   ColumnFamilyOptions ordered() {
     return handles
         .own(delaying())
         .setTableFormatConfig(tableFormat)
         .setCompressionType(compression)
-        // The bound over all tables comes first; this one only must not be below it.
+        // The limit across all tables triggers first; this one only must not be lower.
         .setWriteBufferSize(options.writeBufferBytes())
         .setMaxWriteBufferNumber(WRITE_BUFFER_COUNT_MAX)
         .setArenaBlockSize(ARENA_BLOCK_BYTES);
@@ -127,7 +127,7 @@ final class RocksTuning {
     return ordered().setCompressionPerLevel(levels);
   }
 
-  /** There is no method for this option, and old versions of RocksDB do not have it. */
+  /** This option has no Java setter, and old RocksDB versions do not support it. */
   private static ColumnFamilyOptions delaying() {
     Properties properties = new Properties();
     properties.setProperty(
@@ -154,8 +154,8 @@ final class RocksTuning {
         .setCacheIndexAndFilterBlocks(true)
         .setCacheIndexAndFilterBlocksWithHighPriority(true)
         .setPinL0FilterAndIndexBlocksInCache(true)
-        // Long keys make a large index. In one piece, it may not fit into the cache, and would then
-        // be read and unpacked again for each key that is looked up.
+        // Long keys make the index large. Unpartitioned, it may not fit in the cache and would be
+        // read and decompressed again on every lookup.
         .setIndexType(IndexType.kTwoLevelIndexSearch)
         .setMetadataBlockSize(INDEX_PART_BYTES)
         .setPinTopLevelIndexAndFilter(true)

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.rocksdb.WriteBatch;
 
 /**
- * A write batch that is built on the heap, in the form in which RocksDB itself keeps one. So it
- * takes one call of native code, and not one for each entry, which costs more than to write a small
- * entry into memory. For one thread.
+ * A write batch built on the heap in RocksDB's own serialized form. It needs one native call in
+ * total instead of one per entry; such a call costs more than writing a small entry to memory. Not
+ * thread-safe.
  *
  * <pre>
  * batch:  sequence(8), which RocksDB sets, count(4, little-endian), entries
@@ -16,12 +16,11 @@ import org.rocksdb.WriteBatch;
  * delete: 04 family keyLength key
  * </pre>
  *
- * <p>Families and lengths are written in groups of 7 bits, the lowest first; the highest bit of a
- * byte says that another one follows. This is also the form of RocksDB's write-ahead log, so all
- * versions understand it.
+ * <p>Families and lengths are varints: groups of 7 bits, lowest first, with the high bit set if
+ * another byte follows. RocksDB's write-ahead log uses the same form, so all versions accept it.
  */
 final class SerializedBatch {
-  /** Larger batches do not belong on the heap. */
+  /** Larger batches are built in native memory. */
   private static final int BYTES_MAX = 256 << 10;
 
   private static final int BYTES_INITIAL = 4 << 10;
@@ -30,7 +29,7 @@ final class SerializedBatch {
   private static final byte DELETE = 4;
   private static final byte PUT = 5;
 
-  /** The most that an entry takes besides its key and its value. */
+  /** The maximum overhead of an entry beyond its key and value. */
   private static final int ENTRY_OVERHEAD_MAX = 1 + 3 * 5;
 
   private byte[] bytes = new byte[BYTES_INITIAL];
@@ -46,7 +45,7 @@ final class SerializedBatch {
     return count == 0;
   }
 
-  /** Whether an entry with so many bytes of key and value still fits in. */
+  /** Whether an entry with {@code entryBytes} of key and value still fits. */
   boolean hasRoomFor(int entryBytes) {
     return entryBytes <= BYTES_MAX - ENTRY_OVERHEAD_MAX - length;
   }

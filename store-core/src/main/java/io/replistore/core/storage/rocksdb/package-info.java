@@ -1,6 +1,6 @@
 /**
- * The storage on disk. The only package that knows RocksDB; every piece of native memory has one
- * owner here and is not touched after it was freed.
+ * The on-disk storage, and the only package that depends on RocksDB. Every native handle has
+ * exactly one owner and is never used after it is freed.
  */
 @NullMarked
 package io.replistore.core.storage.rocksdb;
