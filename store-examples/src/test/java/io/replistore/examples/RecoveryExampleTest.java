@@ -39,7 +39,7 @@ class RecoveryExampleTest {
     RaftStoreConfig other = config("new");
     assertThatThrownBy(() -> RecoveryExample.recover(other, root.resolve("old")))
         .isInstanceOf(MajorityAliveException.class)
-        .hasMessageContaining("open this member as it is");
+        .hasMessageContaining("start this member unchanged");
   }
 
   @Test

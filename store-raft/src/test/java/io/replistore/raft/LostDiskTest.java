@@ -102,7 +102,7 @@ class LostDiskTest {
             () ->
                 assertThatThrownBy(() -> cluster.member("c").store().kv().put("new", "1"))
                     .isInstanceOf(NoLeaderException.class)
-                    .hasMessageContaining("[a] do not answer, and [b] came back with empty"));
+                    .hasMessageContaining("[a] unreachable, and [b] restarted with empty"));
   }
 
   /** What it has voted and confirmed since is not there. */
@@ -127,7 +127,7 @@ class LostDiskTest {
       await().until(() -> lost.store().status().failure().isPresent());
       assertThatThrownBy(() -> lost.store().kv().get("after"))
           .isInstanceOf(MemberRemovedException.class)
-          .hasMessageContaining("goes on with a newer one");
+          .hasMessageContaining("now uses a newer one");
       assertThat(onDisk.leader().store().kv().get("after").exists()).isTrue();
     }
   }

@@ -158,7 +158,7 @@ class RaftRecoveryTest {
     loseDirectory("c");
     Files.move(oldOfC, cluster.directory("c"));
     ReplicatedStore stranger = cluster.start("c");
-    assertHasNoLeader(stranger, "another founding");
+    assertHasNoLeader(stranger, "different cluster ID");
   }
 
   private List<String> addresses() {
@@ -234,7 +234,7 @@ class RaftRecoveryTest {
     Files.write(index, Arrays.copyOf(content, 3));
     assertThatThrownBy(() -> cluster.start("a"))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("the index of a snapshot");
+        .hasMessageContaining("snapshot metadata");
 
     Files.write(index, content);
     assertGoesOn(cluster.start("a"));
@@ -254,7 +254,7 @@ class RaftRecoveryTest {
         .isInstanceOf(InvalidBackupException.class);
     assertThatThrownBy(() -> RaftStore.open(config))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("once more");
+        .hasMessageContaining("repeat it");
     assertThat(RaftRecovery.restore(config, backup).keys()).isEqualTo(100);
   }
 }

@@ -95,21 +95,21 @@ class RaftStoreLostDataTest {
       TestFiles.deleteAll(part(MEMBER, part));
     }
 
-    assertRefused("the log is gone");
+    assertRefused("the Raft log is missing");
   }
 
   @Test
   void open_voteIsGone_isRefused() throws IOException {
     TestFiles.deleteAll(part(MEMBER, "meta"));
 
-    assertRefused("the term and the vote are gone");
+    assertRefused("the vote file is missing");
   }
 
   @Test
   void open_anOlderVote_isRefused() throws IOException {
     replaceByOlder(MEMBER, "meta");
 
-    assertRefused("this member has been in term");
+    assertRefused("this member had reached term");
   }
 
   /** With the data of that time, or the data is ahead of the log as well. */
@@ -121,7 +121,7 @@ class RaftStoreLostDataTest {
       replaceByOlder(MEMBER, "state");
     }
 
-    assertRefused("the log ends at");
+    assertRefused("the Raft log ends at");
   }
 
   @Test

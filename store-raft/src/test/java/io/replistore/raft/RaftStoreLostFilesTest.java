@@ -58,7 +58,7 @@ class RaftStoreLostFilesTest {
 
   @Test
   void open_logIsGone_isRefused() throws IOException {
-    assertRefusedWithout("log", "the log is gone");
+    assertRefusedWithout("log", "the Raft log is missing");
   }
 
   @Test
@@ -72,7 +72,7 @@ class RaftStoreLostFilesTest {
 
     assertThatThrownBy(() -> cluster.start("a"))
         .isInstanceOf(CorruptionException.class)
-        .hasStackTraceContaining("the log ends at");
+        .hasStackTraceContaining("the Raft log ends at");
 
     TestFiles.deleteAll(part("log"));
     Files.move(older, part("log"));
@@ -82,6 +82,6 @@ class RaftStoreLostFilesTest {
 
   @Test
   void open_termAndVoteAreGone_isRefused() throws IOException {
-    assertRefusedWithout("meta", "the term and the vote are gone");
+    assertRefusedWithout("meta", "the vote file is missing");
   }
 }

@@ -231,7 +231,7 @@ class RaftStoreTcpTest {
       await().ignoreExceptions().until(() -> cluster.get("a").kv().put("new", "1") != null);
 
       ReplicatedStore c = cluster.start("c");
-      await().until(() -> c.cluster().health().members().toString().contains("another founding"));
+      await().until(() -> c.cluster().health().members().toString().contains("cluster ID"));
       assertThat(c.cluster().health().isHealthy()).isFalse();
       assertThat(c.kv().get("new", o -> o.serializable()).exists()).isFalse();
       assertThat(cluster.get("b").kv().get("old").exists()).isFalse();

@@ -61,7 +61,7 @@ class TwoFoundingsTest {
                 !health.isHealthy()
                     && health.members().stream()
                         .map(MemberHealth::lastError)
-                        .anyMatch(error -> error.orElse("").contains("another founding"))
+                        .anyMatch(error -> error.orElse("").contains("cluster ID"))
                     && expected.test(health));
   }
 
@@ -70,7 +70,7 @@ class TwoFoundingsTest {
     await()
         .until(
             () -> catchThrowableOfType(NoLeaderException.class, request).getMessage(),
-            reason -> reason.contains("another founding"));
+            reason -> reason.contains("cluster ID"));
   }
 
   private void assertApart() {

@@ -96,7 +96,7 @@ class DirectoryCommandsTest {
   @Test
   void commands_directoryWithoutOrWithOpenMember_areRejected() throws IOException {
     assertRejected(
-        CommandRun.of("inspect", Files.createDirectory(root.resolve("empty"))), "no data");
+        CommandRun.of("inspect", Files.createDirectory(root.resolve("empty"))), "no member data");
     assertRejected(CommandRun.of("inspect", root, "key"), "is a directory");
     assertRejected(CommandRun.of("recover", root, data), "--plaintext");
     RaftStoreConfig config =

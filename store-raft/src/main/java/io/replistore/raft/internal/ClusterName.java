@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Finds out what a cluster is called, for a member that was not told. */
+/** Discovers the cluster name for a member that is configured without one. */
 public final class ClusterName {
   private ClusterName() {}
 
@@ -30,7 +30,9 @@ public final class ClusterName {
             });
   }
 
-  /** Also founders are asked: this member may be one that has lost its disk. */
+  /**
+   * Includes the initial members, because this member may be one of them that has lost its disk.
+   */
   private static List<String> others(RaftStoreConfig config) {
     return Stream.of(config.peers(), config.contacts())
         .flatMap(members -> members.entrySet().stream())
@@ -54,9 +56,9 @@ public final class ClusterName {
               .distinct()
               .toList();
       if (names.size() > 1) {
-        // One that has come to no cluster yet answers with what it was told.
+        // A member that has not joined a cluster yet responds with its configured name.
         throw new InvalidConfigException(
-            "clusterName", String.join(", ", names), "must be the same on all members that answer");
+            "clusterName", String.join(", ", names), "must be the same on all reachable members");
       }
       return names.stream().findFirst();
     }
@@ -68,13 +70,13 @@ public final class ClusterName {
     return question;
   }
 
-  /** A connection that the other side refuses, with the answer as the reason. */
+  /** A connection that the peer rejects; the rejection reason contains the cluster name. */
   private static final class Question implements ConnectionListener {
     final CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
 
     @Override
     public void onOpen(Connection connection) {
-      connection.close("nothing else is wanted");
+      connection.close("cluster name lookup finished");
     }
 
     @Override

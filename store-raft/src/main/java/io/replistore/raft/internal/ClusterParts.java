@@ -42,8 +42,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and connects the parts of a member that deal with the members of the cluster: their
- * changes, their reports and their health.
+ * Creates and wires the components that manage cluster membership: membership changes, member
+ * reports and health.
  */
 final class ClusterParts {
   private final MemberContext context;
@@ -62,11 +62,11 @@ final class ClusterParts {
   private final PeerFoundings others;
 
   /**
-   * Makes them.
+   * Creates the components.
    *
-   * @param requests commit changes of the member table, and make reads of it linearizable
-   * @param others what the other members say of themselves
-   * @param events for code of the application
+   * @param requests commits changes to the member table and makes reads of it linearizable
+   * @param others what the other members report about themselves
+   * @param events runs application code
    */
   ClusterParts(
       MemberContext context,
@@ -120,14 +120,14 @@ final class ClusterParts {
     Runnable unusedToo = context.members().addListener(this::onTable);
   }
 
-  /** What this member says of itself. */
+  /** This member's status report. */
   private MemberReport report(LocalState state) {
     Term term = new Term(context.leadership().view().term());
     long applied = Math.max(state.machine().appliedIndex(), node.appliedIndex());
     return state.report(node.role(), term, node.committedIndex(), applied);
   }
 
-  /** The members were asked how they are doing. */
+  /** Called after each round of health checks. */
   private void onRound(
       ReplicationWatchdog watchdog,
       AddressUpdates addresses,
@@ -140,7 +140,8 @@ final class ClusterParts {
     announcer.look();
     arranging.onRound();
     if (context.members().table().founding() == 0) {
-      // A member of an older release may have been the last one, so that the cluster gets an id.
+      // The last member on an older release may have been upgraded, so a cluster ID can be
+      // assigned.
       driver.wake();
     }
   }
@@ -172,24 +173,24 @@ final class ClusterParts {
   }
 
   /**
-   * Whether a voter that answers can vote. One that has come back without its data cannot until it
-   * is taken back; a founder can, though it may not have got anything yet.
+   * Whether a reachable voter can vote. A member that restarted without its data cannot until it is
+   * readmitted; an initial member can, even if it has received no entries yet.
    */
   private boolean hasVote(MemberId id) {
     OptionalInt expected = OptionalInt.of(context.members().incarnation(id).number());
     return others.withData().contains(id) || others.incarnation(id).equals(expected);
   }
 
-  /** Whether {@code id} answers to the Raft node of this member, which leads. */
+  /** Whether {@code id} responds to this member's Raft node, which is the leader. */
   private boolean isAnswering(MemberId id) {
     JRaftNode running = node.get();
     return running != null && running.isAnswering(id);
   }
 
   /**
-   * What this member says of itself.
+   * This member's status report.
    *
-   * @param header what {@code asker} has said; null if it runs an older release
+   * @param header the header that {@code asker} sent; null if it runs an older release
    */
   ReportResponse reportTo(MemberId asker, @Nullable MessageHeader header) {
     others.onQuestion(asker, header);
@@ -197,7 +198,7 @@ final class ClusterParts {
     return reports.answer(new Incarnation(asker, incarnation));
   }
 
-  /** Begins to hand leadership over to another member; returns whether it has begun. */
+  /** Starts a leadership transfer; returns whether it started. */
   boolean handOver() {
     return replication.handOver();
   }
@@ -226,13 +227,13 @@ final class ClusterParts {
     return membership;
   }
 
-  /** Begins to ask the other members. The Raft node must have started. */
+  /** Starts polling the other members. The Raft node must have started. */
   void start() {
     monitor.start();
     driver.wake();
   }
 
-  /** This member has stopped with {@code cause}, and makes no changes any more. */
+  /** Called when this member has failed with {@code cause}; it makes no more membership changes. */
   void fail(StoreException cause) {
     changes.close(cause);
   }

@@ -6,8 +6,8 @@ import io.replistore.raft.internal.context.PauseGate;
 import java.time.Duration;
 
 /**
- * The system clock, whose tasks pass a {@link PauseGate}. The time continues while the gate is
- * shut, and tasks that become due run late, as in a process that was paused.
+ * The system clock, with tasks that pass a {@link PauseGate}. Time advances while the gate is shut
+ * and due tasks run late, as in a paused process.
  */
 final class GatedTicker implements Ticker, AutoCloseable {
   private final SystemTicker ticker;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** What a member says to the others, and hears from them. */
+/** A member's connections to its peers, in both directions. */
 final class MemberConnections implements AutoCloseable {
   private final MemberContext context;
   private final PeerFoundings others;
@@ -29,13 +29,13 @@ final class MemberConnections implements AutoCloseable {
   private final RaftRequests incoming;
   private final Peers peers;
 
-  /** Handles messages on the thread of the network; null if it must not. */
+  /** Handles messages on the network thread; null if that is not allowed. */
   private volatile @Nullable JRaftNode direct;
 
   /**
-   * Opens them. Requests of Raft are refused until the node is connected.
+   * Opens the connections. Raft requests are rejected until the node is connected.
    *
-   * @param handler carries out what other members ask for
+   * @param handler executes requests from other members
    */
   MemberConnections(
       MemberContext context,
@@ -69,7 +69,7 @@ final class MemberConnections implements AutoCloseable {
     return peers;
   }
 
-  /** What a Raft node sends its messages with. */
+  /** The RPC client for a Raft node. */
   RaftRpcClient client(AdaptiveElectionTimeout electionTimeout) {
     return new RaftRpcClient(
         peers, context, offers, others, electionTimeout, this::isHandledAtOnce);
@@ -80,7 +80,7 @@ final class MemberConnections implements AutoCloseable {
     return node != null && node.isQuick(from, request, answer);
   }
 
-  /** From now on {@code node} hears what the others send. */
+  /** Starts delivering incoming messages to {@code node}. */
   void connect(JRaftNode node) {
     Optional<Executor> network = peers.ownThread();
     if (network.isPresent()) {
@@ -91,7 +91,7 @@ final class MemberConnections implements AutoCloseable {
     incoming.connect(node.service());
   }
 
-  /** From now on the others hear that this member is closing. */
+  /** From now on, peers get the response that this member is closing. */
   void disconnect() {
     incoming.connect(null);
   }
@@ -101,7 +101,7 @@ final class MemberConnections implements AutoCloseable {
     peers.close();
   }
 
-  /** Lets the connections find members by their names. */
+  /** Resolves member names to addresses for the connections. */
   private record Addresses(MemberAddresses all) implements AddressBook {
     @Override
     public Optional<RemoteMember> find(String member) {

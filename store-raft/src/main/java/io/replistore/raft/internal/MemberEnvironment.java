@@ -13,18 +13,15 @@ import io.replistore.raft.internal.transport.tcp.TcpNetwork;
 import java.util.function.Function;
 
 /**
- * The disk, the network and the gate of a member, which tests replace.
+ * A member's disk, network and pause gate, which tests replace.
  *
- * @param disks opens the disk of the member; throws the exceptions of {@code RaftStore.open}
- * @param network connects it to the others
- * @param gate can pause the member, or end it as a crash would
+ * @param disks opens the member's disk; throws the exceptions of {@code RaftStore.open}
+ * @param network connects the member to its peers
+ * @param gate can pause the member or simulate a crash
  */
 public record MemberEnvironment(
     Function<RaftStoreConfig, MemberDisk> disks, Network network, PauseGate gate) {
-  /**
-   * How much larger a frame may be than the largest request or answer, because it also contains
-   * other entries and headers.
-   */
+  /** Headroom in a frame above the largest request or response, for other entries and headers. */
   private static final long FRAME_BYTES_MARGIN = 8L << 20;
 
   /** The disk and the network of this machine, and a gate that is always open. */
@@ -42,7 +39,7 @@ public record MemberEnvironment(
     return new MemberEnvironment(config -> disk, network, gate);
   }
 
-  /** The network of this machine. Throws if the certificates cannot be used. */
+  /** The network of this machine. Throws if the certificates are invalid. */
   private static Network tcp(RaftStoreConfig config) {
     TcpLimits limits = TcpLimits.withFrames(frameBytesMax(config.limits()));
     // Check the certificates now, so that opening the store fails. Later, a bad one would only

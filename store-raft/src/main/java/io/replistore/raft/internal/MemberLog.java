@@ -20,17 +20,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Writes what an operator wants to know about a running member, one line for each change. It
- * compares what it sees with what it saw before, so whatever goes back and forth quickly is not
- * reported. A warning names what to do.
+ * Logs state changes of a running member for operators, one line per change. It compares successive
+ * observations, so short-lived flapping is not logged. Warnings include the remedy.
  */
 final class MemberLog {
-  /** How long something must be missing before that is worth a warning. */
+  /** How long a leader or member must be missing before a warning is logged. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final String OF_MEMBER = " store={} member={} other={} address={} role={}";
-  private static final String ADDED = "a member was added" + OF_MEMBER;
-  private static final String CHANGED = "a member was changed" + OF_MEMBER;
+  private static final String ADDED = "member added" + OF_MEMBER;
+  private static final String CHANGED = "member updated" + OF_MEMBER;
 
   private final Logger log;
   private final String store;
@@ -52,13 +51,13 @@ final class MemberLog {
   private long snapshotsReceived;
 
   /**
-   * What can be seen of a member.
+   * An observation of a member.
    *
-   * @param health the leader, and who answers
-   * @param reason why there is no leader, if that is known
-   * @param members those of the cluster
+   * @param health the leader, and which members are reachable
+   * @param reason why there is no leader, if known
+   * @param members the cluster's members
    * @param isFull whether the quota is reached
-   * @param compactRevision where the readable history begins
+   * @param compactRevision the start of the readable history
    * @param snapshots how many were taken and received
    */
   record Sight(
@@ -70,11 +69,11 @@ final class MemberLog {
       StoreMetrics.Snapshots snapshots) {}
 
   /**
-   * Makes it.
+   * Creates the log.
    *
-   * @param log takes the lines
-   * @param store the name of the cluster, which is in every line, like the member {@code self}
-   * @param first what there is at the beginning, and no news
+   * @param log the destination
+   * @param store the cluster name, which appears in every line, as does the member {@code self}
+   * @param first the initial state, which is not logged as a change
    */
   MemberLog(Logger log, String store, MemberId self, Ticker ticker, Sight first) {
     this.log = log;
@@ -88,18 +87,19 @@ final class MemberLog {
     snapshotsReceived = first.snapshots().installed();
   }
 
-  /** The others look for the member of {@code config} at {@code known}. */
+  /**
+   * Logs that the cluster knows this member by the address {@code known}, not the configured one.
+   */
   static void tellMove(Logger log, RaftStoreConfig config, String known) {
     log.info(
-        "the others look for this member at another address than it is configured with, and are"
-            + " told store={} member={} configured={} known={}",
+        "configured address differs from the one in the member table; notifying the other members" + " store={} member={} configured={} known={}",
         config.clusterName(),
         config.self(),
         config.selfAddress(),
         known);
   }
 
-  /** Reports what has changed. */
+  /** Logs what has changed since the last observation. */
   synchronized void look(Sight now) {
     lookAtLeader(now.health(), now.reason());
     lookAtSilence(now.health());
@@ -140,7 +140,7 @@ final class MemberLog {
     }
   }
 
-  /** Whether members answer, and still do not elect a leader. */
+  /** Whether members are reachable but still do not elect a leader. */
   private static boolean isReasonNeeded(ClusterHealth health) {
     LeaderAbsence absence = health.leaderAbsence().orElseGet(LeaderAbsence.Electing::new);
     return absence instanceof LeaderAbsence.Electing
@@ -148,7 +148,7 @@ final class MemberLog {
             && lost.unreachable().stream().allMatch(id -> errorOf(health, id).isEmpty()));
   }
 
-  /** To start members or to wait would not help, whatever was told before. */
+  /** Logged even after a general warning, because starting members or waiting would not help. */
   private void tellReason(String reason) {
     if (!isReasonTold) {
       log.warn("no leader: {} store={} member={}", reason, store, self);
@@ -157,28 +157,24 @@ final class MemberLog {
     }
   }
 
-  /** Returns whether there was something to tell: a member that has stopped says so elsewhere. */
+  /** Returns whether anything was logged; a stopped member logs its failure elsewhere. */
   private boolean tellLoss(ClusterHealth health) {
     LeaderAbsence absence = health.leaderAbsence().orElseGet(LeaderAbsence.Electing::new);
     if (absence instanceof LeaderAbsence.NoQuorum lost) {
       log.warn(
-          "no quorum, so nothing can be changed: start the members that do not answer, or repair"
-              + " the network store={} member={} unreachable={} quorum={}",
+          "no quorum, writes are unavailable: start the unreachable members or fix the network store={} member={} unreachable={} quorum={}",
           store,
           self,
           lost.unreachable().stream().sorted().map(id -> id + errorOf(health, id)).toList(),
           lost.quorum());
     } else if (absence instanceof LeaderAbsence.Electing) {
       log.warn(
-          "no leader, though enough members answer: if this lasts, compare their peers, and give"
-              + " them more processor time or a longer electionTimeout store={} member={}",
+          "no leader although a quorum is reachable: if this persists, compare the members' peers settings, and give them more CPU or a longer electionTimeout store={} member={}",
           store,
           self);
     } else if (absence instanceof LeaderAbsence.NotAdded) {
       log.warn(
-          "not a member yet: add this one on a member of the cluster, unless all are configured"
-              + " with voters, and take it in by themselves; if there is no cluster yet, its founders"
-              + " have to be told, as peers or by their names store={} member={}",
+          "not a member yet: add this member through an existing one, unless all are configured with voters (autopilot then adds it); to bootstrap a new cluster, configure its initial members with peers or founders store={} member={}",
           store,
           self);
     }
@@ -194,7 +190,7 @@ final class MemberLog {
         .orElse("");
   }
 
-  /** Only the leader follows all others. */
+  /** Only the leader monitors all other members. */
   private void lookAtSilence(ClusterHealth health) {
     if (!health.leader().equals(Optional.of(self))) {
       silentSince.clear();
@@ -206,12 +202,11 @@ final class MemberLog {
       if (other.condition() != Condition.UNREACHABLE) {
         silentSince.remove(id);
         if (silent.remove(id)) {
-          log.info("a member answers again store={} member={} other={}", store, self, id);
+          log.info("member is reachable again store={} member={} other={}", store, self, id);
         }
       } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos())) && silent.add(id)) {
         log.warn(
-            "a member does not answer: start it, or replace it if it is lost for good store={}"
-                + " member={} other={} reason={}",
+            "member is unreachable: start it, or replace it if it is permanently lost store={} member={} other={} reason={}",
             store,
             self,
             id,
@@ -247,18 +242,17 @@ final class MemberLog {
     before
         .keySet()
         .forEach(
-            id -> log.info("a member was removed store={} member={} other={}", store, self, id));
+            id -> log.info("member removed store={} member={} other={}", store, self, id));
   }
 
   private void lookAtData(Sight now) {
     if (now.isFull() && !isFull) {
       log.warn(
-          "the store is full and refuses puts: delete something and compact, or open all members"
-              + " with a larger quotaBytes store={} member={}",
+          "quota exceeded, rejecting puts: delete keys and compact, or restart all members with a larger quotaBytes store={} member={}",
           store,
           self);
     } else if (isFull && !now.isFull()) {
-      log.info("the store takes puts again store={} member={}", store, self);
+      log.info("quota alarm cleared, accepting puts again store={} member={}", store, self);
     }
     isFull = now.isFull();
     if (now.compactRevision() > compacted) {

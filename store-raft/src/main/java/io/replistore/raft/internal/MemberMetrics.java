@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the figures about a member. */
+/** Collects a member's metrics. */
 final class MemberMetrics implements StoreEngine.Metrics {
   private final Members members;
   private final LeaderTracker leadership;

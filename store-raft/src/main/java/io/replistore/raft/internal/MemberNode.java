@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Raft node of a member as the other parts see it: there is none before it has started. */
+/** A member's Raft node as other components see it: absent until it has started. */
 final class MemberNode implements Supplier<@Nullable JRaftNode> {
   private static final Logger log = LoggerFactory.getLogger(MemberNode.class);
 
@@ -37,7 +37,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     whenStarted.complete(node);
   }
 
-  /** Completes when the node has started; not before this member knows how it begins. */
+  /** Completes when the node has started, which requires the bootstrap decision. */
   CompletableFuture<JRaftNode> whenStarted() {
     return whenStarted;
   }
@@ -47,7 +47,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     return started;
   }
 
-  /** Throws what has stopped this member, if it has stopped. */
+  /** Throws the failure that stopped this member, if any. */
   void checkRuns() {
     StoreException failure = state.serving().failure();
     if (failure != null) {
@@ -55,7 +55,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     }
   }
 
-  /** What this member is by now. */
+  /** This member's current role. */
   Role role() {
     if (context.leadership().view().isLeading()) {
       return Role.LEADER;
@@ -78,7 +78,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     return running == null ? 0 : running.parts().appliedIndex();
   }
 
-  /** Stands for election at once, instead of first waiting in vain to hear from a leader. */
+  /** Starts an election immediately instead of waiting for the election timeout. */
   void campaign() {
     JRaftNode running = started;
     if (running != null) {
@@ -86,7 +86,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     }
   }
 
-  /** The table of members has changed. */
+  /** Called when the member table has changed. */
   void onTable() {
     JRaftNode running = started;
     if (context.members().isRemoved()) {
@@ -96,7 +96,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     }
   }
 
-  /** Stops this member because the others have removed it. Any thread; further calls do nothing. */
+  /** Stops this member because it was removed from the cluster. Any thread; idempotent. */
   void onRemoved() {
     if (isRemoved.compareAndSet(false, true)) {
       Members members = context.members();
@@ -105,8 +105,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
       state.fail(
           new MemberRemovedException(
               members.self(),
-              "this data directory is out of use, because the member goes on with a newer one, or"
-                  + " was removed from the cluster and needs another name"));
+              "this data directory is obsolete: the member now uses a newer one, or it was removed from the cluster and must rejoin under a new name"));
     }
   }
 
@@ -114,7 +113,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     return isRemoved.get();
   }
 
-  /** Takes what happens to the log of the node. */
+  /** Receives the events of the node's log. */
   MemberDisk.LogListener logListener() {
     return new MemberDisk.LogListener() {
       @Override
@@ -129,7 +128,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     };
   }
 
-  /** Has the node take part in nothing any more, because the state has failed. Blocks. */
+  /** Stops the node from participating in Raft because the state has failed. Blocks. */
   void fail() {
     JRaftNode running = started;
     if (running != null) {

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks at a member whenever something may have happened to it, for the lines of its log. */
+/** Observes a member whenever its state may have changed, and feeds its {@link MemberLog}. */
 final class MemberObserver {
   private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
 
@@ -29,11 +29,11 @@ final class MemberObserver {
   }
 
   /**
-   * Has the log tell what happens to this member from now on.
+   * Starts logging this member's state changes.
    *
-   * @param executor where lines are written
-   * @param isOver whether nothing more is to be told
-   * @return ends it
+   * @param executor writes the log lines
+   * @param isOver whether logging should stop
+   * @return stops the logging
    */
   Runnable begin(Executor executor, BooleanSupplier isOver) {
     Members members = context.members();

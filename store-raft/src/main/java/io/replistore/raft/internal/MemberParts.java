@@ -43,20 +43,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the parts of a member, connects them, and ends them in the opposite order. */
+/** Creates and wires a member's components, and closes them in reverse order. */
 final class MemberParts implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MemberParts.class);
 
-  /** How the addresses begin that lead every machine to itself. */
+  /** Prefixes of loopback addresses. */
   private static final List<String> LOOPBACK = List.of("localhost:", "127.", "[::1]:");
 
   /**
-   * How long a lone founder without data waits for a question, at least: others who could not reach
-   * it try again each second. Shorter than applications wait for their first request.
+   * The minimum time that a sole initial member without data waits to be contacted; peers that
+   * could not reach it retry every second. Shorter than applications wait for their first request.
    */
   private static final Duration UNASKED_MIN = Duration.ofSeconds(3);
 
-  /** The same in election timeouts. A leader that misses a member asks for it in each. */
+  /** The same wait in election timeouts. A leader contacts a missing member once per timeout. */
   private static final int TIMEOUTS_UNASKED = 5;
 
   private final RaftStoreConfig config;
@@ -81,10 +81,10 @@ final class MemberParts implements AutoCloseable {
   private @Nullable Bootstrap undecided;
 
   /**
-   * Makes and starts them. If that fails, everything that was already opened is closed again.
+   * Creates and starts the components. On failure, closes everything that was already opened.
    *
-   * @param counts makes the object that is told of snapshots, from the index of the newest one
-   * @param onClose is run when the application closes the store
+   * @param counts creates the snapshot counter from the index of the newest snapshot
+   * @param onClose runs when the application closes the store
    */
   MemberParts(
       RaftStoreConfig config,
@@ -148,7 +148,7 @@ final class MemberParts implements AutoCloseable {
     }
   }
 
-  /** Follows the replicated table of members, unless this one is no longer in it. */
+  /** Follows the replicated member table; throws if this member was removed from it. */
   private void joinTable() {
     members.follow(state.members());
     founding.onCommitted(members.table().founding());
@@ -193,7 +193,7 @@ final class MemberParts implements AutoCloseable {
   }
 
   private void start(MemberConnections connections) {
-    // Nothing that may fail comes between the start of the node and the way to end it.
+    // Nothing that can fail may come between starting the node and registering its shutdown.
     NodeStart nodeStart =
         new NodeStart(
             () -> startNode(connections),
@@ -229,12 +229,12 @@ final class MemberParts implements AutoCloseable {
     return hasData ? Math.max(disk.incarnation(), Incarnation.FIRST) : disk.incarnation();
   }
 
-  /** Whether this member founds a cluster by itself, if there is none. */
+  /** Whether this member bootstraps a cluster on its own if none exists. */
   private boolean isLoneFounder() {
     return members.isAlone() && mayFound();
   }
 
-  /** Whoever restores a backup wants a new cluster, whatever else the application has in mind. */
+  /** Restoring a backup implies a new cluster, so it overrides {@code neverFounds}. */
   private boolean mayFound() {
     return !config.neverFounds() || disk.base() != 0;
   }
@@ -245,8 +245,8 @@ final class MemberParts implements AutoCloseable {
   }
 
   /**
-   * Starts the node when the others have said whether there is a cluster already. A lone founder
-   * has nobody to ask. But if others have joined it before it lost its disk, they ask for it.
+   * Starts the node once the peers have reported whether a cluster already exists. A sole initial
+   * member has no peers to query, but members that joined before it lost its disk will contact it.
    */
   private void askHowToBegin(NodeStart nodeStart) {
     Bootstrap bootstrap =
@@ -277,7 +277,7 @@ final class MemberParts implements AutoCloseable {
     Tasks.executeOrRun(threads.calls(), () -> nodeStart.runLater(state::fail));
   }
 
-  /** Has the node start without asking anybody, if it waits for that. */
+  /** Starts the node without querying peers, if it is still waiting for them. */
   void beginAlone() {
     Bootstrap waiting = undecided;
     if (waiting != null) {
@@ -301,7 +301,7 @@ final class MemberParts implements AutoCloseable {
     connections.connect(started);
     snapshots.counts().onStarted();
     requests.connect(started);
-    // A snapshot holds what the node knows to be applied, which it learns when a batch has ended.
+    // A snapshot covers the node's applied index, which the node updates after each batch.
     started.parts().whenApplied(snapshots::look);
     RefusedSnapshots.follow(started, snapshotReads, clusterParts::handOver);
     node.onStarted(started);
@@ -322,7 +322,7 @@ final class MemberParts implements AutoCloseable {
           new JRaftNode.Environment(
               disk, gate, client, loaded -> onLoaded(loaded, created), node.logListener()));
     } catch (CorruptionException e) {
-      // The state may know the cause. The node only knows that it did not start.
+      // The state may have the root cause. The node only reports that it did not start.
       StoreException cause = state.serving().failure();
       throw cause == null ? e : cause;
     }
@@ -338,7 +338,7 @@ final class MemberParts implements AutoCloseable {
         config.requestTimeout());
   }
 
-  /** Others are refused first: a request fails in a node that has begun to lose its parts. */
+  /** Rejects peers first, because a request fails in a node that is partly shut down. */
   private void end(MemberConnections connections, JRaftNode started) {
     connections.disconnect();
     // The node waits for a snapshot that is being saved or loaded.
@@ -367,7 +367,7 @@ final class MemberParts implements AutoCloseable {
     return store;
   }
 
-  /** The id of the founding that this member belongs to; 0 if there is none. */
+  /** This member's cluster ID; 0 if there is none. */
   long foundingId() {
     return founding.own().id();
   }
@@ -382,7 +382,7 @@ final class MemberParts implements AutoCloseable {
     closer.run();
   }
 
-  /** Refuses new requests from now on, and ends those that wait. */
+  /** Rejects new requests and fails pending ones. */
   void refuse() {
     cluster.close();
     clusterParts.close();
@@ -390,8 +390,8 @@ final class MemberParts implements AutoCloseable {
   }
 
   /**
-   * Prepares for the end of a leader: its Raft node will ask another member to stand for election,
-   * which can only win when the promises made to this leader have been released.
+   * Prepares a leader's shutdown. Its Raft node will ask another member to start an election, which
+   * that member can only win once the leader lease promises have been released.
    */
   private void leave() {
     if (!gate.isEnded()) {
@@ -408,7 +408,7 @@ final class MemberParts implements AutoCloseable {
     }
   }
 
-  /** Has a node that is starting go on where the data of this member ends. */
+  /** Makes a starting node resume from this member's applied index. */
   private void onLoaded(NodeParts loaded, GuardedNode created) {
     founding.onLoaded(
         loaded.foundingLog(created::currentTerm, disk.base() == 0 ? 0 : FoundingGuard.BASE_INDEX),

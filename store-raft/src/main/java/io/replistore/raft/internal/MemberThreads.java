@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads of one member, except for those of the Raft implementation. They are daemon threads,
- * named after the member, which start when they are needed and end when they are idle. All queues
- * are bounded: by the limit on pending requests, by {@link #REQUESTS_MAX} for requests of other
- * members, by the pools themselves, and by the number of listeners.
+ * The threads of one member, excluding jraft's. They are daemon threads named after the member,
+ * which start on demand and exit when idle. All queues are bounded: by the limit on pending
+ * requests, by {@link #REQUESTS_MAX} for peer requests, by the pools themselves, and by the number
+ * of listeners.
  *
- * <p>Code of the application runs on {@link #events}, {@link #listeners}, {@link #listenersBehind}
- * and {@link #callbacks} alone, which replace threads that it blocks.
+ * <p>Application code runs only on {@link #events}, {@link #listeners}, {@link #listenersBehind}
+ * and {@link #callbacks}, which replace blocked threads.
  */
 final class MemberThreads implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MemberThreads.class);
@@ -50,19 +50,19 @@ final class MemberThreads implements AutoCloseable {
   private final Executor urgent;
   private final ExecutorService snapshots;
 
-  /** Reads what users wait for: the ranges of views, and the history for those far behind. */
+  /** Runs reads that users wait for: the ranges of views, and history for lagging watchers. */
   private final ExecutorService background;
 
-  /** Removes compacted versions, which may take much longer than anybody would wait. */
+  /** Removes compacted versions, which can take much longer than any request timeout. */
   private final ExecutorService compaction;
 
   private final ElasticPool dispatch;
   private final ElasticPool events;
 
-  /** Calls all other listeners of the application. */
+  /** Calls all other application listeners. */
   private final ElasticPool listeners;
 
-  /** Reads the history for watchers of the application that are far behind, and calls them. */
+  /** Reads history for lagging application watchers and calls them. */
   private final ElasticPool listenersBehind;
 
   /** Creates the pools. Their threads pass {@code gate} before each task. */
@@ -95,12 +95,12 @@ final class MemberThreads implements AutoCloseable {
     return pool;
   }
 
-  /** An executor that refuses tasks when too many are waiting, or the system has no thread. */
+  /** An executor that rejects tasks when too many are queued or no thread can be created. */
   static Executor refusing(ExecutorService pool) {
     Semaphore free = new Semaphore(REQUESTS_MAX);
     return task -> {
       if (!free.tryAcquire()) {
-        throw new RejectedExecutionException("too many requests wait");
+        throw new RejectedExecutionException("too many queued requests");
       }
       AtomicBoolean isTaken = new AtomicBoolean();
       try {
@@ -115,10 +115,10 @@ final class MemberThreads implements AutoCloseable {
               }
             });
       } catch (RejectedExecutionException | OutOfMemoryError e) {
-        // A pool that fails to start a thread may have kept the task, which another one takes.
+        // A pool that fails to start a thread may still have queued the task for another thread.
         if (isTaken.compareAndSet(false, true)) {
           free.release();
-          throw new RejectedExecutionException("no thread runs it", e);
+          throw new RejectedExecutionException("no thread is available", e);
         }
       }
     };
@@ -138,17 +138,17 @@ final class MemberThreads implements AutoCloseable {
     return callbacks;
   }
 
-  /** Connects to other members, and handles what they answer. */
+  /** Connects to other members and handles their responses. */
   ExecutorService calls() {
     return calls;
   }
 
-  /** Handles the few questions, and answers, that must not wait for any others. */
+  /** Handles the few requests and responses that must not queue behind others. */
   Executor urgent() {
     return urgent;
   }
 
-  /** Handles the messages of Raft from other members that the network does not handle at once. */
+  /** Handles incoming Raft messages that are not handled on the network thread. */
   Executor raft() {
     return raft;
   }
@@ -158,12 +158,12 @@ final class MemberThreads implements AutoCloseable {
     return serve;
   }
 
-  /** Begins snapshots, and reads their files, which may take minutes. */
+  /** Starts snapshots and reads their files, which may take minutes. */
   ExecutorService snapshots() {
     return snapshots;
   }
 
-  /** Runs what the library does when something has changed: for views, locks and sessions. */
+  /** Runs the library's own change handlers, for views, locks and sessions. */
   ElasticPool dispatch() {
     return dispatch;
   }
@@ -173,7 +173,7 @@ final class MemberThreads implements AutoCloseable {
     return events;
   }
 
-  /** Those that the data of this member needs. */
+  /** The threads that this member's local state needs. */
   StateThreads ofState() {
     return new StateThreads(
         Dispatcher.on(dispatch), background, compaction, listeners, listenersBehind);
@@ -183,14 +183,14 @@ final class MemberThreads implements AutoCloseable {
     return Stream.of(events, listeners, listenersBehind, callbacks, dispatch);
   }
 
-  /** Closing has begun: calls of the application are waited for as long as from now on. */
+  /** Marks the start of closing: the time limit for running application callbacks starts now. */
   void beginClosing() {
     waitsUntil = System.nanoTime() + ElasticPool.CLOSE_WAIT.toNanos();
   }
 
   /**
-   * Ends all threads. Tasks that are already queued still run; after a limited time, only those of
-   * the application. If one of these threads calls this, its own pool is not waited for.
+   * Stops all threads. Queued tasks still run; after a time limit, only the application's do. When
+   * called from one of these threads, does not wait for that thread's pool.
    */
   @Override
   public void close() {
@@ -200,7 +200,7 @@ final class MemberThreads implements AutoCloseable {
     boolean interrupted = Thread.interrupted();
     long end = System.nanoTime() + DaemonThreads.CLOSE_WAIT.toNanos();
     for (ExecutorService pool : pools) {
-      // A callback of the application may close its store: its thread ends when it returns.
+      // An application callback may close its own store; its thread exits when it returns.
       if (!DaemonThreads.isInside(pool)) {
         interrupted |= !await(pool, end - System.nanoTime());
       }
@@ -220,7 +220,7 @@ final class MemberThreads implements AutoCloseable {
   private boolean await(ExecutorService pool, long nanos) {
     try {
       if (!pool.awaitTermination(Math.max(nanos, 0), TimeUnit.NANOSECONDS)) {
-        log.warn("a callback of the application still runs after close threads={}", prefix);
+        log.warn("an application callback is still running after close threads={}", prefix);
         pool.shutdownNow();
       }
       return true;

@@ -6,10 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Starts the Raft node of a member: when it is opened, or later if the member must find out first
- * how it begins.
- */
+/** Starts a member's Raft node: on open, or later if the bootstrap decision is still pending. */
 final class NodeStart implements AutoCloseable {
   private final Supplier<JRaftNode> start;
   private final Consumer<JRaftNode> onStarted;
@@ -20,11 +17,11 @@ final class NodeStart implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Makes it.
+   * Creates the starter.
    *
    * @param start starts the node
-   * @param onStarted connects it with the other parts
-   * @param end ends it
+   * @param onStarted wires the node to the other components
+   * @param end stops the node
    */
   NodeStart(Supplier<JRaftNode> start, Consumer<JRaftNode> onStarted, Consumer<JRaftNode> end) {
     this.start = start;
@@ -42,9 +39,9 @@ final class NodeStart implements AutoCloseable {
   }
 
   /**
-   * The same when nobody waits for it.
+   * Like {@link #run}, for a start in the background.
    *
-   * @param onFailure is told why it cannot start
+   * @param onFailure receives the reason if the node cannot start
    */
   void runLater(Consumer<StoreException> onFailure) {
     try {
@@ -54,7 +51,7 @@ final class NodeStart implements AutoCloseable {
     }
   }
 
-  /** Ends the node if it has started; returns when its files are closed. */
+  /** Stops the node if it has started; returns when its files are closed. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -35,8 +35,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the requests that other members send to this one, most of them because it leads, and
- * transfers of leadership.
+ * Executes leadership transfers and the requests that peers send to this member, mostly in its role
+ * as leader.
  */
 final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.Node {
   private final Members members;
@@ -46,7 +46,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   private final ClusterParts cluster;
   private final MemberNode node;
 
-  /** May wait for the lock of the Raft node. The clock must not, nor those who handle answers. */
+  /** May block on the Raft node's lock, which the clock and response handlers must not. */
   private final Executor patient;
 
   PeerRequestHandler(
@@ -66,7 +66,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
 
   @Override
   public List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout) {
-    // Another member has sent them, and answers its callers when it has applied the entry too.
+    // These come from a follower, which responds to its callers once it has applied the entry too.
     return requests.proposer().proposeAsLeader(commands, timeout).stream()
         .map(outcome -> outcome.whenComplete((done, error) -> requests.announcer().announceSoon()))
         .toList();
@@ -118,9 +118,9 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
       return CompletableFuture.completedFuture(new Outcome.Done(acknowledgement()));
     }
     if (!running.isAnswering(target)) {
-      // A leader that hands over takes no writes until it has succeeded or given up.
+      // A leader accepts no writes until a leadership transfer succeeds or is aborted.
       return CompletableFuture.failedFuture(
-          new UnavailableException("the member that is to lead does not answer"));
+          new UnavailableException("the target of the leadership transfer is unreachable"));
     }
     return requests
         .transfer()
@@ -130,7 +130,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
                 running.transferLeadershipTo(target)
                     ? CompletableFuture.completedFuture(new Outcome.Done(acknowledgement()))
                     : CompletableFuture.failedFuture(
-                        new UnavailableException("the leader does not hand over now")),
+                        new UnavailableException("the leader cannot transfer leadership now")),
             patient);
   }
 

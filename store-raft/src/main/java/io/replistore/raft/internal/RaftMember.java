@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class RaftMember {
   private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
 
-  /** How often it looks whether its log is applied. */
+  /** The polling interval while waiting for the log to be applied. */
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final RaftStoreConfig config;
@@ -50,9 +50,9 @@ public final class RaftMember {
   }
 
   /**
-   * The same, for tests that follow the steps of snapshots.
+   * Opens a member for tests that observe snapshot steps.
    *
-   * @param counts makes the object that is told of them, from the index of the newest snapshot
+   * @param counts creates the snapshot counter from the index of the newest snapshot
    */
   static RaftMember open(
       RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
@@ -67,8 +67,8 @@ public final class RaftMember {
   }
 
   /**
-   * Opens a member. An interrupt closes the files that are being opened, which may fail with any
-   * exception; the caller is then told of the interrupt instead.
+   * Opens a member. An interrupt closes the files that are being opened, which may cause any
+   * exception; the interrupt is reported instead.
    */
   private static RaftMember newMember(
       RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
@@ -93,8 +93,8 @@ public final class RaftMember {
   }
 
   /**
-   * Has this member apply all that is in its log, whether it is committed or not, and returns when
-   * it has. Only for a member that nobody else can reach.
+   * Applies the entire log, including uncommitted entries, and waits for that to finish. Only for a
+   * member that no peer can reach.
    *
    * @return the last entry
    */
@@ -108,7 +108,7 @@ public final class RaftMember {
     return new LastEntry(nodeParts.termOf(last), last);
   }
 
-  /** Throws what has stopped this member, if that happens before {@code condition} holds. */
+  /** Waits for {@code condition}; throws the member's failure if it stops first. */
   private void awaitUnlessStopped(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       node().checkRuns();
@@ -116,7 +116,7 @@ public final class RaftMember {
     }
   }
 
-  /** The id of the founding that its data comes from, as people see it; empty if it has none. */
+  /** The cluster ID of this member's data, formatted for display; empty if it has none. */
   public Optional<String> founding() {
     long id = parts.foundingId();
     return id == 0 ? Optional.empty() : Optional.of(Founding.text(id));
@@ -125,14 +125,13 @@ public final class RaftMember {
   /** The last entry of a log. */
   public record LastEntry(long term, long index) {}
 
-  /** Whether it was closed. */
   public boolean isClosed() {
     return closed;
   }
 
   /**
-   * Stands for election as soon as all of {@code voters} can vote, this one among them, instead of
-   * first waiting in vain to hear from a leader.
+   * Starts an election as soon as all {@code voters}, including this member, can vote, instead of
+   * waiting for the election timeout.
    */
   public void campaign(List<RaftMember> voters) {
     if (voters.size() == 1) {
@@ -147,10 +146,9 @@ public final class RaftMember {
   }
 
   /**
-   * Ends this member as a crash would: waiting callers are told that the outcome is unknown,
-   * nothing more is applied, and data that was not synced or flushed is lost. Threads, files and
-   * memory are nevertheless released when this returns. The network must no longer deliver anything
-   * to or from this member when this is called.
+   * Simulates a crash: pending requests fail as indeterminate, nothing more is applied, and data
+   * that was not synced or flushed is lost. Threads, files and memory are still released when this
+   * returns. The caller must first disconnect this member from the network.
    */
   public void kill() {
     parts.refuse();

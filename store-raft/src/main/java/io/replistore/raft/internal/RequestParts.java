@@ -38,10 +38,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * The parts of a member that carry out what applications ask for: changes, linearizable reads, and
- * requests about leases. They all need the Raft node, which is connected when it has started.
+ * The components that execute application requests: writes, linearizable reads and lease requests.
+ * They all need the Raft node, which is connected once it has started.
  *
- * <p>The engine asks here. It is refused until this member has been added to the cluster.
+ * <p>The engine's requests are rejected until this member has been added to the cluster.
  */
 final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
   private final Members members;
@@ -57,10 +57,10 @@ final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
   private final CommitAnnouncer announcer;
 
   /**
-   * Makes them.
+   * Creates the components.
    *
    * @param completer completes the futures of requests
-   * @param patient may wait for the lock of the Raft node
+   * @param patient may block on the Raft node's lock
    */
   RequestParts(
       MemberContext context,
@@ -158,16 +158,16 @@ final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
   }
 
   /**
-   * Makes the Raft node that {@link #connect} is to be called with.
+   * Creates the Raft node to pass to {@link #connect}.
    *
-   * @param electionTimeout says how long it waits for other members
+   * @param electionTimeout determines how long the node waits for other members
    */
   GuardedNode newNode(AdaptiveElectionTimeout electionTimeout) {
     return new GuardedNode(
         members.cluster(), PeerIds.of(members, members.self()), guard, readLease, electionTimeout);
   }
 
-  /** From now on requests are carried out by {@code node}. */
+  /** Routes requests to {@code node} from now on. */
   void connect(JRaftNode node) {
     port.connect(node);
   }
@@ -179,7 +179,7 @@ final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
     }
   }
 
-  /** Ends all requests that wait with {@code cause}, and refuses new ones with it. */
+  /** Fails all pending and future requests with {@code cause}. */
   void fail(StoreException cause) {
     proposer.close(cause);
     barrier.close(cause);
@@ -187,7 +187,7 @@ final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
     leaderRequests.close(cause);
   }
 
-  /** As {@link #fail}; in addition, nothing reaches the Raft node any more. */
+  /** Like {@link #fail}, and also disconnects the Raft node. */
   void close(StoreException cause) {
     fail(cause);
     port.connect(null);

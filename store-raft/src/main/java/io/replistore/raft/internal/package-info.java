@@ -1,11 +1,11 @@
 /**
- * One member of a cluster: makes its parts, which are in the packages below, connects them, and
- * ends them. Not for use from outside of store-raft.
+ * One member of a cluster: creates, wires and closes the components in the subpackages. Internal to
+ * store-raft.
  *
- * <p>Threads: the <b>apply thread</b> of the Raft implementation calls {@link
- * io.replistore.raft.internal.apply.RaftStateMachine} and nothing else of it; the <b>completer</b>
- * answers proposals, so that no dependent action of a caller runs on the apply thread; the
- * <b>clock</b> looks after deadlines; the <b>events</b> thread calls leadership listeners.
+ * <p>Threads: jraft's <b>apply thread</b> calls only {@link
+ * io.replistore.raft.internal.apply.RaftStateMachine}; the <b>completer</b> completes proposals, so
+ * that no dependent action of a caller runs on the apply thread; the <b>clock</b> enforces
+ * deadlines; the <b>events</b> thread calls leadership listeners.
  */
 @NullMarked
 package io.replistore.raft.internal;

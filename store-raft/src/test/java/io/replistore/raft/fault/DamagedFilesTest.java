@@ -243,7 +243,7 @@ class DamagedFilesTest {
 
     assertThatThrownBy(damaged::restart)
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("not as it was written");
+        .hasMessageContaining("is corrupt");
     assertOthersServe(damaged);
   }
 

@@ -99,7 +99,7 @@ class MemberLogTest {
     assertThat(lookAfter(MemberLog.PATIENCE))
         .singleElement()
         .asString()
-        .startsWith("WARN no quorum, so nothing can be changed: start the members")
+        .startsWith("WARN no quorum, writes are unavailable: start the unreachable members")
         .endsWith("store=s member=a unreachable=[b (refused)] quorum=2");
     assertThat(lookAfter(Duration.ofHours(1))).isEmpty();
 
@@ -120,7 +120,7 @@ class MemberLogTest {
     assertThat(lookAfter(MemberLog.PATIENCE))
         .singleElement()
         .asString()
-        .startsWith("WARN no quorum, so nothing can be changed: start the members");
+        .startsWith("WARN no quorum, writes are unavailable: start the unreachable members");
 
     conditionOfOther = Condition.HEALTHY;
     reason = Optional.of("b has no data");
@@ -138,12 +138,12 @@ class MemberLogTest {
     assertThat(lookAfter(MemberLog.PATIENCE))
         .singleElement()
         .asString()
-        .startsWith("WARN a member does not answer: start it, or replace it")
+        .startsWith("WARN member is unreachable: start it, or replace it")
         .endsWith("store=s member=a other=b reason=refused");
     assertThat(lookAfter(Duration.ofHours(1))).isEmpty();
 
     conditionOfOther = Condition.LAGGING;
-    assertThat(look()).containsExactly("INFO a member answers again store=s member=a other=b");
+    assertThat(look()).containsExactly("INFO member is reachable again store=s member=a other=b");
   }
 
   @Test
@@ -153,13 +153,13 @@ class MemberLogTest {
     members = List.of(member(SELF, true), member(added, false));
     assertThat(look())
         .containsExactly(
-            "INFO a member was added store=s member=a other=c address=c:1 role=learner",
-            "INFO a member was removed store=s member=a other=b");
+            "INFO member added store=s member=a other=c address=c:1 role=learner",
+            "INFO member removed store=s member=a other=b");
 
     members = List.of(member(SELF, true), member(added, true));
     assertThat(look())
         .containsExactly(
-            "INFO a member was changed store=s member=a other=c address=c:1 role=voter");
+            "INFO member updated store=s member=a other=c address=c:1 role=voter");
   }
 
   @Test
@@ -169,11 +169,11 @@ class MemberLogTest {
     assertThat(look())
         .singleElement()
         .asString()
-        .startsWith("WARN the store is full and refuses puts: delete something and compact");
+        .startsWith("WARN quota exceeded, rejecting puts: delete keys and compact");
     assertThat(look()).isEmpty();
 
     isFull = false;
-    assertThat(look()).containsExactly("INFO the store takes puts again store=s member=a");
+    assertThat(look()).containsExactly("INFO quota alarm cleared, accepting puts again store=s member=a");
   }
 
   @Test

@@ -58,7 +58,7 @@ class MemberThreadsTest {
               }
             })
         .isInstanceOf(RejectedExecutionException.class)
-        .hasMessage("too many requests wait");
+        .hasMessage("too many queued requests");
     end.complete(null);
     threads.close();
   }

@@ -24,7 +24,7 @@ class PackagedServiceIT {
 
   /** What it may say when it gets too little processor time. */
   private static final String BUSY_MACHINE =
-      ".*( no leader, though enough members answer| a call has not returned "
+      ".*( no leader although a quorum is reachable| a call has not returned "
           + "| Creation of SecureRandom instance ).*";
 
   @TempDir Path directory;

@@ -11,16 +11,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Writes the snapshot that a cluster begins with if it does not begin empty. */
+/** Writes the initial snapshot of a cluster that does not start empty. */
 public final class FirstSnapshot {
   private FirstSnapshot() {}
 
   /**
-   * Writes it into the directory of snapshots of a member that is not open.
+   * Writes the snapshot into the snapshot directory of a closed member.
    *
-   * @param members those that make up the first configuration
-   * @param index the log entry that it stands for, and the term of that entry
-   * @param state copies the state into the directory that it is given
+   * @param members the first Raft configuration
+   * @param index the index, and also the term, of the log entry that the snapshot represents
+   * @param state copies the state into the given directory
    */
   public static void write(Path directory, MemberTable members, long index, Consumer<Path> state)
       throws IOException {
@@ -35,13 +35,13 @@ public final class FirstSnapshot {
         new LocalSnapshotStorage(directory.toString(), "", new RaftOptions());
     SnapshotWriter writer = snapshots.init(null) ? snapshots.create() : null;
     if (writer == null) {
-      throw new IOException("no snapshot can be written into " + directory);
+      throw new IOException("cannot create a snapshot in " + directory);
     }
     try (writer) {
       state.accept(SnapshotFiles.directory(writer));
       SnapshotFiles.addAll(writer, meta);
       if (!writer.saveMeta(meta)) {
-        throw new IOException("the snapshot cannot be written");
+        throw new IOException("cannot write the snapshot metadata");
       }
     }
   }

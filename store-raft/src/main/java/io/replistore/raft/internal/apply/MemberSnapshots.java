@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has the Raft node of a member take a snapshot whenever one is due. */
+/** Triggers a snapshot on a member's Raft node whenever one is due. */
 public final class MemberSnapshots {
   private static final Logger log = LoggerFactory.getLogger(MemberSnapshots.class);
 
   /**
-   * When a member starts, it cuts a log of more than this many times {@code snapshotLogBytes}. A
-   * shorter one may have been held back for another member.
+   * At startup, a log larger than this multiple of {@code snapshotLogBytes} is truncated. A smaller
+   * one may have been retained for another member.
    */
   private static final int LOG_SNAPSHOTS_MAX = SnapshotPolicy.HELD_BACK_MAX + 1;
 
@@ -29,11 +29,11 @@ public final class MemberSnapshots {
   private final SnapshotPolicy policy;
 
   /**
-   * Makes it.
+   * Creates the trigger.
    *
    * @param counts counts the snapshots that are taken and installed
    * @param node the Raft node, null until it has started
-   * @param executor begins snapshots
+   * @param executor starts snapshots
    */
   public MemberSnapshots(
       RaftStoreConfig config,
@@ -61,13 +61,13 @@ public final class MemberSnapshots {
   }
 
   /**
-   * Counts the entries that need not be applied again, and cuts a log that has grown too long.
+   * Counts the entries that need not be applied again, and truncates a log that has grown too long.
    *
    * @param skipped how many entries since the last snapshot the data already holds
    */
   public void onLoaded(NodeParts parts, long skipped) {
     long logBytes = disk.logBytes();
-    // Nobody has read them, so their size is estimated from that of the whole log.
+    // These entries were not read, so their size is estimated from that of the whole log.
     count(skipped, (long) ((double) skipped / Math.max(1, parts.logEntries()) * logBytes));
     if (logBytes / LOG_SNAPSHOTS_MAX > config.snapshotLogBytes()) {
       parts.cutLog();
@@ -79,7 +79,7 @@ public final class MemberSnapshots {
     return disk.logBytes();
   }
 
-  /** Has a snapshot begin if one is due. Any thread; does not wait for it. */
+  /** Starts a snapshot if one is due. Any thread; does not wait for it. */
   public void look() {
     policy.look();
   }
@@ -110,15 +110,15 @@ public final class MemberSnapshots {
   }
 
   /**
-   * Notes on the disk that this member has confirmed to have all entries up to {@code index}, so
-   * that the next start notices if they are gone.
+   * Records on disk that this member has acknowledged all entries up to {@code index}, so that the
+   * next start detects if they are missing.
    */
   public void record(long index) {
     try {
       disk.record(index);
     } catch (StorageException e) {
-      // Nothing else depends on this note: without it, a loss is noticed later or not at all.
-      log.warn("cannot note what is there store={} index={}", config.clusterName(), index, e);
+      // Not fatal: without this record, lost entries are only detected later or not at all.
+      log.warn("cannot record the durable log index in IDENTITY store={} index={}", config.clusterName(), index, e);
     }
   }
 }

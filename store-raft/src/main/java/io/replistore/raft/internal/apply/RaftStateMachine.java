@@ -38,24 +38,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the entries that Raft has committed to the state machine of the store. Everything runs on
- * the single apply thread of the member, except that another thread computes the checksums of
- * snapshot files.
+ * Applies committed Raft entries to the store's state machine. Everything runs on the member's
+ * single apply thread, except that another thread computes the checksums of snapshot files.
  *
- * <p>The state machine keeps its data on disk, together with the index of the last applied entry.
- * The Raft implementation does not know this. {@code NodeParts#skipApplied} tells it where to go
- * on, if the log allows that; otherwise it repeats all entries after the last snapshot. So entries
- * that were already applied are skipped here, and a snapshot that is older than the data is not
- * loaded.
+ * <p>The state machine keeps its data on disk together with the applied index, which jraft is
+ * unaware of. {@code NodeParts#skipApplied} makes jraft resume there if the log allows it;
+ * otherwise jraft replays all entries after the last snapshot. So entries that were already applied
+ * are skipped here, and a snapshot that is older than the data is not loaded.
  */
 public final class RaftStateMachine extends StateMachineAdapter {
-  /** Commands after which a batch, which is one commit of the storage, takes no more entries. */
+  /** A batch, which is one storage commit, takes no more entries once it has this many commands. */
   private static final int BATCH_COMMANDS_MAX = 1_024;
 
   /** A batch that has reached this many bytes of entries is committed. */
   private static final long BATCH_BYTES_MAX = 8L << 20;
 
-  /** What the Raft implementation reports when a disk fails, of which it tells nothing more. */
+  /** The error types that jraft reports, without details, when a disk fails. */
   private static final Set<ErrorType> DISK_ERRORS =
       Set.of(ErrorType.ERROR_TYPE_LOG, ErrorType.ERROR_TYPE_META, ErrorType.ERROR_TYPE_SNAPSHOT);
 
@@ -67,23 +65,21 @@ public final class RaftStateMachine extends StateMachineAdapter {
   private volatile AppliedListener whenApplied = (entries, passedOver, bytes) -> {};
   private volatile TimingListener timings = new TimingListener() {};
 
-  // The present batch; apply thread only.
+  // The current batch; apply thread only.
   private final List<LogEntry> entries = new ArrayList<>();
   private final List<Awaited> awaited = new ArrayList<>();
   private long batchEntries;
   private long batchBytes;
   private int taken;
 
-  /**
-   * Whether a batch was applied by half at most, so that nothing may follow it; apply thread only.
-   */
+  /** Whether a batch failed partway, so that nothing more may be applied; apply thread only. */
   private boolean isBroken;
 
   /**
-   * An entry of the present batch that was proposed here.
+   * An entry of the current batch that this member proposed.
    *
-   * @param from where its commands begin in the batch
-   * @param to where they end, exclusively
+   * @param from the position of its first command in the batch
+   * @param to the end position, exclusive
    */
   private record Awaited(RaftPort.EntryListener proposer, int from, int to) {}
 
@@ -96,7 +92,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   public record Executors(Executor completer, SnapshotReads snapshots) {}
 
   /**
-   * Makes it.
+   * Wraps {@code machine}.
    *
    * @param snapshotCounts counts snapshots
    * @param onFailure is called on the apply thread with a failure after which this member cannot
@@ -120,7 +116,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   @FunctionalInterface
   public interface AppliedListener {
     /**
-     * Must be quick and must not block.
+     * Must be fast and must not block.
      *
      * @param entries how many entries were applied
      * @param passedOver how many entries were skipped, because they had been applied before
@@ -134,7 +130,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
     whenApplied = listener;
   }
 
-  /** Sets who is told how long things take. Must be called before the node starts. */
+  /** Sets the listener for latency measurements. Must be called before the node starts. */
   public void tellTimes(TimingListener listener) {
     timings = listener;
   }
@@ -156,17 +152,17 @@ public final class RaftStateMachine extends StateMachineAdapter {
       }
       applyBatch();
     } catch (RuntimeException | Error e) {
-      // This member applies neither this batch nor any later entry. The other members continue.
-      // Noted first: there may be no memory for the rest.
+      // This member applies neither this batch nor any later entry. The other members continue. Set
+      // the flag first, because the following steps may run out of memory.
       isBroken = true;
-      fail("entries of the log cannot be applied", e);
+      fail("cannot apply Raft log entries", e);
       iterator.setErrorAndRollback(
           Math.max(1, taken), new Status(RaftError.ESTATEMACHINE, "cannot apply"));
       clearBatch();
     }
   }
 
-  /** Entries that are passed over count as well, or nobody would hear how far that has come. */
+  /** Skipped entries count too; otherwise no progress would be reported while skipping. */
   private boolean isFull() {
     return Math.max(taken, entries.size()) >= BATCH_COMMANDS_MAX || batchBytes >= BATCH_BYTES_MAX;
   }
@@ -177,15 +173,15 @@ public final class RaftStateMachine extends StateMachineAdapter {
     RaftPort.@Nullable EntryListener proposer = null;
     if (iterator.done() instanceof JRaftPort.ProposalClosure closure) {
       if (!closure.isFor(iterator.getData())) {
-        // Nobody may hear that a change was made which is in no log.
-        throw new IllegalStateException("the Raft node has lost a proposal before this entry");
+        // Never acknowledge a write that is in no log.
+        throw new IllegalStateException("the Raft node lost a proposal before this entry");
       }
       proposer = closure.listener();
       timings.onLogStep(LogStep.COMMIT, closure.ageNanos());
     }
     if (iterator.getIndex() <= machine.appliedIndex()) {
       if (proposer != null) {
-        proposer.onUnknown("the entry was applied before");
+        proposer.onUnknown("the entry was already applied");
       }
       return;
     }
@@ -234,7 +230,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
     taken = 0;
   }
 
-  /** Each by itself, so that one that fails does not keep the others from being told. */
+  /** Notifies each proposer separately, so that one failure does not affect the others. */
   private void answer(List<Awaited> answered, List<Outcome> outcomes) {
     for (Awaited one : answered) {
       List<Outcome> own = outcomes.subList(one.from, one.to);
@@ -278,8 +274,8 @@ public final class RaftStateMachine extends StateMachineAdapter {
 
   @Override
   public void onError(RaftException e) {
-    // To the Raft implementation, a snapshot that was given up is an error of the state machine.
-    // All real ones of that kind were reported when they happened.
+    // jraft reports an aborted snapshot as a state machine error. Real errors of that type were
+    // already reported when they occurred.
     boolean isOfTheEnd =
         e.getType() == ErrorType.ERROR_TYPE_STATE_MACHINE && executors.snapshots().isClosed();
     if (!isOfTheEnd) {
@@ -287,7 +283,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
     }
   }
 
-  /** The Raft implementation says in its status what has failed, and has a cause at times. */
+  /** jraft describes the failure in its status, and sometimes adds a cause. */
   private static StoreException ofNode(RaftException e) {
     String said = Objects.requireNonNullElse(e.getStatus().getErrorMsg(), e.getType().name());
     String what = "the Raft node has stopped: " + said;

@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the snapshot of this member, which leads, when another one could not use it. If it is
- * damaged, it would be refused again and again. So this member hands over, and the next leader
- * sends a snapshot of its own.
+ * Verifies the leader's snapshot when a follower fails to copy it. A corrupt snapshot would be
+ * rejected forever, so this member then transfers leadership, and the next leader sends its own.
  */
 public final class RefusedSnapshots implements Replicator.ReplicatorStateListener {
   private static final Logger log = LoggerFactory.getLogger(RefusedSnapshots.class);
@@ -47,17 +46,17 @@ public final class RefusedSnapshots implements Replicator.ReplicatorStateListene
   }
 
   /**
-   * Begins to listen to {@code started}.
+   * Starts listening to {@code started}.
    *
    * @param reads reads the files
-   * @param handOver begins to hand leadership over; returns whether it has begun
+   * @param handOver starts a leadership transfer; returns whether it started
    */
   public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier handOver) {
     Node node = started.node();
     node.addReplicatorStateListener(new RefusedSnapshots(node, reads, handOver));
   }
 
-  /** Is told of all failures to send something, which only differ in the text. */
+  /** Called for all replication failures, which differ only in their text. */
   @Override
   public void onError(PeerId peer, Status status) {
     if (status.getRaftError() == RaftError.EINTERNAL
@@ -65,12 +64,12 @@ public final class RefusedSnapshots implements Replicator.ReplicatorStateListene
       try {
         reads.executor().execute(this::checkUnlessOneDoes);
       } catch (RejectedExecutionException | OutOfMemoryError e) {
-        log.debug("left for the next time that it is refused", e);
+        log.debug("snapshot verification deferred until the next rejection", e);
       }
     }
   }
 
-  /** Reading a snapshot takes long, and others need these threads. It will be refused again. */
+  /** Verification is slow and shares its threads. Skipping is safe: the rejection will recur. */
   private void checkUnlessOneDoes() {
     if (checking.tryLock()) {
       try {
@@ -90,7 +89,9 @@ public final class RefusedSnapshots implements Replicator.ReplicatorStateListene
     }
   }
 
-  /** Reads each snapshot once: a member whose disk is full refuses it again and again, too. */
+  /**
+   * Verifies each snapshot only once, because a follower with a full disk also keeps rejecting it.
+   */
   private void read(@Nullable SnapshotReader sent) {
     if (sent == null) {
       return;
@@ -105,7 +106,7 @@ public final class RefusedSnapshots implements Replicator.ReplicatorStateListene
     } catch (IOException | StoreException e) {
       isDamaged = true;
       log.error(
-          "the snapshot for another member is damaged, so another one is to lead node={}",
+          "the snapshot sent to a follower is corrupt; transferring leadership node={}",
           node.getNodeId(),
           e);
     }

@@ -5,7 +5,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Follows the snapshots of a member, and counts them. Any thread. */
+/** Tracks and counts a member's snapshots. Any thread. */
 public class SnapshotCounts {
   private final AtomicLong made = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
@@ -15,7 +15,7 @@ public class SnapshotCounts {
   /** The last index of the snapshot that is being saved. */
   private volatile long savingIndex;
 
-  /** Whether the node has started: what it loads before comes from its own disk. */
+  /** Whether the node has started. Snapshots loaded before that come from its own disk. */
   private volatile boolean started;
 
   public SnapshotCounts(long lastIndex) {
@@ -32,11 +32,11 @@ public class SnapshotCounts {
     FLUSHED,
     /** The files were listed with their checksums. */
     LISTED,
-    /** The Raft implementation was told that the snapshot is complete. */
+    /** jraft was notified that the snapshot is complete. */
     REPORTED,
-    /** All files of the snapshot of another member were received; checking them begins. */
+    /** All files of an incoming snapshot were received; verification begins. */
     VERIFY,
-    /** The checksums are right; replacing the data begins. */
+    /** The checksums match; replacing the data begins. */
     RESTORE,
     /** The snapshot has replaced the data of this member. */
     RESTORED

@@ -17,10 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of a snapshot: the directory {@code state}, as {@link StateMachine#saveSnapshot} wrote
- * it, each file of it with a checksum of its content and one of the metadata of the snapshot: its
- * index, its term and the members. The Raft implementation checks none of this, so it is checked
- * here before it is used.
+ * The files of a snapshot: the directory {@code state}, as written by {@link
+ * StateMachine#saveSnapshot}. Each file has a checksum of its content and one of the snapshot's
+ * metadata (index, term and members). jraft verifies neither, so they are verified here before use.
  */
 final class SnapshotFiles {
   private static final String DIRECTORY = "state";
@@ -37,9 +36,9 @@ final class SnapshotFiles {
   }
 
   /**
-   * The same for a snapshot that the Raft node has not begun.
+   * Adds all files to a snapshot that the Raft node did not start.
    *
-   * @param about the metadata that the snapshot is going to have
+   * @param about the metadata that the snapshot will have
    */
   static void addAll(SnapshotWriter writer, SnapshotMeta about) throws IOException {
     Path root = Path.of(writer.getPath());
@@ -48,12 +47,14 @@ final class SnapshotFiles {
       LocalFileMeta meta =
           LocalFileMeta.newBuilder().setChecksum(checksum(file) + "," + checksum(about)).build();
       if (!writer.addFile(name, meta)) {
-        throw new IOException("a file is twice in a snapshot: " + name);
+        throw new IOException("duplicate file in snapshot: " + name);
       }
     }
   }
 
-  /** Reads the file, unless this thread was interrupted: all of them together may take minutes. */
+  /**
+   * Reads the file unless this thread was interrupted, because reading all files may take minutes.
+   */
   private static String checksum(Path file) throws IOException {
     if (Thread.currentThread().isInterrupted()) {
       throw new ClosedByInterruptException();
@@ -66,16 +67,16 @@ final class SnapshotFiles {
   }
 
   /**
-   * Compares what Raft says of the snapshot with the checksum; reads no other file.
+   * Verifies the snapshot's metadata against its checksum; reads no other file.
    *
-   * @throws CorruptionException if it is not as it was written
+   * @throws CorruptionException if the metadata is corrupt
    */
   static void verifyMeta(SnapshotReader reader, SnapshotMeta meta) {
     String expected = "," + checksum(meta);
     Set<String> files = reader.listFiles();
     if (files.isEmpty()
         || !files.stream().allMatch(name -> checksumOf(reader, name).endsWith(expected))) {
-      throw new CorruptionException("the index of a snapshot is not as it was written");
+      throw new CorruptionException("snapshot metadata is corrupt");
     }
   }
 
@@ -84,9 +85,9 @@ final class SnapshotFiles {
   }
 
   /**
-   * Compares all files with their checksums.
+   * Verifies all files against their checksums.
    *
-   * @throws CorruptionException if a file has another checksum, or none
+   * @throws CorruptionException if a checksum is wrong or missing
    */
   static void verify(SnapshotReader reader) throws IOException {
     Path root = Path.of(reader.getPath());
@@ -95,11 +96,11 @@ final class SnapshotFiles {
       boolean matches =
           Files.isRegularFile(file) && checksumOf(reader, name).startsWith(checksum(file) + ",");
       if (!matches) {
-        throw new CorruptionException("a snapshot file is not as it was written: " + name);
+        throw new CorruptionException("snapshot file is corrupt or missing: " + name);
       }
     }
     if (reader.listFiles().size() < filesBelow(directory(reader)).size()) {
-      throw new CorruptionException("a snapshot holds files that are not in its list");
+      throw new CorruptionException("snapshot contains files that its metadata does not list");
     }
   }
 

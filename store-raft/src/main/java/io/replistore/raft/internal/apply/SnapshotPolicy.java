@@ -5,17 +5,15 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides when to take a snapshot: after a number of applied entries, or a number of bytes in them,
- * whichever comes first. Entries that were applied before a restart count too, because they are
- * still in the log.
+ * Decides when to take a snapshot: after a number of applied entries or bytes, whichever comes
+ * first. Entries applied before a restart count too, because they are still in the log.
  *
- * <p>Taking a snapshot removes the log up to the snapshot before it. If that one is being sent to
- * another member at this moment, the member would then miss the entries that follow it, and would
- * be sent the next snapshot, without end. So while there is such a member, no snapshot is taken and
- * the log grows instead.
+ * <p>Taking a snapshot truncates the log up to the previous snapshot. A member that is receiving
+ * the previous snapshot would then miss the entries after it and need the next snapshot,
+ * indefinitely. So while there is such a member, no snapshot is taken and the log grows instead.
  */
 final class SnapshotPolicy {
-  /** A log of this many times {@code bytesMax} is cut even if another member still needs it. */
+  /** A log of this multiple of {@code bytesMax} is truncated even if a member still needs it. */
   static final int HELD_BACK_MAX = 4;
 
   private final long entriesMax;
@@ -30,11 +28,11 @@ final class SnapshotPolicy {
   private boolean running;
 
   /**
-   * Makes it.
+   * Creates the policy.
    *
-   * @param isLogNeeded whether another member still needs what would be cut off; quick, never
-   *     blocks
-   * @param executor begins snapshots
+   * @param isLogNeeded whether another member still needs the entries that would be truncated;
+   *     fast, never blocks
+   * @param executor starts snapshots
    */
   SnapshotPolicy(long entriesMax, long bytesMax, BooleanSupplier isLogNeeded, Executor executor) {
     this.entriesMax = entriesMax;
@@ -55,12 +53,12 @@ final class SnapshotPolicy {
   }
 
   /**
-   * Has a snapshot begin if one is due. Any thread, most often the apply thread. That one must not
-   * begin it itself: the Raft implementation waits until the apply thread has room for a task.
+   * Starts a snapshot if one is due. Any thread, usually the apply thread, which must not start it
+   * directly: jraft blocks until the apply thread's queue has space.
    */
   void look() {
     if (begins() && !Tasks.isTaken(executor, this::begin)) {
-      // There is no thread for it now. The next look finds that it is still due.
+      // No thread is available. The next check finds the snapshot still due.
       onFinished();
     }
   }
@@ -70,7 +68,7 @@ final class SnapshotPolicy {
     try {
       trigger.run();
     } catch (RuntimeException | Error e) {
-      // Perhaps for want of memory. Nobody else would end it, and no other one would begin.
+      // Possibly out of memory. Without this reset, no further snapshot would ever start.
       onFinished();
       throw e;
     }

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Reads all files of snapshots. With much data this takes minutes, and a member that ends would
- * wait for it. So it is given up then: the threads that read are interrupted.
+ * Reads all files of a snapshot. This takes minutes for a large store and would delay shutdown, so
+ * closing aborts it by interrupting the reading threads.
  */
 public final class SnapshotReads implements AutoCloseable {
   private final Executor executor;
@@ -19,9 +19,9 @@ public final class SnapshotReads implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Makes it.
+   * Creates the reader.
    *
-   * @param executor reads what the apply thread need not wait for
+   * @param executor runs the reads that the apply thread need not wait for
    */
   public SnapshotReads(Executor executor) {
     this.executor = executor;
@@ -37,7 +37,7 @@ public final class SnapshotReads implements AutoCloseable {
     return executor;
   }
 
-  /** Reads on this thread; returns whether that was completed, and not given up. */
+  /** Reads on this thread; returns true if completed, false if aborted. */
   boolean complete(Reading reading) throws IOException {
     if (!begins()) {
       return false;
@@ -67,17 +67,17 @@ public final class SnapshotReads implements AutoCloseable {
   private synchronized void end() {
     readers.remove(Thread.currentThread());
     if (closed) {
-      // The interrupt was meant for the reading alone. The apply thread still has to end the node.
+      // The interrupt was only meant for the read. The apply thread must still shut down the node.
       boolean unused = Thread.interrupted();
     }
   }
 
-  /** Whether everything is given up, because the member ends. */
+  /** Whether reads are aborted because the member is closing. */
   synchronized boolean isClosed() {
     return closed;
   }
 
-  /** Gives up what is being read, and all that would be read later. Does not wait. */
+  /** Aborts current and future reads. Does not wait. */
   @Override
   public synchronized void close() {
     closed = true;

@@ -30,7 +30,7 @@ final class SnapshotTransfers {
   /** Is called with a failure after which this member cannot continue. */
   @FunctionalInterface
   interface Failure {
-    /** Reports {@code what} has failed, and its {@code cause}. */
+    /** Reports the failure described by {@code what}, with its {@code cause}. */
     void accept(String what, @Nullable Throwable cause);
   }
 
@@ -57,7 +57,7 @@ final class SnapshotTransfers {
       counts.at(Step.FLUSHED);
     } catch (RuntimeException | Error e) {
       done.run(new Status(RaftError.EIO, "cannot save a snapshot"));
-      onFailure.accept("a snapshot cannot be saved", e);
+      onFailure.accept("cannot save a snapshot", e);
       return;
     }
     Tasks.executeOrRun(reads.executor(), () -> finishSave(writer, done));
@@ -70,10 +70,10 @@ final class SnapshotTransfers {
         counts.at(Step.LISTED);
         status = Status.OK();
       } else {
-        status = new Status(RaftError.ESHUTDOWN, "the member ends");
+        status = new Status(RaftError.ESHUTDOWN, "the member is closing");
       }
     } catch (IOException | StoreException e) {
-      onFailure.accept("the files of a snapshot cannot be read", e);
+      onFailure.accept("cannot read the files of a snapshot", e);
     } finally {
       // The closure must always be called, otherwise the node could neither take another snapshot
       // nor be closed.
@@ -83,14 +83,14 @@ final class SnapshotTransfers {
   }
 
   private void list(SnapshotWriter writer) throws IOException {
-    // In this order: what is damaged in between must not get a checksum that matches it.
+    // The order matters: a file corrupted between the two steps must not get a matching checksum.
     SnapshotFiles.addAll(writer);
     machine.verifySnapshot(SnapshotFiles.directory(writer));
   }
 
   /**
-   * Loads a snapshot, unless the data is already newer. Returns false if that has failed, or was
-   * given up because the member ends; the next start loads it then.
+   * Loads a snapshot unless the data is already newer. Returns false if loading failed, or was
+   * aborted because the member is closing; the next start then loads it.
    */
   boolean load(SnapshotReader reader) {
     boolean isInstalled = counts.hasStarted();
@@ -98,8 +98,8 @@ final class SnapshotTransfers {
       return loadOpen(reader);
     } finally {
       if (isInstalled) {
-        // The Raft implementation only closes the snapshot that it loads at its start. Without this
-        // call, the files of this one would stay until the node is closed.
+        // jraft only closes the snapshot that it loads at startup. Without this call, the files of
+        // this one would stay until the node is closed.
         close(reader);
       }
     }
@@ -109,14 +109,14 @@ final class SnapshotTransfers {
     try {
       reader.close();
     } catch (IOException e) {
-      log.warn("a snapshot that was loaded cannot be closed path={}", reader.getPath(), e);
+      log.warn("cannot close a loaded snapshot path={}", reader.getPath(), e);
     }
   }
 
   private boolean loadOpen(SnapshotReader reader) {
     SnapshotMeta meta = reader.load();
     if (meta == null) {
-      onFailure.accept("a snapshot has no list of files", null);
+      onFailure.accept("snapshot metadata is missing", null);
       return false;
     }
     try {
@@ -135,7 +135,7 @@ final class SnapshotTransfers {
       counts.onLoaded(meta.getLastIncludedIndex());
       return true;
     } catch (IOException | RuntimeException | Error e) {
-      onFailure.accept("a snapshot cannot be loaded", e);
+      onFailure.accept("cannot load a snapshot", e);
       return false;
     }
   }

@@ -1,6 +1,5 @@
 /**
- * Applies what Raft has committed to the state of the store, and saves and loads that state as
- * snapshots.
+ * Applies committed Raft entries to the store's state, and saves and loads that state as snapshots.
  */
 @NullMarked
 package io.replistore.raft.internal.apply;

@@ -6,11 +6,11 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Turns timeouts into deadlines and back, by the clock of the member. */
+/** Converts between timeouts and deadlines, using the member's clock. */
 public final class Deadlines {
   /**
-   * How long after its deadline a request ends here. What the leader answers at the deadline, which
-   * it has been told, says more than that there was no answer.
+   * How long after its deadline a request times out locally. The leader knows the deadline, and its
+   * response at that time is more informative than a local timeout.
    */
   public static final Duration GRACE = Duration.ofMillis(20);
 
@@ -29,9 +29,9 @@ public final class Deadlines {
   }
 
   /**
-   * Lets the calling thread wait a moment before it looks again whether something has happened.
+   * Sleeps briefly between polls.
    *
-   * @throws UnavailableException if the thread is interrupted; it stays so
+   * @throws UnavailableException if the thread is interrupted; the interrupt flag stays set
    */
   public static void pause(Duration moment) {
     try {
@@ -42,7 +42,7 @@ public final class Deadlines {
     }
   }
 
-  /** What is left until {@code deadlineNanos}; zero if nothing is. */
+  /** The time left until {@code deadlineNanos}; zero if it has passed. */
   public Duration left(long deadlineNanos) {
     return Duration.ofNanos(Math.max(0, deadlineNanos - ticker.nanos()));
   }

@@ -7,12 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How far from each other the members are: next to each other, or in different places. What tells
- * it is the shortest time in which each of them has answered lately. A busy member answers late,
- * but hardly ever each time.
+ * Estimates whether the members are close together or in different locations, from each member's
+ * minimum recent round-trip time. A busy member responds late, but rarely every time.
  */
 public final class Distance {
-  /** How long answers are collected before they count. */
+  /** The sampling window. */
   static final Duration WINDOW = Duration.ofSeconds(5);
 
   private final Ticker ticker;
@@ -24,14 +23,14 @@ public final class Distance {
 
   private volatile boolean isFar;
 
-  /** Takes members for far away whose answers take longer than {@code far}. */
+  /** Treats members as distant if their round-trip time exceeds {@code far}. */
   public Distance(Ticker ticker, Duration far) {
     this.ticker = ticker;
     this.farNanos = far.toNanos();
     this.begunAt = ticker.nanos();
   }
 
-  /** {@code from} has answered what was sent at {@code sentAt}. */
+  /** Records a response from {@code from} to a message sent at {@code sentAt}. */
   public void onAnswer(MemberId from, long sentAt) {
     long now = ticker.nanos();
     synchronized (shortest) {
@@ -44,7 +43,7 @@ public final class Distance {
     }
   }
 
-  /** Whether one of the members that answer is far away. */
+  /** Whether any responding member is distant. */
   public boolean isFar() {
     return isFar;
   }

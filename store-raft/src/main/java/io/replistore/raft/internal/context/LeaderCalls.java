@@ -5,28 +5,28 @@ import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends a question to another member. Nothing here blocks. */
+/** Sends requests to other members. No method blocks. */
 public interface LeaderCalls {
   /**
    * Sends {@code payload}.
    *
-   * @return the answer. Fails with {@link NotSentException} if the question was certainly not sent,
-   *     with {@link UnreadableAnswerException} if the answer cannot be decoded, and with any other
-   *     exception if it is not known whether the question has arrived
+   * @return the response. Fails with {@link NotSentException} if the request was definitely not
+   *     sent, with {@link UnreadableAnswerException} if the response cannot be decoded, and with
+   *     any other exception if it is unknown whether the request arrived
    */
   CompletableFuture<RpcCodec.Answer> call(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout);
 
   /**
-   * The same, to an instance at {@code address} that may be no member yet. Only questions that this
-   * member asks in its own name are answered by anybody else than {@code target}.
+   * Like {@link #call}, to an instance at {@code address} that may not be a member yet. An instance
+   * other than {@code target} only responds to requests that this member makes on its own behalf.
    */
   default CompletableFuture<RpcCodec.Answer> callAt(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     return call(target, kind, payload, timeout);
   }
 
-  /** The question did not leave this member. */
+  /** The request did not leave this member. */
   final class NotSentException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -35,14 +35,12 @@ public interface LeaderCalls {
     }
   }
 
-  /**
-   * The member has answered, but its answer cannot be decoded. So it is not known what it has done.
-   */
+  /** The member responded, but the response cannot be decoded, so the outcome is unknown. */
   final class UnreadableAnswerException extends Exception {
     private static final long serialVersionUID = 1L;
 
     public UnreadableAnswerException(Throwable cause) {
-      super("the answer cannot be read", cause);
+      super("cannot decode the response", cause);
     }
   }
 }

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to the leader, which may be this member. Attempts are made one after the other, until
- * one is answered or the timeout has passed, also if the leader changes.
+ * One request to the leader, which may be this member. It is retried, also across leader changes,
+ * until it gets a response or times out.
  */
 public abstract class LeaderInquiry<T> implements OpenRequests.Request {
   private final LeaderTracker leadership;
@@ -25,22 +25,22 @@ public abstract class LeaderInquiry<T> implements OpenRequests.Request {
     this.deadlineNanos = deadlineNanos;
   }
 
-  /** Why no attempt may be made any more, or null. */
+  /** Why no further attempt may be made, or null. */
   protected abstract @Nullable StoreException refusal();
 
-  /** Makes an attempt while this member leads. */
+  /** Makes a local attempt while this member is the leader. */
   protected abstract CompletableFuture<T> here(Duration left);
 
-  /** Makes an attempt at another member, which leads. */
+  /** Sends an attempt to a remote leader. */
   protected abstract CompletableFuture<T> ask(MemberId leader, Duration left);
 
-  /** Whether another attempt may help, although a member has answered with {@code failure}. */
+  /** Whether a retry may help although a member responded with {@code failure}. */
   protected abstract boolean isWorthAnotherTry(StoreException failure);
 
   /** An attempt has failed with {@code cause}, and another one follows. */
   protected void onRetry(Throwable cause) {}
 
-  /** What to say if no attempt was answered in time. */
+  /** The exception to report if no attempt got a response in time. */
   protected abstract StoreException unanswered();
 
   /** Makes the first attempt. The future fails with a {@link StoreException}. */
@@ -91,7 +91,7 @@ public abstract class LeaderInquiry<T> implements OpenRequests.Request {
     timing.retries().after(retryDelay, leadership.changeFrom(asked), this::attempt);
   }
 
-  /** Ends it, unless it has ended. */
+  /** Completes the request unless it is already complete. */
   public final void end(@Nullable T result, @Nullable StoreException failure) {
     if (failure == null) {
       future.complete(result);

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderTracker {
   /**
-   * What is known.
+   * The known leadership state.
    *
    * @param leader the leader, or null if none is known
-   * @param term the term in which that is so
-   * @param isLeading whether this member leads and has applied all entries of earlier terms
+   * @param term the term that this refers to
+   * @param isLeading whether this member is the leader and has applied all entries of earlier terms
    */
   public record View(@Nullable MemberId leader, long term, boolean isLeading) {}
 
@@ -31,7 +31,7 @@ public final class LeaderTracker {
   private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();
   private volatile View view = new View(null, 0, false);
 
-  /** What is completed for those who wait for another view, by its number. */
+  /** The futures of callers waiting for a view change, by sequence number. */
   private final Map<Long, CompletableFuture<View>> waiting = new ConcurrentHashMap<>();
 
   private final AtomicLong numbers = new AtomicLong();
@@ -42,17 +42,17 @@ public final class LeaderTracker {
     this.self = self;
   }
 
-  /** Sets what tells why there is no leader, if there is more to say than that. */
+  /** Sets the source of a detailed explanation for a missing leader. */
   public void explainBy(Supplier<Optional<String>> reasonOfAbsence) {
     reason = reasonOfAbsence;
   }
 
-  /** Why there is no leader, if there is more to say than that. */
+  /** Why there is no leader, if a specific reason is known. */
   public Optional<String> reasonOfAbsence() {
     return reason.get();
   }
 
-  /** What callers get who need a leader while there is none. */
+  /** The exception for callers that need a leader while there is none. */
   public NoLeaderException noLeader() {
     return reasonOfAbsence().map(NoLeaderException::new).orElseGet(NoLeaderException::new);
   }
@@ -61,16 +61,16 @@ public final class LeaderTracker {
     return view;
   }
 
-  /** Whether another member is known to lead. */
+  /** Whether another member is the known leader. */
   public boolean isFollowing() {
     MemberId leader = view.leader();
     return leader != null && !leader.equals(self);
   }
 
   /**
-   * Completes with a view that is another than {@code seen}: at once if there is one, otherwise on
-   * the apply thread. Whoever does not wait any longer cancels it, so that nothing is kept in
-   * memory for as long as there is no leader.
+   * Completes with a view that differs from {@code seen}: immediately if there is one, otherwise on
+   * the apply thread. A caller that stops waiting must cancel it, so that futures do not accumulate
+   * while there is no leader.
    */
   public CompletableFuture<View> changeFrom(View seen) {
     CompletableFuture<View> change = new CompletableFuture<>();
@@ -85,7 +85,7 @@ public final class LeaderTracker {
   }
 
   /**
-   * Calls {@code listener} on the apply thread with every change. It must be quick.
+   * Calls {@code listener} on the apply thread with every change. It must be fast.
    *
    * @return removes the listener
    */
@@ -94,12 +94,12 @@ public final class LeaderTracker {
     return () -> listeners.remove(listener);
   }
 
-  /** This member leads in {@code term}, and has applied its first entry. */
+  /** This member is the leader in {@code term} and has applied its first entry. */
   public void lead(long term) {
     set(new View(self, term, true));
   }
 
-  /** This member no longer leads. */
+  /** This member is no longer the leader. */
   public void stopLeading() {
     set(new View(null, view.term(), false));
   }

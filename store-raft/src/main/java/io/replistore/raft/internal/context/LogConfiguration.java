@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * no matter which of the two configurations is used to count.
  */
 public interface LogConfiguration {
-  /** The present configuration; empty if this member does not lead. */
+  /** The current configuration; empty if this member is not the leader. */
   Optional<Content> content();
 
   /** Lets a member receive the log. */
@@ -31,16 +31,16 @@ public interface LogConfiguration {
   /**
    * The configuration.
    *
-   * @param voters those that vote
-   * @param learners those that only receive
+   * @param voters the members that vote
+   * @param learners the members that only receive the log
    */
   record Content(Set<Incarnation> voters, Set<Incarnation> learners) {
-    /** What {@code id} votes as, if it does. */
+    /** The incarnation of {@code id} that is a voter, if any. */
     public Optional<Incarnation> voter(MemberId id) {
       return find(voters, id);
     }
 
-    /** What {@code id} learns as, if it does. */
+    /** The incarnation of {@code id} that is a learner, if any. */
     public Optional<Incarnation> learner(MemberId id) {
       return find(learners, id);
     }
@@ -54,11 +54,11 @@ public interface LogConfiguration {
   enum Result {
     /** The change is committed. */
     DONE,
-    /** Another change is under way; try again later. */
+    /** Another change is in progress; retry later. */
     BUSY,
     /** The member does not have enough of the log, or cannot be reached. */
     NOT_CAUGHT_UP,
-    /** This member does not lead any more; the change may be committed or not. */
+    /** This member is no longer the leader; the change may or may not be committed. */
     LOST
   }
 }

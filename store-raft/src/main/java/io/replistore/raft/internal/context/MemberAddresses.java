@@ -15,12 +15,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the members may be reached. Any of them can come back at another address, or all at once,
- * when there is no leader that could write it down. So an address is only a hint, of which there
- * may be several, and a member is there if it answers with its name.
+ * Tracks where members can be reached. Any member can restart at a new address, even all at once,
+ * when there is no leader to record it. So an address is only a hint, a member may have several,
+ * and an address is confirmed when the member responds there with its name.
  */
 public final class MemberAddresses {
-  /** No name server knows such a host; see RFC 2606. */
+  /** A host name that never resolves; see RFC 2606. */
   private static final String NOWHERE = ".invalid.:1";
 
   private final Function<MemberId, String> table;
@@ -29,9 +29,9 @@ public final class MemberAddresses {
   private volatile List<String> discovered = List.of();
 
   /**
-   * An address, and what the table said when it was learned; empty if there was no table yet. Once
-   * the table says something else, the address is no news any more: the application may have said
-   * where the member is going to be. It still is one if the table has only given up the old one.
+   * An address, and the table's address when it was learned; empty if there was no table yet. Once
+   * the table changes, the hint is stale, because the application may have set the member's future
+   * address. It stays valid if the table has merely dropped the old address.
    */
   private record Hint(String address, String table) {
     boolean isNews(String tableNow) {
@@ -44,11 +44,11 @@ public final class MemberAddresses {
   }
 
   /**
-   * What was learned of a member since this one was opened.
+   * What was learned about a member since this member was opened.
    *
-   * @param told where it is said to be
-   * @param reached where it was reached last
-   * @param missed how often it was not reached since
+   * @param told its reported address
+   * @param reached the address where it was last reached
+   * @param missed the number of failed attempts since
    */
   private record Whereabouts(@Nullable Hint told, @Nullable Hint reached, int missed) {
     static final Whereabouts UNKNOWN = new Whereabouts(null, null, 0);
@@ -60,11 +60,11 @@ public final class MemberAddresses {
   }
 
   /**
-   * Makes it.
+   * Starts without hints.
    *
    * @param table the address of a member in the replicated table; empty if it is not there
    * @param written the addresses of a member in that table and in the configuration, the best one
-   *     first; empty if it is no member
+   *     first; empty if it is not a member
    */
   MemberAddresses(
       Function<MemberId, String> table, Function<MemberId, Optional<List<String>>> written) {
@@ -73,19 +73,19 @@ public final class MemberAddresses {
   }
 
   /**
-   * What the table has for a member whose address belongs to another one now, until it is found
-   * again: no two members may have the same.
+   * The placeholder address for a member whose address now belongs to another member, until it is
+   * found again. No two members may have the same address.
    */
   public static String nowhere(MemberId id) {
     return id + NOWHERE;
   }
 
-  /** Whether nobody can be at {@code address}, so that it need not be tried. */
+  /** Whether {@code address} is a placeholder, which need not be tried. */
   static boolean isNowhere(String address) {
     return address.endsWith(NOWHERE);
   }
 
-  /** Where to look for a member next; empty if it is no member, or nothing is known of it. */
+  /** The next address to try for a member; empty if it is not a member or has no known address. */
   public Optional<String> next(MemberId id) {
     Optional<List<String>> addresses = written.apply(id);
     if (addresses.isEmpty()) {
@@ -110,7 +110,7 @@ public final class MemberAddresses {
     return known.getOrDefault(id, Whereabouts.UNKNOWN);
   }
 
-  /** A member is said to be at {@code address} now, which may be wrong. */
+  /** Records an unconfirmed report that a member is now at {@code address}. */
   public void onTold(MemberId id, String address) {
     known.compute(
         id,
@@ -122,27 +122,27 @@ public final class MemberAddresses {
         });
   }
 
-  /** There may be members at {@code addresses}, nobody knows which ones. */
+  /** Records discovered {@code addresses}, which may belong to any member. */
   public void onDiscovered(List<String> addresses) {
     discovered = List.copyOf(addresses);
   }
 
-  /** Where there may be members, nobody knows which ones. */
+  /** The discovered addresses, which may belong to any member. */
   public List<String> discovered() {
     return discovered;
   }
 
-  /** A member has answered at {@code address}. */
+  /** Records that a member responded at {@code address}. */
   public void onReached(MemberId id, String address) {
     known.put(id, new Whereabouts(null, new Hint(address, table.apply(id)), 0));
   }
 
-  /** Where a member was reached last, if it was. */
+  /** The address where a member was last reached, if any. */
   Optional<String> reached(MemberId id) {
     return Optional.ofNullable(about(id).reached).map(Hint::address);
   }
 
-  /** A member was not at the address that was tried last. */
+  /** Records that a member was not at the address that was tried last. */
   public void onMissed(MemberId id) {
     known.compute(
         id,
@@ -153,8 +153,8 @@ public final class MemberAddresses {
   }
 
   /**
-   * Those of {@code members} that answer at another address than the table says, and those that are
-   * silent, and not there any more because one of the others is.
+   * The {@code members} that respond at a different address than in the table, and the unreachable
+   * ones whose address another member has taken.
    */
   public SortedMap<MemberId, String> moved(Collection<MemberId> members) {
     SortedMap<MemberId, String> moved =
@@ -168,7 +168,7 @@ public final class MemberAddresses {
     return moved;
   }
 
-  /** Those of {@code members} that may be at another address than the table says. */
+  /** The {@code members} that may be at a different address than in the table. */
   public SortedMap<MemberId, String> rumours(Collection<MemberId> members) {
     return news(members, about -> about.told != null ? about.told : about.reached);
   }

@@ -4,13 +4,13 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
 
 /**
- * What all parts of a member work with.
+ * The dependencies that all components of a member share.
  *
- * @param config its options
- * @param members who belongs to the cluster
- * @param leadership who leads
- * @param timing the clock, and what depends on it
- * @param calls asks other members
+ * @param config the member's configuration
+ * @param members the cluster's members
+ * @param leadership the current leader
+ * @param timing the clock and its helpers
+ * @param calls sends requests to other members
  */
 public record MemberContext(
     RaftStoreConfig config,

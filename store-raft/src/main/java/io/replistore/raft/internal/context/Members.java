@@ -31,7 +31,7 @@ public final class Members {
   private volatile boolean isRemoved;
   private volatile boolean joins;
 
-  /** The number of this member's incarnation; 0 until it knows how it begins. */
+  /** This member's incarnation number; 0 until the bootstrap decision is made. */
   private volatile int incarnation;
 
   private volatile MemberBook book = new MemberBook(MemberTable.EMPTY);
@@ -55,7 +55,7 @@ public final class Members {
     return new MemberEntry(id, address, true);
   }
 
-  /** The founding members of {@code cluster}, including this one, with addresses as host:port. */
+  /** The initial members of {@code cluster}, including this one, with addresses as host:port. */
   public Members(String cluster, MemberId self, Map<MemberId, String> addresses) {
     this(
         cluster,
@@ -75,7 +75,7 @@ public final class Members {
     return new Members(cluster, self, selfAddress, contacts, true);
   }
 
-  /** Those that {@code config} names. */
+  /** The members listed in {@code config}. */
   public static Members of(RaftStoreConfig config) {
     return config.peers().isEmpty()
         ? joining(config.clusterName(), config.self(), config.selfAddress(), config.contacts())
@@ -89,20 +89,23 @@ public final class Members {
   }
 
   /**
-   * Sets what this member is, before its Raft node starts. One that is not the first incarnation
-   * joins a cluster, whatever its configuration says.
+   * Sets this member's incarnation before its Raft node starts. Any incarnation but the first joins
+   * an existing cluster, regardless of its configuration.
    */
   public void begin(int own) {
     incarnation = own;
     joins |= own != Incarnation.FIRST;
   }
 
-  /** There is a cluster, so this member founds none, whatever its configuration says. */
+  /**
+   * A cluster exists, so this member joins instead of bootstrapping, regardless of its
+   * configuration.
+   */
   public void join() {
     joins = true;
   }
 
-  /** What this member is, or what the table has for another one. */
+  /** This member's own incarnation, or another member's according to the table. */
   public Incarnation incarnation(MemberId id) {
     if (id.equals(self)) {
       return new Incarnation(self, incarnation);
@@ -110,15 +113,15 @@ public final class Members {
     return table().get(id).map(MemberEntry::present).orElse(Incarnation.first(id));
   }
 
-  /** Calls {@code listener} with every change, on any thread. It must be quick. */
+  /** Calls {@code listener} with every change, on any thread. It must be fast. */
   public Runnable addListener(Runnable listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
   }
 
   /**
-   * Another member has said that this one was removed. The own copy of the table may never be
-   * updated with that.
+   * Called when another member reports that this one was removed. The local copy of the table may
+   * never receive that update.
    */
   public void onRemoved() {
     isRemoved = true;
@@ -170,8 +173,8 @@ public final class Members {
   }
 
   /**
-   * What the cluster has this member for; empty if it was not added, or not taken back yet: the
-   * table may still have what it was before it lost its data.
+   * This member's entry in the table; empty if it was not added or not readmitted yet, since the
+   * table may still hold the incarnation that lost its data.
    */
   public Optional<MemberEntry> present() {
     return current()
@@ -189,12 +192,12 @@ public final class Members {
     return !isRemoved && isAdded();
   }
 
-  /** The names of those that do not vote, in order. */
+  /** The names of the learners, in order. */
   public List<MemberId> learners() {
     return current().members().stream().filter(m -> !m.voter()).map(MemberEntry::id).toList();
   }
 
-  /** The names of those that vote, in order. */
+  /** The names of the voters, in order. */
   public List<MemberId> voters() {
     return current().members().stream().filter(MemberEntry::voter).map(MemberEntry::id).toList();
   }
@@ -212,19 +215,19 @@ public final class Members {
   }
 
   /**
-   * Whether {@code id} may belong to the cluster. One that joins knows only some of the others, and
-   * perhaps not the leader, until it has the table.
+   * Whether {@code id} may belong to the cluster. Until it has the table, a joining member knows
+   * only some of the others, and perhaps not the leader.
    */
   public boolean mayContain(MemberId id) {
     return contains(id) || (joins && table().isEmpty());
   }
 
-  /** Where the others look for this member, if that is not the address in its configuration. */
+  /** This member's address in the table, if it differs from the configured one. */
   public Optional<String> otherAddress() {
     return table().get(self).map(MemberEntry::address).filter(known -> !known.equals(selfAddress));
   }
 
-  /** Where this member is to be reached, as it is configured. */
+  /** This member's configured address. */
   public String selfAddress() {
     return selfAddress;
   }
@@ -264,7 +267,7 @@ public final class Members {
   }
 
   /**
-   * The founding members of the cluster; empty if this member joins an existing one. The address of
+   * The initial members of the cluster; empty if this member joins an existing one. The address of
    * a member is empty if it was not found yet.
    */
   public List<MemberEntry> founders() {

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.context;
 
-/** This member does not lead, and what it was asked for has certainly not been done. */
+/** This member is not the leader, and the request was definitely not executed. */
 public final class NotLeaderSignal extends Exception {
   private static final long serialVersionUID = 1L;
 

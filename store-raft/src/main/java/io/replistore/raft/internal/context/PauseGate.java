@@ -39,19 +39,18 @@ public final class PauseGate {
     }
   }
 
-  /** Whether it is shut. */
   public boolean isShut() {
     return shut != null;
   }
 
-  /** Shuts it, unless it has ended. */
+  /** Shuts the gate, unless it has ended. */
   public synchronized void shut() {
     if (shut == null && !ended) {
       shut = new CountDownLatch(1);
     }
   }
 
-  /** Opens it, so that waiting threads continue. */
+  /** Opens the gate, so that waiting threads continue. */
   public synchronized void open() {
     CountDownLatch latch = shut;
     shut = null;

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** Access to the Raft node of this member for proposals and reads. No call blocks. */
 public interface RaftPort {
   /**
-   * Hands an entry to the log, if this member leads in {@code term}. {@code listener} is told
-   * exactly once what has become of it, on any thread.
+   * Proposes an entry if this member is the leader in {@code term}. {@code listener} is notified of
+   * the outcome exactly once, on any thread.
    *
-   * @param entry one command, or several as {@code CommandCodec#join} puts them together
+   * @param entry one command, or several combined by {@code CommandCodec#join}
    */
   void propose(byte[] entry, long term, EntryListener listener);
 
@@ -24,20 +24,21 @@ public interface RaftPort {
   void readIndex(ReadListener listener);
 
   /**
-   * Has a quorum confirm that this member leads in {@code term}. Unlike {@link #readIndex}, this
-   * does not wait for anything to be applied, however much is committed. Calls {@code listener}
+   * Confirms with a quorum that this member is the leader in {@code term}. Unlike {@link
+   * #readIndex}, this does not wait for committed entries to be applied. Calls {@code listener}
    * exactly once, on any thread except the apply thread.
    */
   void confirmLeader(long term, ReadListener listener);
 
   /**
-   * Tells {@code others} what is committed, if this member leads.
+   * Sends the commit index to {@code others} if this member is the leader.
    *
-   * @return those who do not hear of all, because they have not acknowledged the newest entries yet
+   * @return the members that do not learn the full commit index, because they have not acknowledged
+   *     the newest entries yet
    */
   List<MemberId> announceCommit(List<MemberId> others);
 
-  /** Whether the node leads, as far as it knows, and is not handing over. */
+  /** Whether the node considers itself the leader and is not transferring leadership. */
   boolean isLeading();
 
   /** The newest entry that the node knows to be committed. */
@@ -46,10 +47,10 @@ public interface RaftPort {
   /** The newest entry whose effects can be read at this member. */
   long appliedIndex();
 
-  /** How many entries were handed to the log by now. */
+  /** The number of entries proposed so far. */
   long proposedCount();
 
-  /** Is told what has become of an entry. */
+  /** Notified of an entry's outcome. */
   interface EntryListener {
     /**
      * This member has applied the entry.
@@ -59,10 +60,10 @@ public interface RaftPort {
     void onApplied(List<Outcome> outcomes);
 
     /**
-     * The same on the apply thread, if it is less work than to wake another one. Must neither block
-     * nor throw.
+     * Like {@link #onApplied}, but on the apply thread, if that is cheaper than waking another
+     * thread. Must neither block nor throw.
      *
-     * @return false if nothing was done, so that {@link #onApplied} has to follow
+     * @return false if nothing was done, so that {@link #onApplied} must follow
      */
     default boolean onAppliedAtOnce(List<Outcome> outcomes) {
       return false;
@@ -71,7 +72,7 @@ public interface RaftPort {
     /**
      * The entry is certainly not in the log.
      *
-     * @param failure the failure to report; null if the proposal should be repeated, because the
+     * @param failure the failure to report; null if the proposal should be retried, because the
      *     leader is changing
      */
     void onNotProposed(@Nullable StoreException failure);
@@ -80,7 +81,7 @@ public interface RaftPort {
     void onUnknown(String reason);
   }
 
-  /** Is told the result of a ReadIndex round. */
+  /** Notified of the result of a ReadIndex round. */
   @FunctionalInterface
   interface ReadListener {
     /** Whether the round succeeded; if not, another one may. */

@@ -7,18 +7,18 @@ public interface ReplicationControl {
   /** The newest entry that is committed, and on the disk of this member with all before it. */
   long durableIndex();
 
-  /** The last entry of the log of this member, if {@code id} has not acknowledged it; else 0. */
+  /** The last index of this member's log if {@code id} has not acknowledged it; otherwise 0. */
   long lastMissingAt(MemberId id);
 
   /** Whether the member is receiving a snapshot, during which it gets no entries. */
   boolean isSendingSnapshot(MemberId id);
 
   /**
-   * Restarts the replication to a member; false if this member does not lead, or is held up by its
-   * disk while it reads what to send.
+   * Restarts replication to a member; false if this member is not the leader, or is blocked reading
+   * entries to send from its disk.
    */
   boolean restart(MemberId id);
 
-  /** Begins to hand leadership over to another voter; returns whether it has begun. */
+  /** Starts a leadership transfer to another voter; returns whether it started. */
   boolean handOver();
 }

@@ -13,7 +13,7 @@ public final class Retries {
   private static final Duration SHORTEST = Duration.ofMillis(5);
   private static final Duration LONGEST = Duration.ofMillis(160);
 
-  /** How long something is kept in memory that nobody waits for any more. */
+  /** The maximum time that an abandoned request stays in memory. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   private final Ticker ticker;
@@ -31,9 +31,9 @@ public final class Retries {
   }
 
   /**
-   * Begins {@code task}, and hands what comes of it to {@code end}: also if it throws instead of
-   * returning a future, as when there is no memory for a moment. Whoever makes one attempt at a
-   * time would otherwise take that one for unfinished, and never make another.
+   * Starts {@code task} and passes its outcome to {@code end}, even if it throws instead of
+   * returning a future, for example when briefly out of memory. A caller that makes one attempt at
+   * a time would otherwise wait for this one forever.
    */
   public static <T> void begin(
       Supplier<CompletableFuture<T>> task, BiConsumer<? super T, ? super Throwable> end) {
@@ -44,19 +44,19 @@ public final class Retries {
     }
   }
 
-  /** The executor, for tasks that must be done elsewhere if it refuses them. */
+  /** The executor, for tasks that must run elsewhere if it rejects them. */
   public Executor executor() {
     return executor;
   }
 
-  /** Runs {@code task} on the executor as soon as there is a thread; never, if it has ended. */
+  /** Runs {@code task} on the executor as soon as a thread is available; never after shutdown. */
   public void soon(Runnable task) {
     Tasks.executeOrRetry(executor, ticker, task, () -> {});
   }
 
   /**
-   * Runs {@code task} when {@code event} is complete, or after a while: it then has to look whether
-   * somebody still waits for it, and to call this again.
+   * Runs {@code task} when {@code event} completes, or after a while. The task must then check
+   * whether the request is still wanted, and call this again.
    */
   public void when(CompletableFuture<?> event, Runnable task) {
     after(LOOK, event, task);

@@ -5,18 +5,15 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * The clock of a member, and what depends on it.
+ * A member's clock and the helpers that depend on it.
  *
  * @param ticker the clock
  * @param deadlines turns timeouts into deadlines
- * @param retries runs tasks again later
- * @param distance how long small messages take at least
+ * @param retries schedules retries
+ * @param distance the minimum round-trip time of small messages
  */
 public record Timing(Ticker ticker, Deadlines deadlines, Retries retries, Distance distance) {
-  /**
-   * If a small message takes longer there and back, there is more to gain by sending in the
-   * meantime than by sending less.
-   */
+  /** Above this round-trip time for a small message, pipelining gains more than batching. */
   static final Duration FAR = Duration.ofNanos(500_000);
 
   /** Creates all from {@code ticker}; retries run on {@code executor}. */

@@ -1,6 +1,6 @@
 /**
- * What all parts of a member share: who the members are, who leads, the time, and how to reach the
- * Raft node and other members. It knows none of these parts.
+ * State that all components of a member share: membership, leadership, time, and access to the Raft
+ * node and to peers. This package depends on none of those components.
  */
 @NullMarked
 package io.replistore.raft.internal.context;

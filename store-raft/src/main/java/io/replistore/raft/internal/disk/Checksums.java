@@ -29,14 +29,14 @@ public final class Checksums {
     return text(crc, length);
   }
 
-  /** Says what is in {@code content}. */
+  /** The checksum of {@code content}. */
   public static String of(byte[] content) {
     CRC32C crc = new CRC32C();
     crc.update(content);
     return text(crc, content.length);
   }
 
-  /** The lines of {@code text}, and behind them one with their checksum. */
+  /** {@code text} followed by a line with its checksum. */
   static String seal(String text) {
     return text + "checksum=" + of(text.getBytes(UTF_8)) + "\n";
   }

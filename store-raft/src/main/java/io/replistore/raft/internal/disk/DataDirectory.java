@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * LOCK       held while open, as is LOCK.jvm
- * FILLING    there until a backup is restored, or the data of a lost cluster
+ * FILLING    present while a restore or recovery is incomplete
  * IDENTITY   the cluster and the member, and what the directory must contain; see Identity
  * log        Raft's log
  * meta       Raft's term and vote
@@ -41,15 +41,15 @@ import java.util.stream.Stream;
 final class DataDirectory implements AutoCloseable {
   private static final long IDENTITY_BYTES_MAX = 4_096;
 
-  /** Is there as long as the content is not complete. */
+  /** A marker file that exists while the content is incomplete. */
   private static final String FILLING = "FILLING";
 
-  /** What the Raft implementation names a complete snapshot. */
+  /** jraft's directory name for a complete snapshot. */
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot_([0-9]{1,19})");
 
   /**
-   * What it names one that is being written or received. It removes what is left of that, but only
-   * after the data was opened, which may need the room.
+   * jraft's directory name for a snapshot that is being written or received. jraft removes
+   * leftovers, but only after the state is opened, which may need the space.
    */
   private static final String UNFINISHED = "temp";
 
@@ -57,8 +57,8 @@ final class DataDirectory implements AutoCloseable {
   private final DirectoryLock lock;
 
   /**
-   * What the directory has come to, of which IDENTITY may not know all yet. Only changed while this
-   * is locked, which takes as long as the disk; each message to another member needs it.
+   * The current identity, which may be ahead of the IDENTITY file. Updated only under this object's
+   * lock, which is held during disk I/O; volatile because every outgoing message reads it.
    */
   private volatile Identity identity = new Identity("", "", 0, 0);
 
@@ -71,11 +71,11 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes the directory, and creates it at the first start.
+   * Locks the directory, creating it on first start.
    *
    * @throws InvalidConfigException if it cannot be created or written
-   * @throws DataDirectoryInUseException if another store has it
-   * @throws DataDirectoryMismatchException if it is another member's, or another cluster's
+   * @throws DataDirectoryInUseException if another store has it open
+   * @throws DataDirectoryMismatchException if it belongs to another member or cluster
    * @throws UnsupportedFormatException if a newer release wrote it
    * @throws CorruptionException if its identity cannot be read
    */
@@ -89,10 +89,10 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes an empty directory, or one that was being filled when the process ended, to fill it.
-   * Until {@link #finishFilling}, nobody can open it.
+   * Locks an empty directory, or one left by an interrupted restore, in order to fill it. It cannot
+   * be opened until {@link #finishFilling}.
    *
-   * @throws InvalidConfigException if there is data in it, or if it cannot be written
+   * @throws InvalidConfigException if it contains data or cannot be written
    */
   static DataDirectory fill(Path root, String cluster, MemberId member) {
     return take(
@@ -103,7 +103,7 @@ final class DataDirectory implements AutoCloseable {
         });
   }
 
-  /** Says whose directory it is. */
+  /** Establishes the directory's owner. */
   @FunctionalInterface
   private interface Identification {
     void accept(DataDirectory directory) throws IOException;
@@ -128,12 +128,12 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Copies a directory that nobody has open; files that never change are shared. It may be a link,
-   * or have some: people move the log to a disk of its own.
+   * Copies a directory that is not open, hard-linking immutable files. Follows symbolic links,
+   * because operators may move the log to a dedicated disk.
    */
   static Identity copy(Path from, Path copy) throws IOException {
     if (!Files.exists(from.resolve("IDENTITY"))) {
-      throw new InvalidConfigException("directory", from.toString(), "has no data of a member");
+      throw new InvalidConfigException("directory", from.toString(), "contains no member data");
     }
     Set<Path> locked = DirectoryLock.files(from);
     try (DirectoryLock held = DirectoryLock.take(from);
@@ -156,7 +156,7 @@ final class DataDirectory implements AutoCloseable {
         Files.createLink(to, file);
         return;
       } catch (IOException | UnsupportedOperationException e) {
-        // On another file system it has to be copied like the rest.
+        // Hard links do not work across file systems; fall back to copying.
       }
     }
     Files.copy(file, to);
@@ -169,7 +169,7 @@ final class DataDirectory implements AutoCloseable {
     if (!Files.exists(mark)) {
       if (all.stream().anyMatch(Files::exists)) {
         throw new InvalidConfigException(
-            "dataDirectory", root.toString(), "has data already, and must be empty");
+            "dataDirectory", root.toString(), "must be empty, but already contains data");
       }
       DurableFiles.replace(mark, new byte[0]);
     }
@@ -178,7 +178,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** All that belongs into the directory is there, and durable. */
+  /** Marks the directory as complete. Its content must already be durable. */
   void finishFilling() throws IOException {
     Files.delete(root.resolve(FILLING));
     DurableFiles.syncDirectory(root);
@@ -187,7 +187,7 @@ final class DataDirectory implements AutoCloseable {
   private synchronized void identify(String cluster, MemberId member) throws IOException {
     if (Files.exists(root.resolve(FILLING))) {
       throw new CorruptionException(
-          "the data directory was not filled completely; do that once more, or empty it: " + root);
+          "a restore or recovery into the data directory did not complete; repeat it, or empty the directory: " + root);
     }
     Optional<Identity> found = read(root);
     if (found.isEmpty()) {
@@ -198,13 +198,13 @@ final class DataDirectory implements AutoCloseable {
     identity = found.get();
     written = identity;
     if (identity.isBlank() && identity.member().equals(member.name())) {
-      // The name of the cluster may have been wrong, and the others have refused this member.
+      // The cluster name may have been wrong, so that the peers rejected this member.
       record(new Identity(cluster, member.name(), 0, 0));
     }
     check(identity, cluster, member);
   }
 
-  /** Whose directory it is; empty if nobody has used it yet. */
+  /** The directory's identity; empty if it has never been used. */
   static Optional<Identity> read(Path root) throws IOException {
     Path file = root.resolve("IDENTITY");
     try {
@@ -218,15 +218,18 @@ final class DataDirectory implements AutoCloseable {
   /** Throws if there is data without an IDENTITY, because it may belong to another member. */
   private void requireEmpty() {
     if (parts().stream().anyMatch(Files::exists)) {
-      throw new CorruptionException("the data directory holds data, but no IDENTITY: " + root);
+      throw new CorruptionException("the data directory contains data but no IDENTITY file: " + root);
     }
   }
 
-  /** Those who write into the parts sync what is in them, but not their names. */
+  /**
+   * Creates the subdirectories durably. Their users sync the content, but not the directory
+   * entries.
+   */
   private void createParts() throws IOException {
     for (Path part : parts()) {
       if (Files.exists(part) && !Files.isDirectory(part)) {
-        throw new CorruptionException("a part of the data is not a directory: " + part);
+        throw new CorruptionException("expected a directory, but found a file: " + part);
       }
       DurableFiles.createDirectories(part);
     }
@@ -269,15 +272,15 @@ final class DataDirectory implements AutoCloseable {
     return root.resolve("state");
   }
 
-  /** What the directory has come to. */
+  /** The current identity, which may be ahead of the IDENTITY file. */
   Identity identity() {
     return identity;
   }
 
   /**
    * Records that the log in this directory has reached {@code term} and {@code index}, which must
-   * already be durable. A later start that does not find them is refused. Does nothing if this was
-   * already recorded. Any thread; blocks for the disk.
+   * already be durable. A later start fails if they are missing. Does nothing if this was already
+   * recorded. Any thread; blocks on disk I/O.
    *
    * @throws StorageException if it cannot be written
    */
@@ -286,9 +289,9 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Notes that the member is in {@code term}, which must already be durable. IDENTITY gets it with
-   * the next change or at the next start, which spares each vote a write. The first term is
-   * recorded at once: from then on a missing vote is noticed.
+   * Notes that the member is in {@code term}, which must already be durable. It is written to
+   * IDENTITY with the next change or at the next start, which saves one write per vote. The first
+   * term is written immediately, so that a missing vote file is detected from then on.
    *
    * @throws StorageException if it cannot be written
    */
@@ -301,7 +304,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Records to which founding the log in this directory belongs. Any thread; blocks for the disk.
+   * Records the log's cluster ID. Any thread; blocks on disk I/O.
    *
    * @throws StorageException if it cannot be written
    */
@@ -310,7 +313,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Records which backup the data in this directory comes from. Blocks for the disk.
+   * Records which backup the data in this directory comes from. Blocks on disk I/O.
    *
    * @throws StorageException if it cannot be written
    */
@@ -319,7 +322,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Records which incarnation of the member has this directory. Any thread; blocks for the disk.
+   * Records which incarnation of the member owns this directory. Any thread; blocks on disk I/O.
    *
    * @throws StorageException if it cannot be written
    */
@@ -334,16 +337,16 @@ final class DataDirectory implements AutoCloseable {
     try {
       write(next);
     } catch (IOException e) {
-      throw new StorageException("IDENTITY cannot be written", e);
+      throw new StorageException("cannot write the IDENTITY file", e);
     }
   }
 
-  /** Whether there is a log, however empty. */
+  /** Whether a log exists, even an empty one. */
   boolean hasLog() {
     return Files.exists(logDirectory().resolve("CURRENT"));
   }
 
-  /** Whether there is a term and a vote. */
+  /** Whether the vote file exists. */
   boolean hasMeta() {
     return Files.exists(metaDirectory().resolve(VoteFile.NAME));
   }
@@ -370,11 +373,11 @@ final class DataDirectory implements AutoCloseable {
           .max()
           .orElse(0);
     } catch (IOException e) {
-      throw new StorageException("the snapshots cannot be listed", e);
+      throw new StorageException("cannot list snapshots", e);
     }
   }
 
-  /** Gives the directory back. Closing twice does nothing. */
+  /** Releases the directory. Idempotent. */
   @Override
   public void close() {
     lock.close();

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A directory of the file system: data and log in RocksDB, each in a database of its own. */
+/** A file system directory with two RocksDB databases, one for the state and one for the log. */
 public final class DirectoryDisk implements MemberDisk {
   private static final int WRITE_BUFFERS = 3;
   private static final long WRITE_BUFFER_BYTES_MIN = 4L << 20;
@@ -28,7 +28,7 @@ public final class DirectoryDisk implements MemberDisk {
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
 
-  /** Takes the directory; see {@link DataDirectory#open} for what it throws. */
+  /** Locks the directory; see {@link DataDirectory#open} for the exceptions. */
   public static DirectoryDisk open(RaftStoreConfig config) {
     return new DirectoryDisk(
         DataDirectory.open(config.dataDirectory(), config.clusterName(), config.self()),
@@ -36,16 +36,16 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   /**
-   * Whose data a directory holds.
+   * The owner of a data directory.
    *
-   * @param cluster the name of the cluster
+   * @param cluster the cluster name
    * @param member the member
    */
   public record Owner(String cluster, MemberId member) {}
 
   /**
-   * What the cluster is called to which the member in {@code directory} has come; empty if it has
-   * not come to one yet.
+   * The name of the cluster that the member in {@code directory} has joined; empty if it has not
+   * joined one yet.
    *
    * @throws InvalidConfigException if the directory cannot be read
    */
@@ -61,8 +61,8 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   /**
-   * Copies the directory of a member that is not open to {@code copy}, which does not exist. Files
-   * that never change are shared.
+   * Copies the directory of a member that is not open to {@code copy}, which does not exist.
+   * Immutable files are hard-linked.
    *
    * @throws InvalidConfigException if there is no data in {@code from}
    * @throws io.replistore.api.error.DataDirectoryInUseException if the member is open
@@ -72,19 +72,19 @@ public final class DirectoryDisk implements MemberDisk {
     return new Owner(identity.cluster(), MemberId.of(identity.member()));
   }
 
-  /** Takes an empty directory to fill it; see {@link DataDirectory#fill}. */
+  /** Locks an empty directory in order to fill it; see {@link DataDirectory#fill}. */
   public static DirectoryDisk fill(RaftStoreConfig config) {
     return new DirectoryDisk(
         DataDirectory.fill(config.dataDirectory(), config.clusterName(), config.self()),
         config.rocksDbMemoryBytes());
   }
 
-  /** Records which backup the cluster begins with. */
+  /** Records which backup the cluster is restored from. */
   public void recordBase(long base) {
     directory.recordBase(base);
   }
 
-  /** All that belongs into a directory that was empty is there, and durable. */
+  /** Marks the directory as complete. Its content must already be durable. */
   public void finishFilling() throws IOException {
     directory.finishFilling();
   }

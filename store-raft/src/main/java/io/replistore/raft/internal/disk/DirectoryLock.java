@@ -11,12 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps others away from a data directory, in this process and in others.
+ * An exclusive lock on a data directory, both within this JVM and across processes.
  *
- * <p>A process loses its lock on a file as soon as it closes that file anywhere. So whoever is
- * refused must not have opened the file whose lock keeps other processes away. A second file tells
- * before that: the JVM itself remembers which locks it has, for the applications of all class
- * loaders.
+ * <p>A process loses its lock on a file as soon as it closes any descriptor for that file. A
+ * rejected caller must therefore never open the file that excludes other processes. A second file
+ * is checked first: the JVM tracks its own file locks across all class loaders.
  */
 final class DirectoryLock implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DirectoryLock.class);
@@ -40,10 +39,10 @@ final class DirectoryLock implements AutoCloseable {
   /**
    * Locks {@code root}.
    *
-   * @throws DataDirectoryInUseException if somebody has it
+   * @throws DataDirectoryInUseException if it is already locked
    */
   static DirectoryLock take(Path root) throws IOException {
-    // Shared, so that other processes do not matter. In a JVM such locks exclude each other, too.
+    // Shared, so other processes do not conflict. Within a JVM, even shared locks are exclusive.
     FileChannel jvm = lock(root, JVM, true);
     try {
       return new DirectoryLock(root, lock(root, PROCESSES, false), jvm);
@@ -64,7 +63,7 @@ final class DirectoryLock implements AutoCloseable {
     try {
       isLocked = channel.tryLock(0, Long.MAX_VALUE, shared) != null;
     } catch (OverlappingFileLockException e) {
-      // This JVM has it.
+      // This JVM already holds the lock.
     } finally {
       if (!isLocked) {
         channel.close();
@@ -81,7 +80,7 @@ final class DirectoryLock implements AutoCloseable {
     return Set.of(root.resolve(PROCESSES), root.resolve(JVM));
   }
 
-  /** Gives the directory back. Closing twice does nothing. */
+  /** Releases the lock. Idempotent. */
   @Override
   public void close() {
     try (jvm) {

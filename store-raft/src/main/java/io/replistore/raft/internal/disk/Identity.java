@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Says to which member a data directory belongs, and which term and log entry it must have reached,
- * so that a missing part of it is detected. It is stored as lines of UTF-8 text in a file that is
- * replaced as a whole:
+ * Records which member owns a data directory, and which term and log index it must have reached, so
+ * that missing parts are detected. Stored as lines of UTF-8 text in a file that is replaced
+ * atomically:
  *
  * <pre>
  * format=1
@@ -28,26 +28,25 @@ import java.util.regex.Pattern;
  * checksum=crc32c:5a1c90de:58
  * </pre>
  *
- * <p>As soon as the member belongs to a founding that has an id, another line tells that id: {@code
- * founding=7c0e51d29a4b8f63}, or {@code offered=...} while it is not certain. A directory that has
- * taken the place of a lost one, or belongs to a member that was added, has a line {@code
- * incarnation=719264213}. One that a backup was restored into has {@code base=} with the beginning
- * of the digest of that backup. With any of these the format is 2. Releases that do not know of
- * them then refuse the directory, because they would not keep two foundings apart.
+ * <p>Once the member has a cluster ID, another line holds it: {@code founding=7c0e51d29a4b8f63}, or
+ * {@code offered=...} while it is not certain. A directory that replaces a lost one, or belongs to
+ * an added member, has a line such as {@code incarnation=719264213}. A restored directory has
+ * {@code base=} with a prefix of the backup's digest. With any of these lines the format is 2.
+ * Older releases then reject the directory, because they would not check cluster IDs.
  *
- * <p>The first term is written before this member votes in it, later ones with the next change or
- * at the next start. The index belongs to an entry that is committed and durable on this disk. It
- * is written after each snapshot, and when the member is closed. Both are 0 until the member first
- * takes part in an election or hears of a leader.
+ * <p>The first term is written before this member votes in it, later terms with the next change or
+ * at the next start. The index is that of an entry that is committed and durable on this disk. It
+ * is written after each snapshot and on close. Both are 0 until the member first takes part in an
+ * election or is contacted by a leader.
  *
- * @param cluster the name of the cluster
- * @param member the name of the member
- * @param term a term that the member has been in
- * @param index an entry that it has confirmed to have
- * @param founding the founding that its log comes from
- * @param incarnation which one of the member has this directory; {@link Incarnation#FIRST} also
- *     while that is open
- * @param base which backup the cluster began with; 0 if it began empty
+ * @param cluster the cluster name
+ * @param member the member name
+ * @param term a term that the member has reached
+ * @param index an entry that it has acknowledged
+ * @param founding the cluster ID of its log
+ * @param incarnation the incarnation that owns this directory; also {@link Incarnation#FIRST} while
+ *     undecided
+ * @param base identifies the backup that the cluster was restored from; 0 if it started empty
  */
 record Identity(
     String cluster,
@@ -69,13 +68,13 @@ record Identity(
   private static final Pattern INCARNATION_LINE = Pattern.compile("incarnation=([0-9]{1,10})");
   private static final Pattern BASE_LINE = Pattern.compile("base=([0-9a-f]{16})");
 
-  /** That of a member which belongs to no founding with an id. */
+  /** The identity of a member without a cluster ID. */
   Identity(String cluster, String member, long term, long index) {
     this(cluster, member, term, index, Founding.NONE, Incarnation.FIRST, 0);
   }
 
   /**
-   * Reads it.
+   * Parses an IDENTITY file.
    *
    * @param root where it was found
    * @throws UnsupportedFormatException if a newer release wrote it
@@ -85,7 +84,7 @@ record Identity(
     try {
       return parse(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), root);
     } catch (CharacterCodingException | IllegalArgumentException e) {
-      throw new CorruptionException("IDENTITY in the data directory cannot be read: " + root, e);
+      throw new CorruptionException("cannot parse the IDENTITY file in the data directory: " + root, e);
     }
   }
 
@@ -160,7 +159,7 @@ record Identity(
     return Checksums.seal(lines.toString());
   }
 
-  /** The same with {@code laterTerm} and {@code laterIndex}, where they are later. */
+  /** A copy advanced to {@code laterTerm} and {@code laterIndex}; neither value ever decreases. */
   Identity with(long laterTerm, long laterIndex) {
     return new Identity(
         cluster,
@@ -172,27 +171,27 @@ record Identity(
         base);
   }
 
-  /** The same in another founding. */
+  /** A copy with another cluster ID. */
   Identity with(Founding other) {
     return new Identity(cluster, member, term, index, other, incarnation, base);
   }
 
-  /** The same as another incarnation. */
+  /** A copy with another incarnation. */
   Identity with(int other) {
     return new Identity(cluster, member, term, index, founding, other, base);
   }
 
-  /** The same in a directory that a backup was restored into. */
+  /** A copy for a directory restored from a backup. */
   Identity withBase(long restored) {
     return new Identity(cluster, member, term, index, founding, incarnation, restored);
   }
 
-  /** Whether the member may have voted, or confirmed entries. */
+  /** Whether the member may have voted or acknowledged entries. */
   boolean hasTakenPart() {
     return term > 0 || index > 0;
   }
 
-  /** Whether the member has not come to any cluster yet, and only knows what it was told. */
+  /** Whether the member has not joined any cluster yet, so this only reflects its configuration. */
   boolean isBlank() {
     return equals(new Identity(cluster, member, 0, 0));
   }

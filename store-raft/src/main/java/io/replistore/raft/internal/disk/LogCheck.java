@@ -14,8 +14,8 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotStorage;
 
 /**
  * Checks, before a Raft node starts, whether its directory still contains everything that the
- * member has confirmed to others. A member that has lost acknowledged entries or a vote could make
- * the cluster lose data, so it must not start.
+ * member has acknowledged. A member that has lost acknowledged entries or a vote could make the
+ * cluster lose data, so it must not start.
  */
 final class LogCheck extends DefaultJRaftServiceFactory {
   private final DataDirectory directory;
@@ -29,9 +29,9 @@ final class LogCheck extends DefaultJRaftServiceFactory {
   /**
    * Checks {@code directory}.
    *
-   * @param isOnlyVoter whether this member makes every quorum by itself
-   * @param appliedIndex up to which the data holds what is in the log
-   * @param listener is told what becomes of the log, and why the directory of snapshots fails
+   * @param isOnlyVoter whether this member is a quorum by itself
+   * @param appliedIndex the last log index reflected in the state
+   * @param listener notified of log events and of failures in the snapshot directory
    */
   LogCheck(
       DataDirectory directory,
@@ -71,7 +71,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     }
   }
 
-  /** The node asks for it when it has opened the log. */
+  /** The node calls this after it has opened the log. */
   @Override
   public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
     return new VoteFile(directory, logTerm, listener::onFailure);
@@ -85,10 +85,10 @@ final class LogCheck extends DefaultJRaftServiceFactory {
       return;
     }
     if (!directory.hasLog()) {
-      throw new DataLostException("the log is gone");
+      throw new DataLostException("the Raft log is missing");
     }
     if (!directory.hasMeta()) {
-      throw new DataLostException("the term and the vote are gone");
+      throw new DataLostException("the vote file is missing");
     }
   }
 
@@ -102,7 +102,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     long needed = Math.max(directory.identity().index(), isOnlyVoter ? appliedIndex : 0);
     if (last < needed) {
       throw new DataLostException(
-          "the log ends at " + last + ", but this member has had it up to " + needed);
+          "the Raft log ends at index " + last + ", but this member had reached index " + needed);
     }
   }
 }

@@ -15,15 +15,14 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * The RocksDB options for the logs of all members in this JVM, chosen to use little memory. The
- * Raft implementation has one set of options for the whole JVM, so they cannot differ between
- * members, and are never released. Other libraries are not affected, because we ship our own copy
- * of the implementation.
+ * The RocksDB options for the logs of all members in this JVM, chosen to use little memory. jraft
+ * has one set of options for the whole JVM, so they cannot differ between members, and are never
+ * released. Other libraries are not affected, because we ship our own copy of jraft.
  */
 final class LogOptions {
   private static final long MIB = 1L << 20;
 
-  /** A write buffer; there may be two in each of two families, of which one is hardly used. */
+  /** The size of a write buffer. Two column families have up to two each; one is rarely used. */
   private static final long WRITE_BUFFER_BYTES = 16 * MIB;
 
   private static final long WAL_BYTES_MAX = 64 * MIB;
@@ -43,7 +42,8 @@ final class LogOptions {
             .setKeepLogFileNum(INFO_FILES_MAX)
             .setMaxLogFileSize(INFO_FILE_BYTES_MAX)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            // They are taken by a thread that goes on while the process ends, and can crash it.
+            // Statistics are collected by a thread that runs on during process exit and can crash
+            // it.
             .setStatsDumpPeriodSec(0)
             .setStatsPersistPeriodSec(0));
     StorageOptionsFactory.registerRocksDBColumnFamilyOptions(
@@ -69,20 +69,21 @@ final class LogOptions {
   private LogOptions() {}
 
   /**
-   * How a log is read after a crash, without any other option. An incomplete record at the end of
-   * the last write-ahead file is dropped: it was being written during the crash, and was not
-   * acknowledged. Everything else was acknowledged, so if it is missing or unreadable the log
-   * cannot be opened.
+   * The crash recovery options for a log, and no others. An incomplete record at the end of the
+   * last write-ahead file is dropped: it was being written during the crash and was not
+   * acknowledged. Everything else was acknowledged, so the log cannot be opened if any of it is
+   * missing or unreadable.
    */
   static DBOptions recovering() {
-    // By itself RocksDB forgives the end of every file. With this it knows how long the others are.
+    // By default RocksDB tolerates a truncated tail in every file. This tracks the older files'
+    // sizes.
     Properties options = new Properties();
     options.setProperty("track_and_verify_wals_in_manifest", "true");
     return Objects.requireNonNull(DBOptions.getDBOptionsFromProps(options), "RocksDB options")
         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
   }
 
-  /** Registers the options with the Raft implementation, the first time it is called. */
+  /** Registers the options with jraft on the first call. */
   static void register() {
     // Calling this method initializes the class, which registers the options.
   }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot that another member sends. Each file is compared with its checksum when it has
- * arrived. Otherwise a damaged one would take the place of the snapshot that this member has, and
- * it could neither go on nor be opened again.
+ * A snapshot received from another member. Each file is verified against its checksum on arrival.
+ * Otherwise a corrupt snapshot would replace this member's own, and the member could neither
+ * continue nor restart.
  */
 final class ReceivedSnapshot extends LocalSnapshotWriter {
   private static final Logger log = LoggerFactory.getLogger(ReceivedSnapshot.class);
@@ -30,9 +30,9 @@ final class ReceivedSnapshot extends LocalSnapshotWriter {
   }
 
   /**
-   * The Raft implementation calls it after each file. What this throws ends the transfer, and the
-   * leader begins another one; any other failure would stop this member. Until then, nobody else
-   * removes what has arrived.
+   * Called by jraft after each file. An exception from here aborts the transfer, and the leader
+   * starts a new one; any other failure would stop this member. Until that retry, nothing else
+   * removes the received files.
    */
   @Override
   public boolean sync() throws IOException {
@@ -42,12 +42,12 @@ final class ReceivedSnapshot extends LocalSnapshotWriter {
       }
       return super.sync();
     } catch (ClosedByInterruptException e) {
-      throw e; // it was given up: there is a newer one, or this member closes
+      throw e; // aborted: there is a newer snapshot, or this member is closing
     } catch (IOException e) {
-      // A full disk has cut the file off without a word, and only says so as long as it is full.
+      // A full disk truncates the file silently, and only reports an error while still full.
       IOException refusal = storage.whyNot();
       log.warn(
-          "a snapshot has not arrived, and is sent again because={}",
+          "snapshot transfer failed and will be retried because={}",
           StoreException.describe(refusal == null ? e : refusal));
       DurableFiles.deleteTree(Path.of(getPath()));
       throw refusal == null ? e : refusal;
@@ -57,9 +57,7 @@ final class ReceivedSnapshot extends LocalSnapshotWriter {
   private void check(String name) throws IOException {
     if (!checked.contains(name) && !isAsItWas(name)) {
       throw new IOException(
-          "a file has not arrived as it was: "
-              + name
-              + "; if it is damaged there, another member is to lead, and sends its own");
+          "checksum mismatch in received snapshot file " + name + "; if the leader's copy is corrupt, it transfers leadership and the new leader sends its own");
     }
     checked.add(name);
   }

@@ -24,21 +24,21 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The log in RocksDB, which tells why it failed. The Raft implementation only knows that it did. It
- * would also take an entry that cannot be read for one that is not there, of term 0, and vote for
- * whoever has less than this member; so reading one throws.
+ * The Raft log in RocksDB, extended to report the cause of failures, which jraft discards. jraft
+ * would also treat an unreadable entry as absent, with term 0, and vote for a candidate with a
+ * shorter log; so reading such an entry throws.
  */
 class ReportingLogStorage extends RocksDBLogStorage {
   private final Path directory;
   private final MemberDisk.LogListener listener;
 
   /**
-   * The entry that was appended last. Each linearizable read and each heartbeat asks for it, only
-   * to learn its term, on every member.
+   * The last appended entry. Every linearizable read and heartbeat looks up its term, on every
+   * member.
    */
   private volatile @Nullable LogEntry newest;
 
-  /** Who sends the newest entry asks for the term of the one before, and must not wait for it. */
+  /** Sending the newest entry requires the term of the previous one, and must not wait for it. */
   private volatile @Nullable LogEntry beforeNewest;
 
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
@@ -47,7 +47,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     this.listener = listener;
   }
 
-  /** Reads all of the log once: what is damaged must be known before it counts for anything. */
+  /** Verifies the whole log once, so that corruption is detected before the log is relied on. */
   @Override
   public boolean init(LogStorageOptions options) {
     if (!super.init(options)) {
@@ -62,9 +62,9 @@ class ReportingLogStorage extends RocksDBLogStorage {
   }
 
   /**
-   * Empties the log, which goes on at {@code nextLogIndex}. The Raft implementation would delete
-   * the database and create another one, and a crash in between would leave a member without a log.
-   * Here each step leaves a log that fits the snapshot for which it is emptied.
+   * Empties the log so that it continues at {@code nextLogIndex}. jraft would delete and recreate
+   * the database, and a crash in between would leave the member without a log. Here, each step
+   * leaves a log that is consistent with the snapshot being installed.
    */
   @Override
   public boolean reset(long nextLogIndex) {
@@ -72,8 +72,8 @@ class ReportingLogStorage extends RocksDBLogStorage {
   }
 
   /**
-   * Removes entries and the configurations among them in one write. The Raft implementation does it
-   * in two, and after a crash in between would go on with members that no log has.
+   * Removes entries and their configurations in one write. jraft uses two, and after a crash in
+   * between would continue with a configuration that is in no log.
    */
   @Override
   public boolean truncateSuffix(long lastIndexKept) {
@@ -126,7 +126,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
         Options options = new Options(recovering, tables);
         RocksDB opened = RocksDB.openReadOnly(options, directory.toString())) {
       return new StorageException(
-          "the log can be read, but not written: " + opened.getName(), null);
+          "the Raft log is readable but not writable: " + opened.getName(), null);
     } catch (RocksDBException e) {
       return RocksDbFailures.opening(directory, e);
     }
@@ -138,7 +138,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
       return super.getValueFromRocksDB(key);
     } catch (RocksDBException e) {
       listener.onFailure(RocksDbFailures.of(directory, e));
-      throw new LogEntryCorruptedException("an entry of the log cannot be read", e);
+      throw new LogEntryCorruptedException("cannot read a Raft log entry", e);
     }
   }
 
@@ -156,12 +156,12 @@ class ReportingLogStorage extends RocksDBLogStorage {
     return appended;
   }
 
-  /** After a write that failed RocksDB takes no other, and says of each what happened to that. */
+  /** After a failed write, RocksDB rejects every further write with the original error. */
   private StoreException whyNotWritten() {
     try (WriteOptions options = new WriteOptions();
         WriteBatch nothing = new WriteBatch()) {
       database().write(options, nothing);
-      return new StorageException("the log could not be written: " + directory, null);
+      return new StorageException("cannot write the Raft log: " + directory, null);
     } catch (RocksDBException e) {
       return RocksDbFailures.of(directory, e);
     }
@@ -179,11 +179,11 @@ class ReportingLogStorage extends RocksDBLogStorage {
     return type.cast(part);
   }
 
-  /** An entry that never left the memory, so that nobody need check its checksum. */
+  /** An entry that never left memory, so its checksum need not be verified. */
   private static final class AppendedEntry extends LogEntry {
     AppendedEntry(LogEntry entry) {
       super(entry.getType());
-      // The Raft implementation changes the id of the last entry when it removes that.
+      // jraft mutates the ID of the last entry when it removes that entry.
       setId(entry.getId().copy());
       setPeers(entry.getPeers());
       setOldPeers(entry.getOldPeers());

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of snapshots, which tells why none can be begun, or the newest one not be opened.
- * The Raft implementation only knows that it failed, and stops the member.
+ * The snapshot directory, extended to report why a snapshot cannot be created or the newest one
+ * cannot be opened. jraft discards the cause and stops the member.
  */
 class ReportingSnapshotStorage extends LocalSnapshotStorage {
   private final Path directory;
@@ -32,7 +32,7 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
   private final @Nullable SnapshotThrottle throttle;
   private final Consumer<StoreException> onFailure;
 
-  /** The last one that another member has begun to send. */
+  /** The most recent incoming snapshot. */
   private volatile @Nullable ReceivedSnapshot received;
 
   ReportingSnapshotStorage(NodeOptions options, Consumer<StoreException> onFailure) {
@@ -44,8 +44,8 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
   }
 
   /**
-   * Opens the newest snapshot once. The Raft implementation goes on without one that it cannot
-   * open. If the cluster has begun with that, whoever joins would get the log, and lack the rest.
+   * Checks that the newest snapshot opens. jraft would continue without it. If it holds the
+   * cluster's initial state, a joining member would then get the log but not that state.
    */
   @Override
   public boolean init(@Nullable Void nothing) {
@@ -70,20 +70,20 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
     try {
       byte[] unused = Files.readAllBytes(index);
     } catch (NoSuchFileException e) {
-      return new CorruptionException("the index of a snapshot is gone: " + index);
+      return new CorruptionException("snapshot metadata file is missing: " + index);
     } catch (IOException e) {
-      return new StorageException("the index of a snapshot cannot be read", e);
+      return new StorageException("cannot read the snapshot metadata file", e);
     }
-    return new CorruptionException("the index of a snapshot is not as it was written: " + index);
+    return new CorruptionException("snapshot metadata file is corrupt: " + index);
   }
 
-  /** For a snapshot of this member. */
+  /** Creates a writer for a local snapshot. */
   @Override
   public @Nullable SnapshotWriter create() {
     return reported(super.create(true));
   }
 
-  /** For one that another member sends. */
+  /** Creates a writer for an incoming snapshot. */
   @Override
   public @Nullable SnapshotWriter create(boolean fromEmpty) {
     SnapshotWriter begun = reported(super.create(fromEmpty));
@@ -108,8 +108,8 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
   }
 
   /**
-   * Fetches a snapshot of another member. If that cannot take its place in the end, the Raft
-   * implementation opens the one before, and would go on as if it were the new one.
+   * Fetches a snapshot from another member. If it cannot be moved into place, jraft opens the
+   * previous snapshot and would continue as if that were the new one.
    */
   private final class Copier extends LocalSnapshotCopier {
     @Override
@@ -126,12 +126,12 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
 
   private @Nullable SnapshotWriter reported(@Nullable SnapshotWriter writer) {
     if (writer == null) {
-      onFailure.accept(new StorageException("no snapshot can be written", whyNot()));
+      onFailure.accept(new StorageException("cannot create a snapshot", whyNot()));
     }
     return writer;
   }
 
-  /** What the disk says to another file; null if it takes that one. */
+  /** Writes a probe file and returns the error; null if the write succeeds. */
   @Nullable IOException whyNot() {
     Path probe = directory.resolve("probe");
     try {

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The term that a member is in, and whom it has voted for, as a file that is replaced as a whole:
+ * A member's current term and vote, in a file that is replaced atomically:
  *
  * <pre>
  * term=7
@@ -34,14 +34,13 @@ import org.jspecify.annotations.Nullable;
  * checksum=crc32c:5a1c90de:21
  * </pre>
  *
- * <p>A member that remembers another vote than it gave could give a second one, and two leaders
- * would follow. So it is written before the vote is given, and not believed when the checksum is
- * another.
+ * <p>A member that forgets its vote could vote twice in a term, which could elect two leaders. So
+ * the file is written before the vote is granted, and rejected if its checksum does not match.
  */
 final class VoteFile implements VoteStorage {
   static final String NAME = "vote";
 
-  /** The only one so far, which does not name itself. Later ones begin with a line that does. */
+  /** The only format so far; it has no format line. Later formats start with one. */
   private static final int FORMAT = 1;
 
   private static final Pattern NEWER = Pattern.compile("format=([0-9]{1,9})\n");
@@ -56,12 +55,12 @@ final class VoteFile implements VoteStorage {
   private volatile Ballot ballot = new Ballot(0, PeerId::emptyPeer);
 
   /**
-   * Whether a term or a vote could not be written. The node is then in a term that is not on the
-   * disk, and would give votes in it that nobody remembers.
+   * Whether writing a term or vote has failed. The node is then in a term that is not on disk, and
+   * its votes in that term would not survive a restart.
    */
   private volatile boolean hasFailed;
 
-  /** A request for a vote that is being answered. */
+  /** A vote request that is being handled. */
   private record Ballot(long term, Supplier<PeerId> choice) {}
 
   private record Vote(long term, PeerId peer) {
@@ -71,10 +70,10 @@ final class VoteFile implements VoteStorage {
   }
 
   /**
-   * The vote of the member in {@code directory}, which is told each term as well.
+   * The vote file of the member in {@code directory}, which is also notified of each term.
    *
-   * @param logTerm the term of the last entry in its log
-   * @param onFailure is told when it cannot be written
+   * @param logTerm the term of the last log entry
+   * @param onFailure notified when the file cannot be written
    */
   VoteFile(DataDirectory directory, long logTerm, Consumer<StoreException> onFailure) {
     this.directory = directory;
@@ -88,25 +87,25 @@ final class VoteFile implements VoteStorage {
     try {
       vote = parse(Files.readString(file));
     } catch (NoSuchFileException e) {
-      // It has never voted; LogCheck has made sure that this can be.
+      // The member has never voted; LogCheck has verified that this is plausible.
     } catch (CharacterCodingException e) {
       throw unreadable(e);
     } catch (IOException e) {
-      throw new StorageException("the term and the vote cannot be read", e);
+      throw new StorageException("cannot read the vote file", e);
     }
     long known = directory.identity().term();
     if (vote.term() < known) {
       throw new DataLostException(
-          "this member has been in term " + known + ", but what is there is of " + vote.term());
+          "this member had reached term " + known + ", but the vote file has term " + vote.term());
     }
     directory.record(vote.term(), 0);
     return vote.term() >= logTerm || catchUpWithLog();
   }
 
   /**
-   * The member has followed a leader in a term that it could not write down before it stopped. If
-   * it forgot that term, a leader of an earlier one could replace entries that are committed. A
-   * vote for itself keeps it from voting for anybody else in that term.
+   * The member followed a leader in a term that it could not persist before it stopped. If it
+   * forgot that term, a leader of an earlier term could overwrite committed entries. Recording a
+   * vote for itself prevents it from voting for another member in that term.
    */
   private boolean catchUpWithLog() {
     Identity identity = directory.identity();
@@ -133,12 +132,12 @@ final class VoteFile implements VoteStorage {
 
   private CorruptionException unreadable(@Nullable Exception e) {
     return new CorruptionException(
-        "the term and the vote are not as they were written: " + file, e);
+        "the vote file is corrupt: " + file, e);
   }
 
   @Override
   public void shutdown() {
-    // All was written when it was set.
+    // Every update is already on disk.
   }
 
   @Override
@@ -173,7 +172,7 @@ final class VoteFile implements VoteStorage {
     }
     Ballot asked = ballot;
     boolean isBeforeVote = peer.isEmpty() && term == asked.term();
-    // A vote that is written down but not given after all does no harm: nobody counts it.
+    // A vote that is persisted but then not granted is harmless, because it is never counted.
     Vote next = new Vote(term, isBeforeVote ? asked.choice().get() : peer.copy());
     if (next.equals(vote)) {
       return true;
@@ -184,7 +183,7 @@ final class VoteFile implements VoteStorage {
       vote = next;
       return true;
     } catch (IOException e) {
-      fail(new StorageException("a vote cannot be written down", e));
+      fail(new StorageException("cannot write the vote file", e));
     } catch (StorageException e) {
       fail(e);
     }

@@ -15,25 +15,25 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Finds out how a member begins that has no data. It may belong to those that found the cluster
- * now, or have lost a directory whose votes and entries still count. It cannot tell by itself, so
- * it takes part in nothing until the others have said what they know:
+ * Decides how a member without data starts. It may be an initial member of a new cluster, or it may
+ * have lost a directory whose votes and entries still count. It cannot distinguish these locally,
+ * so it does not participate in Raft until its peers have reported their state:
  *
  * <ul>
- *   <li>There is a cluster: it becomes a new {@link Incarnation}, and waits to be taken in.
- *   <li>All founders have said that they know of none: it founds with them.
- *   <li>Where applications have only named {@code peers}, a majority of them is enough.
- *   <li>A lone founder has nobody to ask: it founds if nobody asks for it for a while.
- *   <li>There are members of an older release: it begins as they expect it.
+ * <li>A cluster exists: it becomes a new {@link Incarnation} and waits to be admitted.
+ * <li>All initial members report no cluster: it bootstraps one with them.
+ * <li>If the application configured only {@code peers}, a majority of them is enough.
+ * <li>A sole initial member has no peers to query: it bootstraps if none contacts it for a while.
+ * <li>Some members run an older release: it starts as they expect.
  * </ul>
  *
- * <p>This keeps a second cluster from being founded while a member is left that knows of the first:
- * a change that was acknowledged is on a majority, so at least one of the others has it. And who
- * learns that this member has no data says at the same time whether it has any itself. So nobody is
- * too late to found with those that have counted on it.
+ * <p>This prevents bootstrapping a second cluster while any member knows of the first: an
+ * acknowledged write is on a majority, so at least one peer has it. Also, a peer that learns that
+ * this member has no data reports in the same exchange whether it has any itself. So no member is
+ * too late to bootstrap with the members that counted on it.
  */
 public final class Bootstrap {
-  /** How many questions in a row a member must leave unanswered to count as absent. */
+  /** The number of consecutive unanswered requests after which a member counts as absent. */
   private static final int SILENCES = 3;
 
   private final Members members;
@@ -42,31 +42,31 @@ public final class Bootstrap {
   private final IntConsumer onDecided;
   private final SecureRandom random = new SecureRandom();
 
-  /** What the other founders have said: how often nothing, or 0 if they know of no cluster. */
+  /** Unanswered requests per initial member; 0 if the member reported that it knows no cluster. */
   private final Map<MemberId, Integer> silences = new HashMap<>();
 
-  /** Those that have begun with another backup, or with none. */
+  /** Members that were restored from a different backup, or from none. */
   private final Set<MemberId> strangers = new TreeSet<>();
 
   private boolean isDecided;
 
-  /** How many founders have to be there before they found a cluster. */
+  /** How many initial members must be present to bootstrap a cluster. */
   public enum Rule {
     ALL,
-    /** A majority, if nobody answers where the others should be. */
+    /** A majority, if the others are unreachable. */
     MAJORITY,
-    /** This member alone, when it is told that nobody asks for it; see {@link #beginAlone}. */
+    /** This member alone, if no peer contacts it; see {@link #beginAlone}. */
     ALONE,
-    /** This member may only belong to a cluster that exists. */
+    /** This member may only join an existing cluster. */
     NEVER
   }
 
   /**
-   * Makes it.
+   * Starts undecided.
    *
-   * @param rule how many founders it needs
-   * @param base the backup that this member begins with; 0 for none
-   * @param onDecided is told once which incarnation this member is; must not throw
+   * @param rule how many initial members are required
+   * @param base the backup that this member was restored from; 0 for none
+   * @param onDecided called once with this member's incarnation; must not throw
    */
   public Bootstrap(Members members, Rule rule, long base, IntConsumer onDecided) {
     this.members = members;
@@ -75,10 +75,10 @@ public final class Bootstrap {
     this.onDecided = onDecided;
   }
 
-  /** A member has said who it is. */
+  /** Called with a header received from a member. */
   synchronized void onHeader(MemberId id, MessageHeader header) {
     boolean isFounded = header.founding().isCertain() || header.incarnation() > Incarnation.FIRST;
-    // Who is empty can join any cluster.
+    // An empty member can join any cluster.
     if (header.base() != base && (base != 0 || !isFounded)) {
       strangers.add(id);
       return;
@@ -89,18 +89,20 @@ public final class Bootstrap {
     } else if (header.founding().id() == 0 && header.hasEntries()) {
       beginAsBefore();
     } else if (!header.hasEntries()) {
-      // Who has entries belongs to a cluster, though it may not know yet that there is one.
+      // A member with entries belongs to a cluster, even if it does not know that yet.
       silences.put(id, 0);
       look();
     }
   }
 
-  /** A member runs an older release. */
+  /** Called when a member turns out to run an older release. */
   synchronized void onOlderRelease() {
     beginAsBefore();
   }
 
-  /** To a cluster of an older release, this member is what it was before it lost its data. */
+  /**
+   * A cluster on an older release treats this member as the same one as before it lost its data.
+   */
   private void beginAsBefore() {
     if (!isDecided && members.isAlone()) {
       members.join(); // It would otherwise be a quorum by itself.
@@ -108,12 +110,12 @@ public final class Bootstrap {
     decide(Incarnation.FIRST);
   }
 
-  /** There are no others to ask: this member has been taken apart from them. */
+  /** Decides without peers, because this member is isolated from them. */
   public synchronized void beginAlone() {
     decide(Incarnation.FIRST);
   }
 
-  /** A member does not answer. */
+  /** Called when a member does not respond. */
   synchronized void onSilence(MemberId id) {
     silences.merge(id, 1, (count, one) -> count == 0 ? 0 : count + one);
     look();
@@ -122,7 +124,7 @@ public final class Bootstrap {
   private void look() {
     List<MemberId> founders = members.founders().stream().map(MemberEntry::id).toList();
     if (founders.isEmpty() || rule == Rule.NEVER || rule == Rule.ALONE) {
-      return; // What others say does not make this member found a cluster.
+      return; // Peer reports never make this member bootstrap.
     }
     long present = 1 + others(founders).filter(id -> silence(id) == 0).count();
     long absent = others(founders).filter(id -> silence(id) >= SILENCES).count();
@@ -140,7 +142,7 @@ public final class Bootstrap {
     return founders.stream().filter(id -> !id.equals(members.self()));
   }
 
-  /** 0 for a member that has answered, 1 for one that was not asked yet. */
+  /** 0 for a member that has responded, 1 for one that was not queried yet. */
   private int silence(MemberId id) {
     return silences.getOrDefault(id, 1);
   }
@@ -152,31 +154,24 @@ public final class Bootstrap {
     }
   }
 
-  /** Why this member takes part in nothing yet, for people; empty if it does. */
+  /** A human-readable reason why this member is not participating yet; empty if it is. */
   public synchronized Optional<String> reason() {
     if (isDecided) {
       return Optional.empty();
     }
     if (!strangers.isEmpty()) {
       return Optional.of(
-          "this member has another backup than "
-              + strangers
-              + ", or is the only one with a backup: restore the same one into empty directories of"
-              + " all founders, and open all others with empty ones");
+          "this member was restored from a different backup than " + strangers + ", or is the only restored member: restore the same backup into empty directories on all initial members, and start all other members with empty directories");
     }
     List<MemberId> founders = members.founders().stream().map(MemberEntry::id).toList();
     List<MemberId> missing = others(founders).filter(id -> silence(id) > 0).toList();
     if (!missing.isEmpty()) {
       return Optional.of(
-          "this member has no data, and has to hear from "
-              + missing
-              + " whether there is a cluster already");
+          "this member has no data and is waiting for " + missing + " to report whether a cluster already exists");
     }
     return Optional.of(
         rule == Rule.NEVER && !founders.isEmpty()
-            ? "this member has no data, and neverFounds() keeps it from founding a cluster: if no"
-                + " other member has the data, restore a backup, or open all founders without that"
-                + " option"
-            : "this member has no data, and no member of the cluster has answered yet");
+            ? "this member has no data, and neverFounds() prevents it from bootstrapping a cluster: if no other member has the data, restore a backup, or start all initial members without that option"
+            : "this member has no data, and no member of the cluster has responded yet");
   }
 }

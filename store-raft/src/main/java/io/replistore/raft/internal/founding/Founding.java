@@ -3,37 +3,36 @@ package io.replistore.raft.internal.founding;
 import java.security.SecureRandom;
 
 /**
- * The founding of the cluster that the log of a member comes from. A name cannot tell this: members
- * that have lost their data found a second cluster of the same name, whose terms and entries are
- * counted from 1 as well.
+ * The cluster ID, which identifies the bootstrap ("founding") that a member's log comes from. The
+ * name is not enough: members that have lost their data can bootstrap a second cluster with the
+ * same name, whose terms and indexes also start at 1.
  *
- * @param id random; 0 if there is none, because an older release has founded the cluster. It is odd
- *     if the cluster has had it from its first entry on, and even if it was given to a cluster that
- *     existed before
- * @param isCertain whether the command that brings the id is known to be committed. Until then, the
- *     cluster may yet be founded under another one
+ * @param id random; 0 if an older release bootstrapped the cluster without an ID. Odd if the
+ *     cluster has had it since its first entry, even if it was assigned to an existing cluster
+ * @param isCertain whether the command that sets the ID is known to be committed. Until then, the
+ *     cluster may still end up with a different ID
  */
 public record Founding(long id, boolean isCertain) {
-  /** That of a member which has not heard of any, or whose cluster has none. */
+  /** For a member that knows no cluster ID yet, or whose cluster has none. */
   public static final Founding NONE = new Founding(0, false);
 
-  /** One for a new cluster, which nobody has agreed to. */
+  /** A tentative ID for a new cluster. */
   public static Founding ofNewCluster(SecureRandom random) {
     return new Founding(random.nextLong() | 1, false);
   }
 
-  /** One for a cluster that exists, and that nobody has agreed to. */
+  /** A tentative ID for an existing cluster. */
   static Founding ofExistingCluster(SecureRandom random) {
     long id = random.nextLong() & ~1L;
     return id == 0 ? ofExistingCluster(random) : new Founding(id, false);
   }
 
-  /** Whether clusters with this id were founded with it. */
+  /** Whether this ID was assigned at bootstrap. */
   static boolean isOfNewCluster(long id) {
     return (id & 1) == 1;
   }
 
-  /** An id as people see it. */
+  /** Formats an ID for display. */
   public static String text(long id) {
     return id == 0 ? "none" : String.format("%016x", id);
   }

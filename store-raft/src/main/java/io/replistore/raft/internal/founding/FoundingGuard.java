@@ -9,57 +9,56 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps members apart whose logs come from different foundings of the cluster. To Raft their
- * entries look alike, because both count terms and entries from 1. So every message of Raft names
- * the founding of its sender.
+ * Isolates members whose logs have different cluster IDs. Raft cannot distinguish their entries,
+ * because both count terms and indexes from 1, so every Raft message carries its sender's ID.
  *
- * <p><b>A member has the id of the leader whose entries it stores, and writes it down before it
- * stores them.</b> When the command that brings the id is committed, the id is certain, and the
- * member hears nobody else any more: no votes, no entries, no snapshots. Until then it may still
- * change with the log, as entries may that are not committed: the first leader of a new cluster may
- * have been lost before anybody heard of it.
+ * <p><b>A member has the ID of the leader whose entries it stores, and persists the ID before it
+ * stores them.</b> Once the command that sets the ID is committed, the ID is certain, and the
+ * member rejects votes, entries and snapshots with any other ID. Until then the ID may change with
+ * the log, like any uncommitted entry: the first leader of a new cluster may have failed before any
+ * member received its entries.
  */
 public final class FoundingGuard {
   /**
-   * The log entry that stands for the state with which a cluster has begun, if it did not begin
-   * empty. Its term is the same number.
+   * The index of the log entry that represents a cluster's initial state, if that was not empty.
+   * Its term is the same number.
    */
   public static final long BASE_INDEX = 1;
 
   private final Storage storage;
   private final SecureRandom random = new SecureRandom();
 
-  /** Held while entries are stored and the founding is not certain. */
+  /** Held while storing entries under a cluster ID that is not certain yet. */
   private final Object storing = new Object();
 
   private volatile Founding own;
   private volatile @Nullable Log log;
 
-  /** Where the founding is kept, beside the log. */
+  /** Persists the cluster ID beside the log. */
   public interface Storage {
-    /** The founding that the log comes from. */
+    /** The log's cluster ID. */
     Founding founding();
 
-    /** Which backup the cluster began with; 0 if it began empty. */
+    /** Identifies the backup that the cluster was restored from; 0 if it started empty. */
     long base();
 
     /**
-     * Records the founding that the log comes from. Blocks; any thread.
+     * Persists the log's cluster ID. Blocks; any thread.
      *
      * @throws io.replistore.api.error.StorageException if it cannot be written
      */
     void record(Founding founding);
   }
 
-  /** What it must know of the log of this member. */
+  /** The guard's view of this member's log. */
   public interface Log {
     /** The last entry; {@link #base} if there is none. */
     long lastIndex();
 
-    /** The entry that stands for the state which the cluster began with; 0 if it began empty. */
+    /** The entry that represents the cluster's initial state; 0 if it started empty. */
     long base();
 
-    /** Whether the cluster has added nothing yet to what it began with. */
+    /** Whether the log has no entries beyond the initial state. */
     default boolean isEmpty() {
       return lastIndex() <= base();
     }
@@ -67,7 +66,7 @@ public final class FoundingGuard {
     /** The term of an entry; 0 if there is none. */
     long termOf(long index);
 
-    /** The term that this member is in. */
+    /** This member's current term. */
     long currentTerm();
   }
 
@@ -76,26 +75,26 @@ public final class FoundingGuard {
     own = storage.founding();
   }
 
-  /** The founding that this member belongs to. */
+  /** This member's cluster ID. */
   public Founding own() {
     return own;
   }
 
-  /** Which backup the cluster began with; 0 if it began empty. */
+  /** Identifies the backup that the cluster was restored from; 0 if it started empty. */
   long base() {
     return storage.base();
   }
 
-  /** Whether this member has entries of a log. */
+  /** Whether this member has log entries. */
   boolean hasEntries() {
     Log present = log;
     return own.isCertain() || (present != null && !present.isEmpty());
   }
 
   /**
-   * Sets the log, before this member takes part in anything.
+   * Sets the log, before this member participates in Raft.
    *
-   * @param isFounder whether this member may found a cluster, if it has no entries
+   * @param isFounder whether this member may bootstrap a cluster if it has no entries
    */
   public void onLoaded(Log loaded, boolean isFounder) {
     log = loaded;
@@ -105,9 +104,9 @@ public final class FoundingGuard {
   }
 
   /**
-   * Handles a request of Raft, unless this member must not listen to its sender.
+   * Handles a Raft request unless its cluster ID conflicts with this member's.
    *
-   * @return why it was refused; empty if it was handled
+   * @return the rejection reason; empty if the request was handled
    */
   public Optional<String> admit(Message request, Runnable handling) {
     long theirs = FoundingTag.of(request);
@@ -135,13 +134,10 @@ public final class FoundingGuard {
   }
 
   private String another(long theirs) {
-    return "another founding: "
-        + Founding.text(own.id())
-        + " is here, not "
-        + Founding.text(theirs);
+    return "cluster ID mismatch: the receiver has " + Founding.text(own.id()) + ", the sender " + Founding.text(theirs);
   }
 
-  /** Takes over the founding of a leader if its entries will be stored; false if they must not. */
+  /** Adopts the leader's cluster ID if its entries will be stored; false if they must not be. */
   private boolean follow(Message request, long theirs) {
     Log present = log;
     if (present == null) {
@@ -149,7 +145,7 @@ public final class FoundingGuard {
     }
     boolean isEmpty = present.isEmpty();
     if (!isEmpty && own.id() == 0 && Founding.isOfNewCluster(theirs)) {
-      // An older release has written what is here, and the others have begun anew since.
+      // An older release wrote this log, and the other members have since bootstrapped again.
       return false;
     }
     if (request instanceof InstallSnapshotRequest) {
@@ -165,15 +161,15 @@ public final class FoundingGuard {
     return true;
   }
 
-  /** Whether Raft will take the entries; otherwise the leader goes on with earlier ones. */
+  /** Whether Raft will accept the entries; otherwise the leader retries with earlier ones. */
   private static boolean isNext(AppendEntriesRequest append, Log log) {
     return append.getTerm() >= log.currentTerm()
         && log.termOf(append.getPrevLogIndex()) == append.getPrevLogTerm();
   }
 
   /**
-   * Whether none of the present entries stays. Entries of one founding are only the same as those
-   * of another by mistake.
+   * Whether all existing entries are replaced. Entries with different cluster IDs only match by
+   * coincidence.
    */
   private static boolean replacesAll(AppendEntriesRequest append, Log log) {
     return append.getPrevLogIndex() == log.base()
@@ -187,7 +183,7 @@ public final class FoundingGuard {
     }
   }
 
-  /** The id for a cluster that exists, and has none. */
+  /** The ID to propose for an existing cluster that has none. */
   synchronized long offer() {
     if (own.id() == 0) {
       set(Founding.ofExistingCluster(random));
@@ -195,17 +191,14 @@ public final class FoundingGuard {
     return own.id();
   }
 
-  /** The id in the replicated table of members; 0 if it has none yet. */
+  /** Called with the ID in the replicated member table; 0 if it has none yet. */
   public synchronized void onCommitted(long id) {
     if (id == 0 || own.equals(new Founding(id, true))) {
       return;
     }
     if (own.isCertain()) {
       throw new CorruptionException(
-          "the data comes from the founding "
-              + Founding.text(id)
-              + " of the cluster, but the member belongs to "
-              + Founding.text(own.id()));
+          "cluster ID mismatch: the data has " + Founding.text(id) + ", but the member belongs to " + Founding.text(own.id()));
     }
     set(new Founding(id, true));
   }

@@ -6,16 +6,16 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The id of a founding at the end of a message of Raft, as a field of protobuf that the definition
- * of the message does not have. Older releases pass over it.
+ * Appends the cluster ID to a Raft message as an unknown protobuf field, which older releases
+ * ignore.
  */
 public final class FoundingTag {
-  /** Far behind those that the Raft implementation may come to use. */
+  /** Far above any field number that jraft is likely to use. */
   private static final int FIELD = 1_000;
 
   private FoundingTag() {}
 
-  /** The bytes of {@code message}, with {@code founding} unless that is 0. */
+  /** Serializes {@code message}, appending {@code founding} unless it is 0. */
   public static byte[] encode(Message message, long founding) {
     if (founding == 0) {
       return message.toByteArray();
@@ -27,12 +27,12 @@ public final class FoundingTag {
       message.writeTo(out);
       out.writeFixed64(FIELD, founding);
     } catch (IOException e) {
-      throw new IllegalStateException("an array has room for what was measured", e);
+      throw new IllegalStateException("message is larger than its computed size", e);
     }
     return body;
   }
 
-  /** The id that came with {@code message}; 0 if there was none. */
+  /** The cluster ID in {@code message}; 0 if there is none. */
   static long of(Message message) {
     List<Long> found = message.getUnknownFields().getField(FIELD).getFixed64List();
     return found.isEmpty() ? 0 : found.get(found.size() - 1);

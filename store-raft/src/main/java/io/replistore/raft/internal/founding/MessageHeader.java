@@ -6,19 +6,19 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What a member says of itself at the head of each question to another one, and of each answer:
+ * The header that describes the sender in each request and response between members:
  *
  * <pre>
- * version (1), flags (1): 1 the founding is certain, 2 it has entries; id of the founding (8);
- * incarnation (4): 0 as long as it does not know how it begins; base (8)
+ * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries; cluster ID (8);
+ * incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
- * <p>Members of older releases neither say nor understand this.
+ * <p>Older releases neither send nor understand it.
  *
- * @param founding the founding that it belongs to
- * @param hasEntries whether it has entries of a log
+ * @param founding the sender's cluster ID
+ * @param hasEntries whether it has log entries
  * @param incarnation the number of its {@link Incarnation}
- * @param base which backup its cluster began with; 0 if it began empty
+ * @param base identifies the backup that its cluster was restored from; 0 if it started empty
  */
 public record MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
   public static final int LENGTH = 22;
@@ -27,7 +27,7 @@ public record MessageHeader(Founding founding, boolean hasEntries, int incarnati
   private static final int CERTAIN = 1;
   private static final int HAS_ENTRIES = 2;
 
-  /** The bytes of this header, with {@code message} behind them. */
+  /** This header serialized, followed by {@code message}. */
   public byte[] before(byte[] message) {
     int flags = (founding.isCertain() ? CERTAIN : 0) | (hasEntries ? HAS_ENTRIES : 0);
     return ByteBuffer.allocate(LENGTH + message.length)
@@ -56,12 +56,12 @@ public record MessageHeader(Founding founding, boolean hasEntries, int incarnati
     return new MessageHeader(founding, (flags & HAS_ENTRIES) != 0, in.getInt(), in.getLong());
   }
 
-  /** The message behind the header. */
+  /** The message after the header. */
   public static byte[] rest(byte[] bytes) {
     return Arrays.copyOfRange(bytes, LENGTH, bytes.length);
   }
 
-  /** Whether the two have data that comes from different foundings. */
+  /** Whether the two members have data from different bootstraps. */
   public boolean isStrangerTo(MessageHeader other) {
     if (founding.isCertain() && other.founding.isCertain()) {
       return founding.id() != other.founding.id();
@@ -69,7 +69,9 @@ public record MessageHeader(Founding founding, boolean hasEntries, int incarnati
     return isNewerThan(other) || other.isNewerThan(this);
   }
 
-  /** Whether {@code other} has data of an older release, and this one has been founded since. */
+  /**
+   * Whether {@code other} has data of an older release, and this cluster was bootstrapped later.
+   */
   private boolean isNewerThan(MessageHeader other) {
     return founding.isCertain()
         && Founding.isOfNewCluster(founding.id())

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the other members said of themselves when they last answered, and what follows from it: with
- * whom this member has nothing in common, whether it may found a cluster, and when a cluster of an
- * older release gets an id.
+ * Tracks the last header received from each peer, and derives from them which peers have a
+ * different cluster ID, whether this member may bootstrap, and when a cluster created by an older
+ * release can be assigned an ID.
  */
 public final class PeerFoundings {
   private static final Logger log = LoggerFactory.getLogger(PeerFoundings.class);
@@ -37,15 +37,15 @@ public final class PeerFoundings {
   private final AtomicLong reportedNanos;
   private volatile long leadingSinceNanos;
 
-  /** Is told what the others say; null once this member knows how it begins. */
+  /** Receives the peers' headers; null once the bootstrap decision is made. */
   private volatile @Nullable Bootstrap bootstrap;
 
   /**
-   * How the last question to a member ended.
+   * The result of the last request to a member.
    *
-   * @param kind what kind of an answer it gave
-   * @param header what it said, if it runs this release
-   * @param nanos when
+   * @param kind the kind of response
+   * @param header its header, if it runs this release
+   * @param nanos when the request ended
    */
   private record Answer(Kind kind, MessageHeader header, long nanos) {}
 
@@ -65,17 +65,17 @@ public final class PeerFoundings {
     leadingSinceNanos = ticker.nanos();
   }
 
-  /** Tells {@code undecided} what the others say, until null is given. */
+  /** Forwards the peers' headers to {@code undecided}; null stops that. */
   public void tell(@Nullable Bootstrap undecided) {
     bootstrap = undecided;
   }
 
-  /** Refuses what Raft says in the name of another founding. */
+  /** Rejects Raft messages with a different cluster ID. */
   public FoundingGuard guard() {
     return guard;
   }
 
-  /** What this member says of itself. */
+  /** This member's header. */
   public MessageHeader own() {
     return new MessageHeader(
         guard.own(),
@@ -84,15 +84,15 @@ public final class PeerFoundings {
         guard.base());
   }
 
-  /** The id of the founding that this member belongs to; 0 if there is none. */
+  /** This member's cluster ID; 0 if there is none. */
   public long foundingId() {
     return guard.own().id();
   }
 
   /**
-   * A member has said who it is.
+   * Called with a header received from a member.
    *
-   * @return why the two have nothing to say to each other; empty if they do
+   * @return why the two members must not communicate; empty if they may
    */
   public Optional<String> onHeader(MemberId id, MessageHeader header) {
     remember(id, Kind.HEADER, header);
@@ -108,9 +108,9 @@ public final class PeerFoundings {
   }
 
   /**
-   * A member asks how this one is.
+   * Called when a member requests this member's status.
    *
-   * @param header what it says of itself; null if it runs an older release
+   * @param header the requester's header; null if it runs an older release
    */
   public void onQuestion(MemberId id, @Nullable MessageHeader header) {
     if (header == null) {
@@ -120,7 +120,7 @@ public final class PeerFoundings {
     }
   }
 
-  /** A member does not understand who this one is. */
+  /** Called when a member does not understand headers. */
   public void onOlderRelease(MemberId id) {
     remember(id, Kind.OLDER_RELEASE, NO_HEADER);
     Bootstrap undecided = bootstrap;
@@ -129,7 +129,7 @@ public final class PeerFoundings {
     }
   }
 
-  /** A member does not answer. */
+  /** Called when a member does not respond. */
   public void onSilence(MemberId id) {
     remember(id, Kind.NONE, NO_HEADER);
     Bootstrap undecided = bootstrap;
@@ -142,12 +142,12 @@ public final class PeerFoundings {
     answers.put(id, new Answer(kind, header, ticker.nanos()));
   }
 
-  /** This member leads. While it followed, it asked the others seldom or never. */
+  /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
   public void onLeading() {
     leadingSinceNanos = ticker.nanos();
   }
 
-  /** What a member is as it last said; empty if it does not answer, or does not know itself. */
+  /** A member's last reported incarnation; empty if it is unreachable or has not decided yet. */
   public OptionalInt incarnation(MemberId id) {
     Answer answer = answers.get(id);
     int number = answer == null ? 0 : answer.header().incarnation();
@@ -160,13 +160,7 @@ public final class PeerFoundings {
   }
 
   private String describe(MemberId id, MessageHeader header) {
-    return "member "
-        + id
-        + " has the data of another founding of this cluster ("
-        + Founding.text(header.founding().id())
-        + ", ours is "
-        + Founding.text(guard.own().id())
-        + ")";
+    return "member " + id + " has data with a different cluster ID (" + Founding.text(header.founding().id()) + ", ours is " + Founding.text(guard.own().id()) + ")";
   }
 
   private void report(MemberId id, MessageHeader header) {
@@ -174,10 +168,7 @@ public final class PeerFoundings {
     long last = reportedNanos.get();
     if (now - last >= REPORT_EVERY.toNanos() && reportedNanos.compareAndSet(last, now)) {
       log.error(
-          "the cluster was founded twice, and its members do not exchange data: decide whose data"
-              + " goes on, close the members that have the other data, move their data directories"
-              + " away, and open them again store={} member={} other={} founding={}"
-              + " otherFounding={}",
+          "cluster ID mismatch: the cluster was bootstrapped twice, and the two groups do not exchange data; choose which data to keep, stop the members with the other data, move their data directories away, and restart them store={} member={} other={} founding={} otherFounding={}",
           members.cluster(),
           members.self(),
           id,
@@ -186,7 +177,7 @@ public final class PeerFoundings {
     }
   }
 
-  /** The voting members that have come back without their data, and were not taken back yet. */
+  /** The voters that restarted without their data and have not been readmitted yet. */
   public Set<MemberId> withoutData() {
     return members.table().members().stream()
         .filter(member -> member.voter() && !isAsKnown(member))
@@ -194,7 +185,7 @@ public final class PeerFoundings {
         .collect(Collectors.toSet());
   }
 
-  /** The voting members that are there with their data, so that they can elect a leader. */
+  /** The voters that are reachable and have their data, so they can elect a leader. */
   public Set<MemberId> withData() {
     Set<MemberId> able = new HashSet<>();
     for (MemberId id : members.voters()) {
@@ -213,12 +204,11 @@ public final class PeerFoundings {
     return said.isEmpty() || said.getAsInt() == member.incarnation();
   }
 
-  /** Why there is no leader, if too few members answer with their data; empty otherwise. */
+  /** Why there is no leader, if too few members with data are reachable; empty otherwise. */
   public Optional<String> lostMajority() {
     if (members.table().isEmpty() && own().incarnation() > Incarnation.FIRST) {
       return Optional.of(
-          "this member has no data, and waits until a leader takes it into the cluster; if a"
-              + " majority has lost its data, see RaftRecovery");
+          "this member has no data and is waiting for a leader to admit it; if a majority has lost its data, see RaftRecovery");
     }
     List<MemberId> voters = members.voters();
     Set<MemberId> lost = withoutData();
@@ -229,15 +219,8 @@ public final class PeerFoundings {
     }
     return Optional.of(
         silent.isEmpty()
-            ? "a majority of the cluster has lost its data: "
-                + lost
-                + " came back with empty directories. Bring one of those back, or see"
-                + " RaftRecovery"
-            : "too few members can elect one: "
-                + silent
-                + " do not answer"
-                + (lost.isEmpty() ? "" : ", and " + lost + " came back with empty directories")
-                + ". Start those that have data, or repair the network");
+            ? "a majority of the cluster has lost its data: " + lost + " restarted with empty directories. Bring back one of the original directories, or see RaftRecovery"
+            : "no quorum: " + silent + " unreachable" + (lost.isEmpty() ? "" : ", and " + lost + " restarted with empty directories") + ". Start the members that have data, or fix the network");
   }
 
   private boolean isSilent(MemberId id) {
@@ -245,7 +228,7 @@ public final class PeerFoundings {
     return answer != null && answer.kind() == Kind.NONE;
   }
 
-  /** Why some members do not take part with this one; empty if there is no such reason. */
+  /** Describes a member with a different cluster ID; empty if there is none. */
   public Optional<String> strangers() {
     MessageHeader own = own();
     for (MemberId id : members.others()) {
@@ -258,23 +241,25 @@ public final class PeerFoundings {
   }
 
   /**
-   * Whether this member must neither stand for election nor vote for others that have no data: it
-   * has nothing, and another one has the data of the cluster, or may have it.
+   * Whether this member must neither start an election nor vote for members without data: it has no
+   * entries, and another member has, or may have, the cluster's data.
    */
   public boolean mustLeaveItToOthers() {
     return !guard.hasEntries() && members.others().stream().anyMatch(this::mayHaveData);
   }
 
-  /** Whether a member answers, and has entries of a log, or runs a release that does not say so. */
+  /**
+   * Whether a member is reachable and has log entries, or runs a release that does not report it.
+   */
   public boolean mayHaveData(MemberId id) {
     Answer answer = answers.get(id);
     return answer != null && (answer.kind() == Kind.OLDER_RELEASE || answer.header().hasEntries());
   }
 
   /**
-   * The id to found the cluster with, or to give to one that has none. Empty as long as a member
-   * might run an older release, which could not read the command that brings it. It may have gone
-   * back to that since it was last asked by a follower.
+   * The ID to bootstrap the cluster with, or to assign to one that has none. Empty while any member
+   * might run an older release, which could not read the command that sets it. A member may have
+   * been downgraded since this member last queried it as a follower.
    */
   public OptionalLong idFor(MemberTable table) {
     boolean isNew = table.isEmpty();

@@ -1,4 +1,7 @@
-/** Keeps two clusters of the same name apart, which members found that have lost their data. */
+/**
+ * Cluster bootstrap and cluster IDs. Isolates two clusters with the same name, which can arise when
+ * members lose their data and bootstrap again.
+ */
 @NullMarked
 package io.replistore.raft.internal.founding;
 

@@ -4,30 +4,30 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 
 /**
- * How long a member waits for its leader before it stands for election, a candidate for votes, and
+ * How long a follower waits for its leader before it starts an election, a candidate for votes, and
  * a leader for a quorum: the configured election timeout, or longer while the members are slow.
  *
- * <p>Raft only works if that time is much longer than a message and its answer take. On a busy
- * machine they can take as long as the election timeout itself. Then members that are alive take
- * each other for dead, and no election succeeds. So this class keeps the average of what they took
- * lately, and makes the timeout at least {@link #ROUND_TRIPS} times as long. A leader that is dead
- * does not respond, so it changes nothing. Neither does a single partition or pause, however long:
- * it counts as one sample of at most {@link #SAMPLE_TIMEOUTS_MAX} timeouts.
+ * <p>Raft requires this timeout to be much longer than a round trip. On a busy machine a round trip
+ * can take as long as the election timeout; live members then consider each other dead, and no
+ * election succeeds. So this class keeps a moving average of the round-trip time and makes the
+ * timeout at least {@link #ROUND_TRIPS} times as long. A dead leader does not respond, so it has no
+ * effect. Neither does a single partition or pause, however long: it counts as one sample of at
+ * most {@link #SAMPLE_TIMEOUTS_MAX} timeouts.
  */
 public final class AdaptiveElectionTimeout {
-  /** By how much the timeout is longer than a message and its answer. */
+  /** The minimum ratio of the timeout to the round-trip time. */
   private static final int ROUND_TRIPS = 5;
 
   /** The longest timeout is this many times the configured one. */
   private static final int STRETCH_MAX = 8;
 
-  /** How long the members must have been quicker before the timeout is halved. */
+  /** How long round trips must stay fast before the timeout is halved. */
   private static final Duration CALM = Duration.ofSeconds(5);
 
   /** The leader sends this many heartbeats in a configured election timeout. */
   static final int HEARTBEATS = 5;
 
-  /** How much of the average the newest measurement makes up. */
+  /** The weight of the newest sample in the average. */
   private static final double WEIGHT = 1.0 / 16;
 
   /** Small enough that one such sample, with its {@link #WEIGHT}, does not raise the timeout. */
@@ -57,39 +57,39 @@ public final class AdaptiveElectionTimeout {
     this.outageEndedAt = ticker.nanos();
   }
 
-  /** Has {@code changed} called whenever the timeout has changed, on any thread. */
+  /** Calls {@code changed} whenever the timeout changes, on any thread. */
   synchronized void whenChanged(Runnable changed) {
     listener = changed;
   }
 
-  /** How long to wait by now. */
+  /** The current timeout. */
   public synchronized Duration timeout() {
     return Duration.ofNanos(configuredNanos * stretch);
   }
 
-  /** How many heartbeats the leader sends in that time: they come as often as ever. */
+  /** The number of heartbeats per current timeout. The heartbeat interval stays constant. */
   synchronized int heartbeats() {
     return HEARTBEATS * stretch;
   }
 
   /**
-   * How long to wait for a vote. One that comes after the {@link #timeout} can still count in the
-   * next round, and tells how slow the members are.
+   * How long to wait for a vote. A vote that arrives after the {@link #timeout} can still count in
+   * the next round, and measures how slow the members are.
    */
   public Duration voteTimeout() {
     return timeout().multipliedBy(4);
   }
 
-  /** When a message is sent whose answer counts. */
+  /** The send timestamp to pass to {@link #onAnswer}. */
   public long now() {
     return ticker.nanos();
   }
 
-  /** Another member has answered a message that was sent at {@code sentAt}. */
+  /** Records the response to a message that was sent at {@code sentAt}. */
   public void onAnswer(long sentAt) {
     long now = ticker.nanos();
     synchronized (this) {
-      // All that has waited for a connection is answered at once, and counts as one.
+      // Requests that waited for a connection complete in a burst, which counts as one sample.
       if (now - answeredAt < heartbeatNanos) {
         return;
       }
@@ -99,8 +99,9 @@ public final class AdaptiveElectionTimeout {
   }
 
   /**
-   * The leader of {@code term} has sent a heartbeat. It sends the next one some time after the
-   * answer to the last, so what passes in between tells a follower how long messages take.
+   * Records a heartbeat from the leader of {@code term}. The leader sends each heartbeat a fixed
+   * time after the response to the previous one, so a follower can derive the round-trip time from
+   * the gap.
    */
   void onHeartbeat(long term) {
     long now = ticker.nanos();
@@ -114,7 +115,7 @@ public final class AdaptiveElectionTimeout {
         longestSilence = Math.max(longestSilence, now - heardAt);
       }
       heardAt = now;
-      // Reads bring more heartbeats, which must not hide the long pauses between others.
+      // Reads cause extra heartbeats, which must not hide long gaps between the others.
       if (now - countedAt < heartbeatNanos) {
         return;
       }
@@ -148,7 +149,7 @@ public final class AdaptiveElectionTimeout {
     changed.run();
   }
 
-  /** Longer at once, shorter step by step. */
+  /** Increases immediately, decreases step by step. */
   private int next(long now) {
     int needed = 1;
     while (needed < STRETCH_MAX && averageNanos * ROUND_TRIPS > (double) configuredNanos * needed) {

@@ -10,23 +10,23 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Appends a proposal to the log of a leader and sends it to the others, all on the present thread.
- * The Raft implementation has one thread that appends, which wakes another one for each member.
+ * Appends a proposal to the leader's log and sends it to the followers, all on the current thread.
+ * jraft would append on one thread, which then wakes another thread per follower.
  */
 public final class AppendAtOnce {
   /**
-   * The longest entry or message that the thread of the network works on. Others take more time to
-   * be copied than threads take to wake up.
+   * The largest entry or message that is processed on the network thread. Larger ones take longer
+   * to copy than a thread takes to wake up.
    */
   public static final int BYTES_MAX = 64 << 10;
 
   private AppendAtOnce() {}
 
   /**
-   * Appends and sends {@code task}, unless that would wait for somebody, or overtake a task in the
-   * queue of {@code node}.
+   * Appends and sends {@code task}, unless that would block or overtake a task in the queue of
+   * {@code node}.
    *
-   * @return whether the node has got the task, so that its closure will be called
+   * @return whether the node accepted the task, so that its closure will be called
    */
   static boolean attempt(GuardedNode node, Task task) {
     if (task.getData().remaining() > BYTES_MAX
@@ -39,7 +39,7 @@ public final class AppendAtOnce {
       waiting = node.replicators().stream().filter(AppendAtOnce::takeOverWaking).toList();
       NodeTasks.execute(node, task);
     } catch (RuntimeException | Error e) {
-      // Before anybody else gets the lock: the entry may have been counted, and be in no log.
+      // Stop before releasing the lock: the entry may have been counted without being in the log.
       FailStop.stop(node, e);
     } finally {
       lock.unlock();
@@ -53,7 +53,7 @@ public final class AppendAtOnce {
         && queue.hasAvailableCapacity(queue.getBufferSize()));
   }
 
-  /** Whether {@code replicator} has sent all there is, and the log does not wake it any more. */
+  /** Whether {@code replicator} has sent all entries and the log will no longer wake it. */
   private static boolean takeOverWaking(ThreadId replicator) {
     if (!tryLock(replicator)) {
       return false;
@@ -73,7 +73,7 @@ public final class AppendAtOnce {
     }
   }
 
-  /** Does not wait: whoever has {@code replicator} may be reading old entries from the disk. */
+  /** Does not block, because the lock holder may be reading old entries from disk. */
   private static boolean tryLock(ThreadId replicator) {
     return Internals.read(replicator, "lock") instanceof Lock lock && lock.tryLock();
   }

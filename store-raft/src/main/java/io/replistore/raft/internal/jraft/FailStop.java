@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a node when the thread that takes its proposals, or the one that applies them, meets an
- * exception, most likely a lack of memory. The Raft implementation only logs it: a leader would go
- * on leading, with proposals that are counted but in no log, and take no more.
+ * Stops a node when its proposal thread or apply thread throws, most likely because it is out of
+ * memory. jraft only logs the exception: a leader would stay leader, with proposals that are
+ * counted but in no log, and accept no more.
  */
 final class FailStop implements ExceptionHandler<Object> {
   private static final Logger log = LoggerFactory.getLogger(FailStop.class);
@@ -29,7 +29,7 @@ final class FailStop implements ExceptionHandler<Object> {
     this.node = node;
   }
 
-  /** Watches {@code node}, which has loaded its log and takes part in nothing yet. */
+  /** Watches {@code node}, which has loaded its log and is not participating in Raft yet. */
   static void watch(GuardedNode node) {
     FailStop handler = new FailStop(node);
     handler.watch(Internals.read(node, "applyDisruptor"));
@@ -39,21 +39,22 @@ final class FailStop implements ExceptionHandler<Object> {
   private void watch(@Nullable Object queue) {
     if (!(Internals.read(queue, "exceptionHandler")
         instanceof ExceptionHandlerWrapper<?> handler)) {
-      throw new IllegalStateException("the Raft node has no handler for exceptions");
+      throw new IllegalStateException("the Raft node has no exception handler");
     }
     handler.switchTo(this);
   }
 
   /**
-   * Returns when the node has stopped, so that the thread does nothing more for it. The apply
-   * thread cannot wait for that, as the node needs it; {@code RaftStateMachine} takes care itself.
+   * Returns once the node has stopped, so that this thread does no more work for it. The apply
+   * thread cannot wait for that because the node needs it; {@code RaftStateMachine} handles that
+   * case itself.
    */
   @Override
   public void handleEventException(Throwable failure, long sequence, @Nullable Object event) {
     stop(node, failure);
   }
 
-  /** Has {@code node} give way to another one because of {@code failure}. Waits for its lock. */
+  /** Makes {@code node} step down and stop because of {@code failure}. Blocks on its lock. */
   static void stop(GuardedNode node, Throwable failure) {
     while (!isStopped(node, failure)) {
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -63,10 +64,10 @@ final class FailStop implements ExceptionHandler<Object> {
   /** Stops the node; returns whether there was enough memory for it. */
   private static boolean isStopped(GuardedNode node, Throwable failure) {
     try {
-      log.debug("a thread of the Raft node has failed node={}", node.getNodeId(), failure);
+      log.debug("a Raft node thread failed node={}", node.getNodeId(), failure);
       RaftException error = new RaftException(ErrorType.ERROR_TYPE_STATE_MACHINE);
       error.initCause(failure);
-      error.setStatus(new Status(RaftError.ESTATEMACHINE, "one of its threads has failed"));
+      error.setStatus(new Status(RaftError.ESTATEMACHINE, "one of its threads failed"));
       node.onError(error);
       return true;
     } catch (OutOfMemoryError e) {
@@ -76,11 +77,11 @@ final class FailStop implements ExceptionHandler<Object> {
 
   @Override
   public void handleOnStartException(Throwable failure) {
-    log.error("a thread of the Raft node does not start node={}", node.getNodeId(), failure);
+    log.error("a Raft node thread failed to start node={}", node.getNodeId(), failure);
   }
 
   @Override
   public void handleOnShutdownException(Throwable failure) {
-    log.debug("a thread of the Raft node does not end well node={}", node.getNodeId(), failure);
+    log.debug("a Raft node thread failed to shut down cleanly node={}", node.getNodeId(), failure);
   }
 }

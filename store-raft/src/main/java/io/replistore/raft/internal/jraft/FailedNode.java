@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a Raft node that could not start, because its log or its term cannot be read. The shutdown
- * of the Raft implementation would never end in this case: it waits for parts that were never
- * created, and keeps the others open, including the lock of the log.
+ * Closes a Raft node that could not start because its log or term is unreadable. jraft's shutdown
+ * would hang in this case: it waits for components that were never created, and keeps the others
+ * open, including the log's lock.
  */
 final class FailedNode {
   private static final Logger log = LoggerFactory.getLogger(FailedNode.class);
@@ -67,7 +67,7 @@ final class FailedNode {
     try {
       step.run();
     } catch (RuntimeException e) {
-      log.debug("a part of a node that failed to start does not end", e);
+      log.debug("cannot close a component of a Raft node that failed to start", e);
     }
   }
 }

@@ -42,7 +42,7 @@ final class GatedStateMachine implements StateMachine {
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
     gate.pass();
     if (gate.isEnded()) {
-      done.run(new Status(RaftError.ESHUTDOWN, "the member has ended"));
+      done.run(new Status(RaftError.ESHUTDOWN, "the member has stopped"));
     } else {
       machine.onSnapshotSave(writer, done);
     }

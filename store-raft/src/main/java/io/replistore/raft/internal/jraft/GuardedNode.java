@@ -34,7 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** A node of the Raft implementation with stricter rules for votes and linearizable reads. */
+/** A jraft node with stricter rules for votes and linearizable reads. */
 public final class GuardedNode extends NodeImpl {
   private final Optional<VoteGuard> guard;
   private final LeaderLease lease;
@@ -43,11 +43,11 @@ public final class GuardedNode extends NodeImpl {
   private volatile Runnable onSnapshotInstalled = () -> {};
 
   /**
-   * Makes it.
+   * Creates the node.
    *
-   * @param guard keeps promises to leaders; empty if no leader relies on them
-   * @param lease ends when leadership is handed over
-   * @param electionTimeout says how long to wait for other members
+   * @param guard enforces leader lease promises; empty if no leader relies on them
+   * @param lease ends when leadership is transferred
+   * @param electionTimeout determines how long to wait for other members
    */
   public GuardedNode(
       String group,
@@ -59,16 +59,16 @@ public final class GuardedNode extends NodeImpl {
     this.guard = guard;
     this.lease = lease;
     this.electionTimeout = electionTimeout;
-    // Who notices it must not wait for the lock of the node.
+    // The thread that detects the change must not block on the node's lock.
     electionTimeout.whenChanged(
         () -> {
           Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
         });
   }
 
-  /** Waits for other members as long as {@link #electionTimeout} says by now. */
+  /** Applies the current value of {@link #electionTimeout}. */
   private void adjustTimeouts() {
-    // One at a time, so that the last change is also the last to arrive here.
+    // Serialized, so that the latest value is applied last.
     synchronized (adjusting) {
       Duration timeout = electionTimeout.timeout();
       getRaftOptions().setMaxElectionDelayMs(JRaftOptions.electionSpreadMillis(timeout));
@@ -81,8 +81,8 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Has this node give way. The apply thread does not wait for that: it is the one that then gets a
-   * task, and may have no room for it before it goes on.
+   * Makes this node step down and stop. The apply thread does not wait for that, because stopping
+   * adds a task to its own queue, which may be full.
    */
   @Override
   public void onError(RaftException error) {
@@ -94,7 +94,7 @@ public final class GuardedNode extends NodeImpl {
     }
   }
 
-  /** Tries again until there is enough memory for it. */
+  /** Retries until there is enough memory. */
   private void giveWay(RaftException error) {
     boolean isDone = false;
     while (!isDone) {
@@ -116,8 +116,8 @@ public final class GuardedNode extends NodeImpl {
       evictEntriesIfStuck();
       return super.handleAppendEntriesRequest(request, new Acknowledgement(done));
     }
-    // Only the answer to a heartbeat confirms the leader for a read. Answers to entries come later,
-    // and do not count for that.
+    // Only heartbeat responses confirm the leader for a read. Responses to entries come later and
+    // do not count.
     return guard.isPresent()
         ? guard
             .get()
@@ -131,7 +131,7 @@ public final class GuardedNode extends NodeImpl {
   /**
    * A follower rejects appends while its unapplied entries exceed their memory limit. That is
    * backpressure as long as it has committed entries to apply. Otherwise only another append can
-   * commit or truncate them, so they make way for it and are read from disk when needed.
+   * commit or truncate them, so they are evicted and read from disk when needed.
    */
   private void evictEntriesIfStuck() {
     if (Internals.read(this, "logManager") instanceof LogManagerImpl log
@@ -149,8 +149,8 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Passes on the answer to entries. If they have come before, the Raft implementation gives it
-   * when the log has been written up to there, and acknowledges them even if that has failed.
+   * Forwards the response to an append. For entries that it has already received, jraft responds
+   * once the log has been written up to them, and acknowledges them even if that write failed.
    */
   private final class Acknowledgement extends RpcRequestClosure {
     private final RpcRequestClosure done;
@@ -174,7 +174,7 @@ public final class GuardedNode extends NodeImpl {
     return Boolean.TRUE.equals(Internals.read(Internals.read(this, "logManager"), "hasError"));
   }
 
-  /** Whether {@code request} has neither entries nor, as a probe has, the place for them. */
+  /** Whether {@code request} has neither entries nor the data field that a probe has. */
   public static boolean isHeartbeat(Object request) {
     return request instanceof AppendEntriesRequest append
         && append.getEntriesCount() == 0
@@ -182,9 +182,9 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Runs {@code handling} of a message of {@code term} if that does not have to wait for the disk:
-   * nobody is changing the node, who might be writing down a vote, or sending entries, and the term
-   * is not a new one, which would have to be written down itself. Returns whether it was run.
+   * Runs {@code handling} for a message of {@code term} if it cannot block on the disk: no thread
+   * is modifying the node (and possibly persisting a vote) or sending entries, and the term is not
+   * new (which would have to be persisted). Returns whether it ran.
    */
   boolean handleAtOnce(long term, Runnable handling) {
     return guard.isPresent()
@@ -209,7 +209,7 @@ public final class GuardedNode extends NodeImpl {
     return replicators().stream().anyMatch(ThreadId::isLocked);
   }
 
-  /** One for each member that this one leads. */
+  /** One per member that this leader replicates to. */
   @SuppressWarnings("unchecked")
   Collection<ThreadId> replicators() {
     Object replicators = Internals.read(Internals.read(this, "replicatorGroup"), "replicatorMap");
@@ -230,9 +230,9 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * A leader helps to elect no other: it gives up by itself when it does not reach a majority. The
-   * Raft implementation has it agree as soon as one member has been silent for an election timeout,
-   * so that this one alone could depose it.
+   * A leader never grants a pre-vote; it steps down by itself when it loses its quorum. jraft
+   * grants one as soon as one member has been silent for an election timeout, so that member alone
+   * could depose the leader.
    */
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
@@ -242,8 +242,8 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * The answer of {@code vote}, which waits until the log is written, or an error if that fails
-   * meanwhile. The member is being stopped then.
+   * The response of {@code vote}, which waits for log writes, or an error if they fail meanwhile.
+   * In that case the member is being stopped.
    */
   private Message unlessLogFails(Supplier<Message> vote) {
     try {
@@ -267,7 +267,7 @@ public final class GuardedNode extends NodeImpl {
     return super.handleRequestVoteRequest(request);
   }
 
-  /** Whom the node is going to vote for in a new term: the candidate, if its log is long enough. */
+  /** The node's vote in a new term: the candidate, if its log is sufficiently up to date. */
   private PeerId choice(RequestVoteRequest request) {
     PeerId candidate = new PeerId();
     LogId last = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
@@ -279,7 +279,7 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Refuses a vote with a lower term than the candidate's, as if this member had not heard of its
+   * Rejects a vote with a lower term than the candidate's, as if this member had not seen that
    * term.
    */
   private static Message refusal(RequestVoteRequest request) {
@@ -290,13 +290,13 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Is guarded like a vote, because the answer that completes a majority makes this member vote for
+   * Guarded like a vote, because the response that completes a majority makes this member vote for
    * itself.
    */
   @Override
   public void handlePreVoteResponse(PeerId peer, long term, RequestVoteResponse response) {
     if (response.getGranted() && getLeaderId() != null) {
-      // The leader was forgotten when the pre-vote began, so it has been heard since.
+      // The leader was cleared when the pre-vote began, so it has contacted this node since.
       return;
     }
     if (guard.isEmpty()) {
@@ -315,8 +315,8 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * The last vote that is missing makes this node lead. If that ends halfway, the others would
-   * follow it, though it can do nothing for them.
+   * The deciding vote makes this node the leader. If that transition fails halfway, the other
+   * members would follow a leader that cannot serve them.
    */
   @Override
   public void handleRequestVoteResponse(PeerId peer, long term, RequestVoteResponse response) {
@@ -338,8 +338,8 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Refuses reads while this node leads but has lost its vote: the Raft implementation still counts
-   * it for the quorum, while the others may already have elected another leader without it.
+   * Rejects reads while this node is the leader but no longer a voter: jraft still counts it toward
+   * the quorum, while the others may already have elected a new leader without it.
    */
   @Override
   public void handleReadIndexRequest(
@@ -347,7 +347,7 @@ public final class GuardedNode extends NodeImpl {
     readLock.lock();
     try {
       if (isLeader(false) && !listPeers().contains(getServerId())) {
-        done.run(new Status(RaftError.EPERM, "The leader has lost its vote."));
+        done.run(new Status(RaftError.EPERM, "The leader is no longer a voter."));
       } else {
         readUnlessTooEarly(request, done);
       }
@@ -357,9 +357,8 @@ public final class GuardedNode extends NodeImpl {
   }
 
   /**
-   * Refuses reads before the leader has committed an entry of its term. The Raft implementation
-   * does not check this for the only member of a cluster, which could then answer without changes
-   * that were already acknowledged.
+   * Rejects reads until the leader has committed an entry of its term. jraft skips this check in a
+   * single-member cluster, where a read could then miss acknowledged writes.
    */
   private void readUnlessTooEarly(
       ReadIndexRequest request, RpcResponseClosure<ReadIndexResponse> done) {

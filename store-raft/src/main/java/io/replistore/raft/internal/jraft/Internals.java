@@ -20,9 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads private fields of the Raft implementation, which has no public access to some parts that we
- * have to close or ask. This is safe because we ship our own fixed copy of it, and a test looks for
- * each of them in a new one.
+ * Reads jraft's private fields by reflection, because it does not expose some components that we
+ * must close or query. This is safe because we ship our own pinned copy, and a test checks that
+ * each field still exists after an upgrade.
  */
 public final class Internals {
   /** Every field that is read, by the class that declares it. */
@@ -98,7 +98,7 @@ public final class Internals {
           field.setAccessible(true);
           return field;
         } catch (NoSuchFieldException e) {
-          // Perhaps in a class above.
+          // Try the superclass.
         }
       }
     }
@@ -106,10 +106,6 @@ public final class Internals {
   }
 
   private static String missing(Class<?> owner, String name) {
-    return "the Raft implementation has no field "
-        + name
-        + " in "
-        + owner.getSimpleName()
-        + " that may be read: see Internals.FIELDS, and docs/internals/jraft-patches.md";
+    return "jraft has no readable field " + name + " in " + owner.getSimpleName() + ": see Internals.FIELDS and docs/internals/jraft-patches.md";
   }
 }

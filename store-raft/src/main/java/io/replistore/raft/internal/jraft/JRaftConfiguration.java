@@ -47,7 +47,7 @@ public final class JRaftConfiguration implements LogConfiguration {
       return Optional.of(
           new Content(members(running.node().listPeers()), members(running.node().listLearners())));
     } catch (IllegalStateException e) {
-      // This member does not lead.
+      // This member is not the leader.
       return Optional.empty();
     }
   }
@@ -75,9 +75,9 @@ public final class JRaftConfiguration implements LogConfiguration {
   }
 
   /**
-   * Proposes empty entries until {@code added} is complete. The Raft implementation only checks
-   * whether a new member has caught up when that member confirms an entry. If it already has all
-   * entries and nobody writes, this check would never happen.
+   * Proposes empty entries until {@code added} completes. jraft only checks whether a new member
+   * has caught up when that member acknowledges an entry. If it already has all entries and there
+   * are no writes, the check would never run.
    */
   private void writeUntil(CompletableFuture<Result> added) {
     if (!added.isDone()) {
@@ -105,8 +105,7 @@ public final class JRaftConfiguration implements LogConfiguration {
     try {
       action.accept(running.node(), status -> result.complete(resultOf(status)));
     } catch (IllegalArgumentException | IllegalStateException e) {
-      // The member is already in the configuration, or no longer: it has changed since the caller
-      // looked.
+      // The member was added or removed since the caller read the configuration.
       result.complete(Result.BUSY);
     }
     return result;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Raft node of a member, from its start to its complete end. */
+/** A member's Raft node, from startup to complete shutdown. */
 public final class JRaftNode implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(JRaftNode.class);
   private static final int APPEND_THREADS = 2;
@@ -52,14 +52,14 @@ public final class JRaftNode implements AutoCloseable {
   private volatile @Nullable NodeParts parts;
 
   /**
-   * What a node works with.
+   * A node's dependencies.
    *
-   * @param disk where it keeps its log, term, vote and snapshots
-   * @param gate pauses its timers and its calls of the state machine
-   * @param client asks other members
-   * @param onLoaded is called when the node has loaded its log and its snapshot, and does not take
-   *     part in anything yet
-   * @param logListener is told what becomes of the log, on any thread
+   * @param disk stores its log, term, vote and snapshots
+   * @param gate pauses its timers and state machine calls
+   * @param client sends requests to other members
+   * @param onLoaded called when the node has loaded its log and snapshot, before it participates in
+   *     Raft
+   * @param logListener notified of log events, on any thread
    */
   public record Environment(
       MemberDisk disk,
@@ -131,12 +131,12 @@ public final class JRaftNode implements AutoCloseable {
   private static StoreException notStarted(
       RaftStoreConfig config, @Nullable RuntimeException cause) {
     return new CorruptionException(
-        "the Raft node cannot start from what is in " + config.dataDirectory(), cause);
+        "the Raft node cannot start from the data in " + config.dataDirectory(), cause);
   }
 
   /**
-   * Is called when {@code loaded} asks for its client. This is the only moment at which it has read
-   * what is on disk, and can still be told where to go on.
+   * Called when {@code loaded} requests its client. This is the only point at which it has read its
+   * disk and its resume position can still be set.
    */
   private static RpcClient clientFor(GuardedNode loaded, Environment around) {
     FailStop.watch(loaded);
@@ -148,14 +148,14 @@ public final class JRaftNode implements AutoCloseable {
     return node;
   }
 
-  /** Takes what other members send. */
+  /** Handles messages from other members. */
   public RaftServerService service() {
     return node;
   }
 
   /**
-   * Has it take part in nothing any more, because its member has stopped itself: a leader gives way
-   * to another one. Waits for its lock; not on a thread of its own.
+   * Stops the node from participating because its member has failed; a leader steps down. Blocks on
+   * the node's lock, so must not be called on one of the node's threads.
    */
   public void fail() {
     node.onError(
@@ -163,7 +163,7 @@ public final class JRaftNode implements AutoCloseable {
             ErrorType.ERROR_TYPE_STATE_MACHINE, RaftError.ESTATEMACHINE, "the store has stopped"));
   }
 
-  /** What the node is doing, if it does not lead. */
+  /** The node's role when it is not the leader. */
   public Role idleRole() {
     State state = node.getNodeState();
     if (state == State.STATE_CANDIDATE) {
@@ -176,8 +176,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Begins to hand leadership over to the member with the most complete log of those that answer
-   * and can take it now; returns whether it has begun.
+   * Starts a leadership transfer to the reachable, eligible member with the most complete log;
+   * returns whether it started.
    */
   public boolean handOver() {
     return members.voters().stream()
@@ -186,7 +186,7 @@ public final class JRaftNode implements AutoCloseable {
         .anyMatch(this::transferLeadershipTo);
   }
 
-  /** The table of members has changed. */
+  /** Called when the member table has changed. */
   public void onTable(RaftStoreConfig config) {
     JRaftOptions.share(node.getRaftOptions(), config, members);
     if (members.isVoter()) {
@@ -195,9 +195,8 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Is called when this member has become a voting member. Starts the timer after which it stands
-   * for election if it hears of no leader. The Raft implementation only starts this timer for nodes
-   * that vote from the beginning.
+   * Starts the election timer when this member has become a voter. jraft only starts it for nodes
+   * that are voters at startup.
    */
   private void onVoter() {
     if (Internals.read(node, "electionTimer") instanceof RepeatedTimer timer) {
@@ -205,7 +204,7 @@ public final class JRaftNode implements AutoCloseable {
     }
   }
 
-  /** Whether the node leads, as far as it knows. The state machine learns of changes later. */
+  /** Whether the node considers itself the leader. The state machine learns of changes later. */
   boolean isLeading() {
     return node.isLeader(false);
   }
@@ -226,9 +225,9 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /**
-   * Whether what follows from {@code answer} to {@code request} of this node waits for nobody: not
-   * for the disk, which a new term is written to and old entries are read from, and not for others
-   * who send to that member.
+   * Whether {@code answer} to this node's {@code request} can be handled without blocking: neither
+   * on the disk, to persist a new term or read old entries, nor on another thread that is sending
+   * to that member.
    */
   public boolean isQuick(MemberId from, Object request, Object answer) {
     return answer instanceof ReadIndexResponse
@@ -238,7 +237,7 @@ public final class JRaftNode implements AutoCloseable {
             && parts().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
   }
 
-  /** How the node calls {@code id}. */
+  /** The jraft peer ID of {@code id}. */
   PeerId peerId(MemberId id) {
     return PeerIds.of(members, id);
   }
@@ -248,23 +247,23 @@ public final class JRaftNode implements AutoCloseable {
     return parts().announceCommit(peerId(to));
   }
 
-  /** Reads of this member; see {@link ReadIndex} for the executors. */
+  /** Creates this member's read index service; see {@link ReadIndex} for the executors. */
   ReadIndex readIndex(Executor completer, Executor patient) {
     return new ReadIndex(node, parts(), completer, patient);
   }
 
-  /** Its parts; only once it has started. */
+  /** The node's components; only available once it has started. */
   public NodeParts parts() {
     return Objects.requireNonNull(parts, "not started");
   }
 
-  /** Whether this member leads another one that the next snapshot would cut off from the log. */
+  /** Whether a reachable follower still needs entries that the next snapshot would truncate. */
   public boolean isLogNeeded() {
     return members.others().stream()
         .anyMatch(id -> parts().isLogNeededBy(peerId(id)) && isAnswering(id));
   }
 
-  /** Whether this member leads {@code id} and has heard from it within an election timeout. */
+  /** Whether this member is the leader and {@code id} has responded within an election timeout. */
   public boolean isAnswering(MemberId id) {
     return parts().isAnswering(peerId(id), node.getOptions().getElectionTimeoutMs());
   }
@@ -274,17 +273,17 @@ public final class JRaftNode implements AutoCloseable {
     return parts().isWithinReach(peerId(id));
   }
 
-  /** Begins to hand leadership over to {@code id}; returns whether it has begun. */
+  /** Starts a leadership transfer to {@code id}; returns whether it started. */
   public boolean transferLeadershipTo(MemberId id) {
     return isWithinReach(id) && node.transferLeadershipTo(peerId(id)).isOk();
   }
 
-  /** How many entries of the log of this member, which leads, {@code id} has not acknowledged. */
+  /** How many entries of this leader's log {@code id} has not acknowledged. */
   public long entriesMissingAt(MemberId id) {
     return parts().entriesMissingAt(peerId(id));
   }
 
-  /** Ends the node; returns when its files are closed. */
+  /** Shuts down the node; returns when its files are closed. */
   @Override
   public void close() {
     if (FailedNode.canShutDown(node)) {
@@ -297,7 +296,7 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   private void shutDown() {
-    // The node ends these threads, but does not wait for them.
+    // The node shuts these threads down but does not wait for them.
     Object callbacks = Internals.read(Internals.read(node, "rpcService"), "rpcExecutor");
     CountDownLatch ended = new CountDownLatch(1);
     inbox.close();
@@ -313,7 +312,7 @@ public final class JRaftNode implements AutoCloseable {
         if (!ended.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
             || (callbacks instanceof ExecutorService threads
                 && !threads.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS))) {
-          log.error("the Raft node does not end node={}", node.getNodeId());
+          log.error("the Raft node did not shut down in time node={}", node.getNodeId());
         }
       } catch (InterruptedException e) {
         interrupted = true;

@@ -13,8 +13,8 @@ import java.time.Duration;
 /** Creates the options of a Raft node, and explains those that differ from the defaults. */
 public final class JRaftOptions {
   /**
-   * How many bytes of the log may wait to be applied. More are refused, so that a slow member does
-   * not run out of memory. As many again may be on their way to the other members.
+   * The limit on log bytes waiting to be applied. More are rejected, so that a slow member does not
+   * run out of memory. The same amount may be in flight to the other members.
    */
   public static final long WAITING_BYTES_MAX =
       Math.max(8L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
@@ -23,15 +23,15 @@ public final class JRaftOptions {
 
   private static final int MESSAGES_ON_THEIR_WAY_MAX = 32;
 
-  /** A message with entries ends with the one that goes beyond. */
+  /** An append message ends with the entry that exceeds this size. */
   private static final int MESSAGE_BYTES = 512 << 10;
 
-  /** Without progress; see {@code RaftRpcClient}. */
+  /** The time limit without progress; see {@code RaftRpcClient}. */
   private static final int INSTALL_SNAPSHOT_MILLIS_MAX = 30 * 60 * 1000;
 
   /**
-   * A receiver that gets nothing in one cycle only asks again after a second, so shorter cycles
-   * would be useless.
+   * A receiver that gets nothing in one cycle only retries after a second, so shorter cycles would
+   * be useless.
    */
   private static final int THROTTLE_CYCLES_PER_SECOND = 1;
 
@@ -40,10 +40,11 @@ public final class JRaftOptions {
   private JRaftOptions() {}
 
   /**
-   * Has a leader give up two election timeouts after it has sent the last heartbeat that a majority
-   * answered. By itself jraft makes this shorter than one. On a busy machine heartbeats are rarer
-   * than that, and a leader gave up whom all others still followed. One that is really cut off
-   * commits nothing in that time, and does not keep the others from electing another.
+   * Makes a leader step down two election timeouts after it sent the last heartbeat that a majority
+   * acknowledged. jraft's default is less than one timeout. On a busy machine heartbeats are less
+   * frequent than that, so a leader could step down while all members still followed it. A leader
+   * that really is partitioned commits nothing in that time, and does not prevent the others from
+   * electing a new one.
    */
   private static final class LenientOptions extends NodeOptions {
     @Override
@@ -80,7 +81,7 @@ public final class JRaftOptions {
     return options;
   }
 
-  /** Has the present members share what may be on its way to them. */
+  /** Divides the in-flight budget among the current members. */
   static void share(RaftOptions options, RaftStoreConfig config, Members members) {
     options.setMaxReplicatorInflightMsgs(
         messagesOnTheirWay(config.limits().requestBytesMax(), members.others().size()));
@@ -104,8 +105,8 @@ public final class JRaftOptions {
   }
 
   /**
-   * How many messages with entries each of {@code others} members may leave unanswered. Those that
-   * are paused, or far behind on a slow network, must not take the heap of their leader.
+   * The limit on in-flight append messages for each of {@code others} members. Members that are
+   * paused, or lagging on a slow network, must not exhaust the leader's heap.
    */
   static int messagesOnTheirWay(int requestBytesMax, int others) {
     long fitting = WAITING_BYTES_MAX / (MESSAGE_BYTES + requestBytesMax) / Math.max(1, others);
@@ -113,8 +114,8 @@ public final class JRaftOptions {
   }
 
   /**
-   * The largest random time that is added to the election timeout, so that members rarely stand for
-   * election at the same time.
+   * The maximum jitter added to the election timeout, so that members rarely start elections at the
+   * same time.
    */
   static int electionSpreadMillis(Duration electionTimeout) {
     return (int) Math.max(10, electionTimeout.toMillis() * 3 / 8);

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes commands and requests read indexes at a Raft node. For each failure it says whether the
- * command may be in the log.
+ * Proposes commands and requests read indexes at a Raft node. For each failure it reports whether
+ * the command may be in the log.
  */
 public final class JRaftPort implements RaftPort {
   private final Executor completer;
@@ -27,11 +27,11 @@ public final class JRaftPort implements RaftPort {
   private volatile @Nullable ReadIndex reads;
 
   /**
-   * Makes it.
+   * Creates the port.
    *
-   * @param completer calls listeners of reads
-   * @param patient may wait for the lock of the node
-   * @param logBytesMax how many bytes the node takes that are not applied
+   * @param completer calls read listeners
+   * @param patient may block on the node's lock
+   * @param logBytesMax the node's limit on unapplied bytes
    */
   public JRaftPort(Executor completer, Executor patient, long logBytesMax) {
     this.completer = completer;
@@ -108,7 +108,7 @@ public final class JRaftPort implements RaftPort {
     return proposed.get();
   }
 
-  /** Is attached to a proposal until it is applied, so that its listener can be called. */
+  /** Attached to a proposal until it is applied, so that its listener can be called. */
   public final class ProposalClosure implements Closure {
     private final ByteBuffer entry;
     private final EntryListener listener;
@@ -133,7 +133,9 @@ public final class JRaftPort implements RaftPort {
       return System.nanoTime() - proposedNanos;
     }
 
-    /** Only called for what is not applied: the state machine calls the listener itself. */
+    /**
+     * Only called for entries that are not applied; otherwise the state machine calls the listener.
+     */
     @Override
     public void run(Status status) {
       if (isNotLeader(status)) {
@@ -151,9 +153,9 @@ public final class JRaftPort implements RaftPort {
     }
 
     /**
-     * Whether the command was certainly not appended, because this member does not lead. The same
-     * error code, EPERM, also means that it was appended before leadership was lost. Only the text
-     * differs, so an unknown text counts as the latter.
+     * Whether the command was certainly not appended, because this member is not the leader. The
+     * same error code, EPERM, also means that it was appended before leadership was lost. Only the
+     * text differs, so an unknown text counts as the latter.
      */
     private static boolean isNotLeader(Status status) {
       String text = String.valueOf(status.getErrorMsg());

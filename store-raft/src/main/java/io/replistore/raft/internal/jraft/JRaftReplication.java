@@ -16,20 +16,18 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Restarts the replicators of a Raft node, for which the Raft implementation has no public method.
- */
+/** Restarts the replicators of a Raft node, for which jraft has no API. */
 public final class JRaftReplication implements ReplicationControl {
   private final Supplier<@Nullable JRaftNode> node;
   private final LeadershipTransfer transfer;
   private final Runnable emptyEntry;
 
   /**
-   * Makes it.
+   * Creates the control.
    *
    * @param node the node, null before it has started
    * @param transfer lets the other members vote for another leader
-   * @param emptyEntry proposes an entry that changes nothing
+   * @param emptyEntry proposes a no-op entry
    */
   public JRaftReplication(
       Supplier<@Nullable JRaftNode> node, LeadershipTransfer transfer, Runnable emptyEntry) {
@@ -60,8 +58,8 @@ public final class JRaftReplication implements ReplicationControl {
     ReplicatorGroup group = running == null ? null : replicators(running.node());
     ThreadId replicator =
         running == null || group == null ? null : group.getReplicator(running.peerId(id));
-    // A replicator can remain in this state for good after it has closed the snapshot: answers to
-    // earlier requests make it do so, and then it ignores that of the transfer.
+    // A replicator can stay in this state forever after it has closed the snapshot: responses to
+    // earlier requests make it close the snapshot, and it then ignores the transfer's response.
     return replicator != null
         && Internals.read(replicator.getData(), "state") == Replicator.State.Snapshot
         && Internals.read(replicator.getData(), "reader") != null;
@@ -80,7 +78,7 @@ public final class JRaftReplication implements ReplicationControl {
             && Internals.read(raft, "writeLock") instanceof Lock lock
             && restart(raft, group, lock, running.peerId(id));
     if (isRestarted) {
-      // What the member has got but not acknowledged before is only committed with the next entry.
+      // Entries that the member received but had not acknowledged only commit with the next entry.
       emptyEntry.run();
     }
     return isRestarted;
@@ -103,8 +101,8 @@ public final class JRaftReplication implements ReplicationControl {
       boolean isStarted =
           group.addReplicator(peer, learns ? ReplicatorType.Learner : ReplicatorType.Follower);
       if (promotion instanceof Closure waiting) {
-        // A member that is to vote is waited for. The Raft implementation would never hear of its
-        // replicator again, and make no other change.
+        // A promotion is waiting for this member to catch up. jraft would wait forever for the old
+        // replicator and allow no other configuration change.
         waiting.run(new Status(RaftError.ESTOP, "The replication was restarted."));
       }
       return isStarted;

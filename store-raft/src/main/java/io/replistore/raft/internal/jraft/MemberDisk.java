@@ -14,23 +14,22 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
   /** Opens the data. The caller closes it before this. */
   OrderedStorage openState();
 
-  /** The names that the Raft implementation is given for its parts. */
+  /** The storage locations to pass to jraft. */
   RaftPaths raftPaths();
 
   /**
-   * Creates the factory for the storages of the Raft implementation: log, term and vote, and
-   * snapshots.
+   * Creates the factory for jraft's storages: log, term and vote, and snapshots.
    *
-   * @param isOnlyVoter whether this member makes every quorum by itself
-   * @param appliedIndex up to which the data holds what is in the log
-   * @param listener is told what becomes of the log
+   * @param isOnlyVoter whether this member is a quorum by itself
+   * @param appliedIndex the last log index reflected in the state
+   * @param listener notified of log events
    */
   JRaftServiceFactory raftStorages(boolean isOnlyVoter, long appliedIndex, LogListener listener);
 
-  /** Is told what becomes of the log, on the thread that uses it. */
+  /** Notified of log events, on the thread that uses the log. */
   @FunctionalInterface
   interface LogListener {
-    /** The log can not be read or written any more, because of {@code cause}. */
+    /** The log can no longer be read or written because of {@code cause}. */
     void onFailure(StoreException cause);
 
     /** Entries were written and synced, which took {@code nanos}. */
@@ -44,16 +43,16 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
   long logBytes();
 
   /**
-   * Records that this member has the committed entry {@code index}. If it is missing at a later
-   * start, that start is refused. Blocks; any thread.
+   * Records that this member has the committed entry {@code index}. A later start fails if it is
+   * missing. Blocks; any thread.
    *
    * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   void record(long index);
 
   /**
-   * The number of the {@link io.replistore.core.members.Incarnation} that keeps its data here; 0 if
-   * the member has taken part in nothing yet, and it is open.
+   * The number of the {@link io.replistore.core.members.Incarnation} that owns this storage; 0 if
+   * the member has not participated in Raft yet and the incarnation is undecided.
    */
   int incarnation();
 
@@ -64,7 +63,7 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
    */
   void recordIncarnation(int incarnation);
 
-  /** Gives it back. Closing twice does nothing. */
+  /** Releases the storage. Idempotent. */
   @Override
   void close();
 

@@ -9,29 +9,29 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/** Gives proposals to a Raft node, in their order, until it is shut down. */
+/** Submits proposals to a Raft node, in order, until it is shut down. */
 final class NodeInbox {
   private final GuardedNode node;
 
-  /** Held by those who hand over tasks; {@link #close} waits for them. */
+  /** Read-locked while submitting a task; {@link #close} waits for submitters. */
   private final ReadWriteLock open = new ReentrantReadWriteLock();
 
   /** Guarded by open. */
   private boolean isClosed;
 
-  /** Null if the member has no thread of the network to itself. */
+  /** Null if the member has no dedicated network thread. */
   private volatile @Nullable Executor network;
 
   NodeInbox(GuardedNode node) {
     this.node = node;
   }
 
-  /** Has short entries appended by {@code network}, which would have to send them anyway. */
+  /** Appends small entries on {@code network}, which has to send them anyway. */
   void appendAtOnceBy(Executor network) {
     this.network = network;
   }
 
-  /** Hands on {@code task}, whose closure tells what has become of it. Never blocks. */
+  /** Submits {@code task}, whose closure receives the outcome. Never blocks. */
   void add(Task task) {
     Executor sender = network;
     if (sender == null || !Tasks.isTaken(sender, () -> addOnNetwork(task))) {
@@ -43,7 +43,7 @@ final class NodeInbox {
     try {
       unlessClosed(task, () -> appendOrEnqueue(task));
     } catch (RuntimeException | Error e) {
-      // Nobody is there to catch it, and a member may be waiting to be sent the entry.
+      // No caller would catch this, and a follower may be waiting for the entry.
       FailStop.stop(node, e);
     }
   }
@@ -76,8 +76,8 @@ final class NodeInbox {
   }
 
   /**
-   * Must be called before the node is shut down. Afterwards the Raft implementation forgets that it
-   * was, and fails if somebody who has been about to hand over a task does it only then.
+   * Must be called before the node is shut down. jraft clears its shutdown flag afterwards, and
+   * fails if a racing thread submits a task at that point.
    */
   void close() {
     open.writeLock().lock();

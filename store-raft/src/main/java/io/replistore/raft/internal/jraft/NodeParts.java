@@ -24,10 +24,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
- * The parts of a running Raft node that know its progress. The methods of the node itself need its
+ * The components of a running Raft node that track its progress. The node's own methods need its
  * lock, return less, and do not work after a failure.
  *
- * @param ballots counts who has an entry
+ * @param ballots counts the acknowledgements of entries
  * @param applier calls the state machine
  * @param log the log
  * @param replicators send entries to the other members
@@ -37,7 +37,7 @@ public record NodeParts(
   /** Much longer than it takes to send what is in memory. */
   private static final long BUSY_MILLIS_MAX = 100;
 
-  /** Those of {@code node}, which has at least loaded its log and its snapshot. */
+  /** The components of {@code node}, which must have loaded its log and snapshot. */
   static NodeParts of(NodeImpl node) {
     return new NodeParts(
         part(node, "ballotBox", BallotBox.class),
@@ -62,23 +62,23 @@ public record NodeParts(
   }
 
   /**
-   * Has a node that is starting go on after {@code index}, up to which the data of its member
-   * already holds what is in the log. By itself it would read all entries since the last snapshot
-   * once more, only for them to be passed over.
+   * Makes a starting node resume after {@code index}, the last entry already reflected in the
+   * member's data. By default it would reread all entries since the last snapshot, only to skip
+   * them.
    *
-   * <p>After a crash the log can lack entries that were applied, or hold others in their place. If
-   * it has the entry of this very term, it has all before it as well. Otherwise, or if the entry
-   * holds no command, nothing happens.
+   * <p>After a crash the log can lack entries that were applied, or hold different ones in their
+   * place. If it has the entry with this exact term, it has all earlier entries too. Otherwise, or
+   * if the entry holds no command, this does nothing.
    *
    * @param term the term of that entry
-   * @return how many entries it need not read
+   * @return the number of entries skipped
    */
   public long skipApplied(long index, long term) {
     long begin = appliedIndex();
     if (index <= begin || !(applier instanceof FSMCallerImpl caller)) {
       return 0;
     }
-    // Only an iterator may set what was applied. This one stands at the last such entry.
+    // Only an iterator can set the applied index. This one points at the last applied entry.
     IteratorImpl last =
         new IteratorImpl(caller, log, List.of(), 0, index - 1, index, new AtomicLong());
     boolean isSame = last.isGood() && last.entry().getId().getTerm() == term;
@@ -86,9 +86,9 @@ public record NodeParts(
   }
 
   /**
-   * Has a node that is starting take for committed only what was applied. Where one member votes
-   * alone, the Raft implementation takes all of the log for committed, on the other members as
-   * well: they would not apply it before they hear of a newer entry.
+   * Resets a starting node's commit index to its applied index. With a single voter, jraft treats
+   * the whole log as committed, also on the other members, which would then not apply it until they
+   * receive a newer entry.
    */
   public void awaitCommits() {
     if (Internals.read(ballots, "opts") instanceof BallotBoxOptions options) {
@@ -98,22 +98,22 @@ public record NodeParts(
   }
 
   /**
-   * Removes the log up to the last snapshot, also on disk. The Raft implementation cuts the log
-   * after each snapshot, but forgets it if the node is being closed by then.
+   * Truncates the log up to the last snapshot, also on disk. jraft truncates after each snapshot,
+   * but skips that if the node is closing by then.
    */
   public void cutLog() {
     log.clearBufferedLogs();
   }
 
   /**
-   * Has all entries of the log applied, whether a majority has them or not. Only for a node that
-   * nobody else can reach.
+   * Applies all log entries, whether or not a majority has them. Only for a node that no peer can
+   * reach.
    */
   public void commitAll() {
     try {
       boolean unused = ballots.setLastCommittedIndex(lastIndex());
     } catch (IllegalArgumentException e) {
-      // The node leads already, as an only voter does at once. Then it commits them by itself.
+      // The node is already the leader, as a sole voter is immediately, and commits them itself.
     }
   }
 
@@ -153,10 +153,10 @@ public record NodeParts(
   }
 
   /**
-   * What tells to which founding the log belongs.
+   * The view of the log that the cluster ID check needs.
    *
-   * @param term the term of the node
-   * @param base the entry that stands for what the cluster began with
+   * @param term the node's term
+   * @param base the entry that represents the cluster's initial state
    */
   public FoundingGuard.Log foundingLog(LongSupplier term, long base) {
     return new FoundingGuard.Log() {
@@ -183,12 +183,12 @@ public record NodeParts(
   }
 
   /**
-   * Whether {@code peer}, which this member leads, was not sent yet what the next snapshot cuts off
-   * the log. Never blocks.
+   * Whether the follower {@code peer} has not yet been sent entries that the next snapshot would
+   * truncate. Never blocks.
    */
   boolean isLogNeededBy(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
-    // Up to the last snapshot, and the entry behind it can be sent with the one before it only.
+    // Truncation goes up to the last snapshot, and sending an entry requires its predecessor.
     return replicator != null
         && Internals.read(log, "lastSnapshotId") instanceof LogId cut
         && cut.getIndex() > 0
@@ -196,9 +196,9 @@ public record NodeParts(
   }
 
   /**
-   * Whether {@code peer}, which this member leads, answers. Never blocks.
+   * Whether the follower {@code peer} is responding. Never blocks.
    *
-   * @param silenceMillisMax how long ago its last answer may be
+   * @param silenceMillisMax the maximum age of its last response
    */
   boolean isAnswering(PeerId peer, long silenceMillisMax) {
     ThreadId replicator = replicators.getReplicator(peer);
@@ -207,9 +207,9 @@ public record NodeParts(
   }
 
   /**
-   * Tells {@code peer}, which this member leads, what is committed, by a heartbeat beside the
-   * regular ones. Returns whether it hears of all: only of entries that it has acknowledged. Never
-   * waits for who sends entries to it, which tell it as well.
+   * Sends the commit index to the follower {@code peer} in an extra heartbeat. Returns whether it
+   * learns the full commit index, which is capped at the entries that it has acknowledged. Never
+   * waits for a thread that is sending it entries, because those carry the commit index too.
    */
   boolean announceCommit(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
@@ -229,9 +229,9 @@ public record NodeParts(
   }
 
   /**
-   * Whether an answer of {@code peer}, which this member leads, can be handled now: nobody is
-   * sending to it, and unless that was a heartbeat, it was sent all there is, and there is room for
-   * what is committed by it.
+   * Whether a response from the follower {@code peer} can be handled without blocking: no thread is
+   * sending to it and, unless this is a heartbeat response, it has been sent all entries and the
+   * apply queue has space for what the response commits.
    */
   boolean isFree(PeerId peer, boolean isHeartbeat) {
     ThreadId replicator = replicators.getReplicator(peer);
@@ -244,9 +244,9 @@ public record NodeParts(
   }
 
   /**
-   * Whether the replicator of {@code peer}, which this member leads, can be locked soon. One that
-   * reads old entries from a disk that stands still cannot, and whoever needs it waits for the disk
-   * as well: with the lock of the node, if it is to be stopped or to hand over.
+   * Whether the replicator of the follower {@code peer} can be locked soon. One that is reading old
+   * entries from a stalled disk cannot, and any thread that needs it stalls too, holding the node's
+   * lock if it is stopping the replicator or transferring leadership.
    */
   boolean isWithinReach(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
@@ -263,8 +263,8 @@ public record NodeParts(
   }
 
   /**
-   * How many entries of the log of this member, which leads, {@code peer} has not acknowledged.
-   * Never waits for who sends entries to it.
+   * How many entries of this leader's log {@code peer} has not acknowledged. Never waits for a
+   * thread that is sending it entries.
    */
   long entriesMissingAt(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);

@@ -11,8 +11,8 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 /**
- * Calls the private method to which the thread of a Raft node gives the tasks from its queue. Like
- * {@link Internals}, this relies on our own fixed copy of the implementation.
+ * Calls the jraft method that processes the tasks from a node's queue. Like {@link Internals}, this
+ * relies on our own pinned copy of jraft.
  */
 final class NodeTasks {
   private static final Constructor<?> NEW_EVENT;
@@ -42,7 +42,7 @@ final class NodeTasks {
     return member;
   }
 
-  /** Has {@code node} append {@code task} or refuse it, as if it had come through its queue. */
+  /** Makes {@code node} append or reject {@code task} as if it had come through its queue. */
   static void execute(NodeImpl node, Task task) {
     LogEntry entry = new LogEntry();
     entry.setData(task.getData());
@@ -64,8 +64,7 @@ final class NodeTasks {
 
   private static IllegalStateException changed(ReflectiveOperationException cause) {
     return new IllegalStateException(
-        "the Raft implementation takes tasks in another way: see Upgrading in the README of the"
-            + " kernel",
+        "jraft's task handling has changed: see Upgrading in the kernel's README",
         cause);
   }
 }

@@ -8,10 +8,10 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Endpoint;
 
 /**
- * How the Raft implementation calls the members. It identifies them by network addresses. We give
- * it names and {@linkplain Incarnation incarnations} instead, such as {@code node-a:1}. So votes
- * and the Raft configuration do not depend on where a member is reached; and a member that was
- * removed, or has lost its data, can never vote again as what it was.
+ * Maps members to jraft peer IDs. jraft identifies peers by network address; we give it names and
+ * {@linkplain Incarnation incarnations} instead, such as {@code node-a:1}. So votes and the Raft
+ * configuration do not depend on a member's address, and a member that was removed or lost its data
+ * can never vote under its old identity.
  */
 public final class PeerIds {
   private PeerIds() {}
@@ -21,7 +21,7 @@ public final class PeerIds {
     return new PeerId(member.id().name(), member.number());
   }
 
-  /** The Raft address of a member as the table has it. */
+  /** The Raft address of a member according to the member table. */
   public static PeerId of(Members members, MemberId id) {
     return of(members.incarnation(id));
   }

@@ -5,10 +5,10 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.SPI;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.timer.DefaultRaftTimerFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.timer.Timer;
 
-/** Provides our timers to the Raft implementation, which finds this class as a service. */
+/** Provides our timers to jraft, which loads this class as a service. */
 @SPI(priority = 1)
 public final class RaftTimerProvider extends DefaultRaftTimerFactory {
-  /** Is called by the service loader. */
+  /** Called by the service loader. */
   public RaftTimerProvider() {}
 
   @Override

@@ -19,24 +19,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all timers of one Raft node on a few threads, whose tasks pass a {@link PauseGate}. Without
- * this class, the Raft implementation would use a thread for each timer, which wakes up every
- * millisecond.
+ * Runs all timers of one Raft node on a few threads, whose tasks pass a {@link PauseGate}. By
+ * default jraft uses one thread per timer, each waking up every millisecond.
  *
- * <p>A timeout says that another member was silent for too long. If it comes late itself, because
- * this member was paused or the machine is busy, what the other one has sent may still wait to be
- * read. So it waits once more, for half of its time.
+ * <p>A timeout means that another member was silent for too long. If the timeout itself fires late,
+ * because this member was paused or the machine is busy, that member's messages may still be
+ * waiting to be read. So a late timeout is postponed once, by half its duration.
  */
 public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   private static final int THREADS = 3;
 
-  /** A timeout is late if this part of its time has passed since it was due. */
+  /** A timeout is late if it is overdue by its duration divided by this. */
   private static final int LATE_PART = 4;
 
-  /**
-   * The timers for the node that is being started on this thread. The Raft implementation creates
-   * its timers there.
-   */
+  /** The timers for the node that is starting on this thread, where jraft creates its timers. */
   private static final ThreadLocal<@Nullable RaftTimers> CURRENT = new ThreadLocal<>();
 
   private final ScheduledThreadPoolExecutor executor;
@@ -50,7 +46,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
     this(threadPrefix, gate, System::nanoTime);
   }
 
-  /** The same; {@code clock} tells whether a timeout is late. */
+  /** Creates timers that use {@code clock} to detect late timeouts. */
   RaftTimers(String threadPrefix, PauseGate gate, LongSupplier clock) {
     this.gate = gate;
     this.clock = clock;
@@ -67,9 +63,9 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   }
 
   /**
-   * Runs {@code start}, which starts a node. That node uses these timers. What is due before it has
-   * started waits: a node that is the only one stands for election as the last step of its start,
-   * and fails if a timer has begun the same.
+   * Runs {@code start}, which starts a node that uses these timers. Tasks that become due wait
+   * until it has started: a single node starts an election as its last startup step, and fails if a
+   * timer has already started one.
    */
   boolean use(BooleanSupplier start) {
     CountDownLatch end = new CountDownLatch(1);
@@ -144,7 +140,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
     // The node has already cancelled its tasks.
   }
 
-  /** Ends the threads, and waits for tasks that are running. */
+  /** Stops the threads and waits for running tasks. */
   @Override
   public void close() {
     DaemonThreads.close(executor);
@@ -170,7 +166,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
       future = executor.schedule(gated(this), nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Whether it was late, and waits again unless it was cancelled meanwhile. */
+    /** Whether the timeout fired late; if so, reschedules it unless it was cancelled meanwhile. */
     private synchronized boolean isPostponed() {
       if (isSecond || clock.getAsLong() - dueAt < nanos / LATE_PART) {
         return false;

@@ -18,11 +18,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a quorum confirm the leader, which tells up to where the log was committed before: the read
- * index. A read may begin when this member has applied that much.
+ * Implements ReadIndex: a quorum confirms the leader, which returns its commit index from before
+ * the round. A read may start once this member has applied that index.
  *
- * <p>The Raft implementation has a service for this that first collects requests, on a thread of
- * its own. Each request that comes here already stands for all reads that wait.
+ * <p>jraft's own service first batches requests on a dedicated thread. That is unnecessary here,
+ * because each request already represents all waiting reads.
  */
 final class ReadIndex {
   private static final long NONE = -1;
@@ -33,14 +33,14 @@ final class ReadIndex {
   private final Executor patient;
   private final ReadIndexRequest request;
 
-  /** Those that wait for an index to be applied. Guarded by itself. */
+  /** Listeners waiting for an index to be applied. Guarded by itself. */
   private final NavigableMap<Long, List<ReadListener>> waiting = new TreeMap<>();
 
   /**
-   * Makes it.
+   * Creates the service.
    *
-   * @param completer calls listeners, where the thread that has the news must not
-   * @param patient asks when somebody else has the lock of the node
+   * @param completer calls listeners when the current thread must not
+   * @param patient sends the request when another thread holds the node's lock
    */
   ReadIndex(GuardedNode node, NodeParts parts, Executor completer, Executor patient) {
     this.node = node;
@@ -54,11 +54,11 @@ final class ReadIndex {
             .build();
     endScanner(node);
     parts.whenApplied(this::onApplied);
-    // The Raft implementation does not count this as applied.
+    // jraft does not notify its applied-index listeners of an installed snapshot.
     node.whenSnapshotInstalled(this::onApplied);
   }
 
-  /** The service of the Raft implementation looks several times a second for reads to end. */
+  /** Stops jraft's read service from polling several times per second for finished reads. */
   private static void endScanner(GuardedNode node) {
     Object service = Internals.read(node, "readOnlyService");
     if (Internals.read(service, "scheduledExecutorService") instanceof ExecutorService scanner) {
@@ -79,8 +79,8 @@ final class ReadIndex {
   }
 
   /**
-   * See {@link io.replistore.raft.internal.context.RaftPort#confirmLeader}. This node led in {@code
-   * term} before and after the round, so the round has confirmed no other.
+   * See {@link io.replistore.raft.internal.context.RaftPort#confirmLeader}. This node is the leader
+   * in {@code term} before and after the round, so the round cannot have confirmed another leader.
    */
   void confirmLeader(long term, ReadListener listener) {
     if (isLeadingIn(term)) {
@@ -94,7 +94,7 @@ final class ReadIndex {
     return node.currentTerm() == term && node.isLeader(false) && node.currentTerm() == term;
   }
 
-  /** Passes on the read index, or {@link #NONE}. */
+  /** Calls {@code listener} with the read index, or with {@link #NONE}. */
   private void ask(LongConsumer listener) {
     Question question = new Question(listener);
     if (node.handleAtOnce(0, question::ask)) {
@@ -122,15 +122,15 @@ final class ReadIndex {
       applied.values().forEach(ready::addAll);
       applied.clear();
     }
-    // Each by itself, so that one that fails does not keep the others from being told.
+    // One task per listener, so that one failure does not affect the others.
     ready.forEach(listener -> Tasks.executeOrRun(completer, () -> listener.onRead(true)));
   }
 
-  /** A question to the quorum, and its answer. */
+  /** One ReadIndex request and its response. */
   private final class Question extends RpcResponseClosureAdapter<ReadIndexResponse> {
     private final LongConsumer listener;
 
-    /** The thread that is asking; null when it has. */
+    /** The thread that is sending the request; null afterwards. */
     private volatile @Nullable Thread asking;
 
     Question(LongConsumer listener) {
@@ -142,11 +142,11 @@ final class ReadIndex {
       try {
         node.handleReadIndexRequest(request, this);
       } catch (LogEntryCorruptedException e) {
-        // The member is being stopped for that.
+        // This error also stops the member.
         run(new Status(-1, "the log cannot be read"));
       } catch (RuntimeException | Error e) {
-        // No memory, or a full stack. Whoever waits for the answer has to ask again.
-        run(new Status(-1, "the quorum cannot be asked"));
+        // Out of memory or stack overflow. The waiting reader must retry.
+        run(new Status(-1, "cannot send the ReadIndex request"));
         throw e;
       } finally {
         asking = null;
@@ -159,8 +159,8 @@ final class ReadIndex {
       long index =
           status.isOk() && response != null && response.getSuccess() ? response.getIndex() : NONE;
       if (Thread.currentThread() == asking) {
-        // A member that is alone answers itself. It must not go on to the next round from here, and
-        // from there to one more.
+        // A single member responds synchronously. Starting the next round from here would recurse
+        // without bound.
         Tasks.executeOrRun(completer, () -> listener.accept(index));
       } else {
         listener.accept(index);

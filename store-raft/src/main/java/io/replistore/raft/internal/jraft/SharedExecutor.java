@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The pool on which the Raft implementation runs its short tasks. A pool cannot be removed from a
- * Raft group, so all groups in this JVM share one. Its idle threads end.
+ * The pool on which jraft runs its short tasks. A pool cannot be unregistered from a Raft group, so
+ * all groups in this JVM share one. Idle threads exit.
  *
- * <p>The default pool of the Raft implementation refuses tasks when it is full. If the refused task
- * was the one that continues the replication to a member, that replication would stop for ever.
+ * <p>jraft's default pool rejects tasks when it is full. If the rejected task was the one that
+ * continues replication to a member, that replication would stall forever.
  */
 final class SharedExecutor {
   private static final Set<String> GROUPS = ConcurrentHashMap.newKeySet();
@@ -18,7 +18,7 @@ final class SharedExecutor {
 
   private SharedExecutor() {}
 
-  /** Makes the Raft implementation use this pool for {@code group}. */
+  /** Makes jraft use this pool for {@code group}. */
   static void useFor(String group) {
     if (GROUPS.add(group)) {
       ThreadPoolsFactory.registerThreadPool(group, POOL);

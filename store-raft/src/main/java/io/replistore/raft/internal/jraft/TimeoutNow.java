@@ -11,8 +11,8 @@ import io.replistore.raft.shaded.protobuf.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a node stand for election immediately, in the same way as a leader does when it hands
- * leadership over to that node.
+ * Makes a node start an election immediately, as a leader does when it transfers leadership to that
+ * node.
  */
 public final class TimeoutNow {
   private static final RpcContext NO_ASKER = new NoAsker();
@@ -20,18 +20,18 @@ public final class TimeoutNow {
   private TimeoutNow() {}
 
   /**
-   * Makes {@code node} stand for election in its present term. Does nothing if it is not a
+   * Makes {@code node} start an election from its current term. Does nothing unless it is a
    * follower.
    */
   public static void send(RaftServerService node, Members members) {
     Message refusal = ask(node, members, 0);
     if (refusal instanceof TimeoutNowResponse response && response.getTerm() > 0) {
-      // The node has refused because of the term, and its answer contains the right one.
+      // The node rejected the term; its response contains the current one.
       Message unused = ask(node, members, response.getTerm());
     }
   }
 
-  /** Asks {@code node} to stand for election; returns null if it does, otherwise its refusal. */
+  /** Asks {@code node} to start an election; returns null if it does, otherwise its rejection. */
   private static @Nullable Message ask(RaftServerService node, Members members, long term) {
     String self = PeerIds.of(members, members.self()).toString();
     TimeoutNowRequest request =
@@ -44,16 +44,16 @@ public final class TimeoutNow {
     return node.handleTimeoutNowRequest(request, new RpcRequestClosure(NO_ASKER));
   }
 
-  /** Nobody waits for the answer. */
+  /** A context that discards the response. */
   private static final class NoAsker implements RpcContext {
     @Override
     public void sendResponse(Object response) {
-      // That it has begun shows in what comes of it.
+      // Success shows in the election that follows.
     }
 
     @Override
     public Connection getConnection() {
-      throw new UnsupportedOperationException("nobody asks");
+      throw new UnsupportedOperationException("a local request has no connection");
     }
 
     @Override

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 /** Keeps the term and the vote of a member. */
 public interface VoteStorage extends RaftMetaStorage {
   /**
-   * The node is about to answer a request for a vote in {@code term}, which may be a new one. It
-   * would first write down the term without a vote, and then the vote. If {@code choice} names whom
-   * it is going to vote for, both can be written at once.
+   * Called before the node handles a vote request in {@code term}, which may be new. The node would
+   * persist first the term and then the vote. If {@code choice} predicts its vote, both are
+   * persisted in one write.
    */
   void beforeVote(long term, Supplier<PeerId> choice);
 }

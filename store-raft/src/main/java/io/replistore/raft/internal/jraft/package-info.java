@@ -1,7 +1,4 @@
-/**
- * The Raft node, and what it takes to run it safely. Most of what knows the Raft implementation is
- * here.
- */
+/** The Raft node and the code that runs it safely. Most code that depends on jraft is here. */
 @NullMarked
 package io.replistore.raft.internal.jraft;
 

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Restores a backup into the directory of a member that founds a new cluster. */
+/** Restores a backup into the directory of an initial member of a new cluster. */
 public final class BackupRestore {
   private BackupRestore() {}
 
@@ -32,7 +32,7 @@ public final class BackupRestore {
       throw new InvalidConfigException(
           "peers",
           "none",
-          "must name the founders: a member that joins a cluster gets its data from there");
+          "must list the initial members: a member that joins a cluster gets its data from the leader");
     }
     MemberTable members =
         new MemberTable(founders(config.peers()), Set.of(), Optional.empty(), List.of());
@@ -46,8 +46,9 @@ public final class BackupRestore {
   }
 
   /**
-   * The members of the new cluster, which must be the same on all of them. Founders that discover
-   * each other know only their own address, so no one has any there until the leader finds them.
+   * The members of the new cluster, which must be identical on all of them. Initial members that
+   * use discovery know only their own address, so all addresses are placeholders until the leader
+   * finds the members.
    */
   private static List<MemberEntry> founders(Map<MemberId, String> peers) {
     boolean isDiscovered = peers.containsValue("");
@@ -61,14 +62,14 @@ public final class BackupRestore {
         .toList();
   }
 
-  /** What tells restored directories apart: all founders must have the same. */
+  /** Identifies the restored content; it must be the same on all initial members. */
   private static long baseOf(BackupSummary summary, RestoreOptions options) {
     String all = summary.digest() + options.atRevision() + options.withHeld() + options.beyond();
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return ByteBuffer.wrap(digest).getLong() | 1;
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has it", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

@@ -16,9 +16,9 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * Fills the empty directory of a member with the state that a new cluster begins with. To Raft,
- * that is a snapshot which stands for the first entry of the log. So members that join later get it
- * from the leader, like any other snapshot.
+ * Seeds a member's empty directory with the initial state of a new cluster. To Raft, this is a
+ * snapshot at the first log entry, so members that join later receive it from the leader like any
+ * other snapshot.
  */
 final class DirectorySeed {
   private static final long INDEX = FoundingGuard.BASE_INDEX;
@@ -27,16 +27,17 @@ final class DirectorySeed {
   private DirectorySeed() {}
 
   /**
-   * What the member knows besides the data.
+   * The member's initial metadata.
    *
-   * @param members who belongs to the new cluster
-   * @param founding its founding
-   * @param incarnation which one this member is; 0 if it has to ask the other founders first
-   * @param base tells what clusters began with apart; never 0
+   * @param members the members of the new cluster
+   * @param founding its cluster ID
+   * @param incarnation this member's incarnation; 0 if it must query the other initial members
+   *     first
+   * @param base identifies the initial state; never 0
    */
   record Beginning(MemberTable members, Founding founding, int incarnation, long base) {}
 
-  /** Loads data, as the state after an entry of the log. */
+  /** Loads data as the state at a given log entry. */
   @FunctionalInterface
   interface Loader<T> {
     /** Fills {@code storage}, which is empty. */
@@ -44,14 +45,14 @@ final class DirectorySeed {
   }
 
   /**
-   * Fills the directory in {@code config}. If this throws, or the process ends, the directory can
-   * be filled once more, but not be opened.
+   * Fills the directory in {@code config}. After an exception or a crash, the directory can be
+   * filled again but not opened.
    *
-   * @param loader gives the data
-   * @param begins says how the member begins, from what was loaded
-   * @return what was loaded
-   * @throws io.replistore.api.error.InvalidConfigException if the directory has data, or cannot be
-   *     written
+   * @param loader supplies the data
+   * @param begins derives the member's initial metadata from the loader's result
+   * @return the loader's result
+   * @throws io.replistore.api.error.InvalidConfigException if the directory contains data or cannot
+   *     be written
    * @throws StorageException if the disk fails
    */
   static <T> T fill(RaftStoreConfig config, Loader<T> loader, Function<T, Beginning> begins) {
@@ -73,7 +74,7 @@ final class DirectorySeed {
       disk.finishFilling();
       return loaded;
     } catch (IOException e) {
-      throw new StorageException("the data directory cannot be filled", e);
+      throw new StorageException("cannot write the initial state to the data directory", e);
     }
   }
 

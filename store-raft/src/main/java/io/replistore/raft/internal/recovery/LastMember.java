@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Brings the data of a closed member to the end of its log, and founds a new cluster with it. The
- * member runs on a copy of its directory, where nobody can reach it.
+ * Replays a closed member's entire log and bootstraps a new cluster from the result. The member
+ * runs on a copy of its directory, isolated from the network.
  */
 public final class LastMember {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -89,9 +89,9 @@ public final class LastMember {
   }
 
   /**
-   * Uses a copy of {@code directory}, which is removed in the end.
+   * Runs {@code use} on a temporary copy of {@code directory}.
    *
-   * @param near the copy is made beside it
+   * @param near the path next to which the copy is created
    */
   private static <T> T with(Path directory, Path near, Use<T> use) {
     Path place = near.toAbsolutePath();
@@ -106,7 +106,7 @@ public final class LastMember {
         DurableFiles.deleteTree(temporary);
       }
     } catch (IOException e) {
-      throw new StorageException("the data of " + directory + " cannot be copied", e);
+      throw new StorageException("cannot copy the data directory " + directory, e);
     }
   }
 
@@ -135,11 +135,11 @@ public final class LastMember {
     }
   }
 
-  /** Fills the directory in {@code config} with the data, for a cluster of that member alone. */
+  /** Seeds the directory in {@code config} with the data, as a cluster with one voter. */
   private void found(RaftStoreConfig config) {
     if (!config.clusterName().equals(owner.cluster())) {
       throw new InvalidConfigException(
-          "clusterName", config.clusterName(), "must be that of the data, " + owner.cluster());
+          "clusterName", config.clusterName(), "must match the cluster name in the data, " + owner.cluster());
     }
     int incarnation = Incarnation.newNumber(RANDOM);
     Founding founding = new Founding(Founding.ofNewCluster(RANDOM).id(), true);
@@ -159,7 +159,7 @@ public final class LastMember {
             loaded -> new DirectorySeed.Beginning(table, founding, incarnation, base));
   }
 
-  /** The others are taken back as soon as they come with an empty directory. */
+  /** The other members are readmitted as soon as they start with an empty directory. */
   private static MemberEntry expected(Member member) {
     return new MemberEntry(member.id(), member.address(), false, Incarnation.FIRST, member.voter());
   }

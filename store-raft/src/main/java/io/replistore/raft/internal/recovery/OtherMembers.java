@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Asks the members of a cluster whether they have its data, before one of them is given up. */
+/** Checks whether other members still have the cluster's data, before a new cluster is forced. */
 final class OtherMembers {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -38,9 +38,9 @@ final class OtherMembers {
   private final Remains left;
 
   /**
-   * Makes it.
+   * Creates the check.
    *
-   * @param left what is left of the cluster
+   * @param left the state of the surviving member
    */
   OtherMembers(RaftStoreConfig config, Remains left) {
     this.config = config;
@@ -48,10 +48,10 @@ final class OtherMembers {
   }
 
   /**
-   * Asks them all over {@code network}.
+   * Queries all other members over {@code network}.
    *
-   * @param disk that of {@link #left}
-   * @throws MajorityAliveException if a cluster must not be founded from it
+   * @param disk the disk of {@link #left}
+   * @throws MajorityAliveException if a new cluster must not be bootstrapped from it
    */
   void requireLost(Network network, MemberDisk disk) {
     Map<MemberId, String> addresses =
@@ -83,7 +83,7 @@ final class OtherMembers {
     }
   }
 
-  /** The last entry that a member with the same data knows to be committed, if it answers. */
+  /** The commit index of a member with the same cluster ID, if it responds. */
   private CompletableFuture<OptionalLong> committedAt(MemberId id, RpcCalls calls) {
     return calls
         .call(id, RpcCodec.Kind.REPORT, RpcCodec.encodeMember(left.member()), TIMEOUT)
@@ -103,7 +103,7 @@ final class OtherMembers {
         .ifPresent(
             reason -> {
               throw new MajorityAliveException(
-                  Set.of(), reason + ": join that with an empty directory, or close it first");
+                  Set.of(), reason + ": join that cluster with an empty directory, or stop it first");
             });
     alive.keySet().removeIf(id -> !others.mayHaveData(id));
     alive.forEach(this::checkNoMore);
@@ -116,7 +116,7 @@ final class OtherMembers {
             .count();
     if (able > voters / 2) {
       throw new MajorityAliveException(
-          present, "a majority has the data: open this member as it is, and they go on");
+          present, "a majority still has the data: start this member unchanged and the cluster will resume");
     }
   }
 
@@ -124,17 +124,11 @@ final class OtherMembers {
     if (committed > left.lastIndex()) {
       throw new MajorityAliveException(
           Set.of(id),
-          "member "
-              + id
-              + " has more data, up to entry "
-              + committed
-              + " instead of "
-              + left.lastIndex()
-              + ": close it, and use its directory");
+          "member " + id + " has more data, up to index " + committed + " instead of " + left.lastIndex() + ": stop it and recover from its directory");
     }
   }
 
-  /** Answers nobody: this is no member. */
+  /** Rejects all requests, because this is not a running member. */
   private static final class Refusing implements RequestHandler {
     @Override
     public Executor executorOf(int type, byte[] body) {
@@ -148,7 +142,7 @@ final class OtherMembers {
 
     @Override
     public void handle(int type, byte[] body, Reply reply) {
-      reply.refuse("a cluster is being founded anew here");
+      reply.refuse("this member is being recovered into a new cluster");
     }
   }
 }

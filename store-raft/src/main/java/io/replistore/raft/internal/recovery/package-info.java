@@ -1,6 +1,6 @@
 /**
- * Fills the directory of a member that is not open: with a backup, or with what is left of a
- * cluster whose majority is lost.
+ * Seeds the directory of a closed member from a backup, or from a surviving member after permanent
+ * quorum loss.
  */
 @NullMarked
 package io.replistore.raft.internal.recovery;

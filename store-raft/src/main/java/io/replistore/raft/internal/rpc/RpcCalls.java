@@ -191,7 +191,7 @@ public final class RpcCalls implements LeaderCalls {
         future.complete(RpcCodec.decodeAnswer(answer));
       } else {
         // Members of two foundings tell each other no more than that.
-        IOException reason = new IOException(refusal.orElse("the member has another founding"));
+        IOException reason = new IOException(refusal.orElse("the member has a different cluster ID"));
         future.completeExceptionally(new NotSentException(reason));
       }
     }

@@ -60,7 +60,7 @@ class ReportingSnapshotStorageTest {
 
     assertThatThrownBy(writer::sync)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("has not arrived as it was: another");
+        .hasMessageContaining("checksum mismatch in received snapshot file another");
     assertThat(Path.of(writer.getPath())).as("it may need the room").doesNotExist();
     assertThat(failures).isEmpty();
   }
@@ -117,11 +117,11 @@ class ReportingSnapshotStorageTest {
     Files.write(index, new byte[3]);
     assertThatThrownBy(() -> storage.init(null))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("not as it was written");
+        .hasMessageContaining("is corrupt");
     Files.delete(index);
     assertThatThrownBy(() -> storage.init(null))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("is gone");
+        .hasMessageContaining("is missing");
     Files.createDirectory(index); // so the system refuses to read it
     assertThatThrownBy(() -> storage.init(null)).isInstanceOf(StorageException.class);
     assertThat(snapshots.resolve("snapshot_5")).exists();

@@ -110,7 +110,7 @@ class BootstrapTest {
     bootstrap.onHeader(B, NEW);
     bootstrap.onHeader(C, FOUNDED);
     assertThat(decisions).isEmpty();
-    assertThat(bootstrap.reason()).get().asString().contains("another backup", "[b, c]");
+    assertThat(bootstrap.reason()).get().asString().contains("different backup", "[b, c]");
 
     bootstrap.onHeader(B, new MessageHeader(new Founding(5, false), false, 0, 8));
     bootstrap.onHeader(C, new MessageHeader(new Founding(5, false), false, 0, 8));

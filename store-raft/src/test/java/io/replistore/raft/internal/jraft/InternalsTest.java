@@ -23,7 +23,7 @@ class InternalsTest {
   void read_fieldThatIsNotThere_saysWhatToDo() {
     assertThatThrownBy(() -> Internals.read(new ThreadId(this, (id, data, error) -> {}), "gone"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("no field gone in ThreadId")
+        .hasMessageContaining("no readable field gone in ThreadId")
         .hasMessageContaining("Upgrading");
   }
 }
