@@ -92,7 +92,8 @@ final class MemberLog {
    */
   static void tellMove(Logger log, RaftStoreConfig config, String known) {
     log.info(
-        "configured address differs from the one in the member table; notifying the other members" + " store={} member={} configured={} known={}",
+        "configured address differs from the one in the member table; notifying the other members"
+            + " store={} member={} configured={} known={}",
         config.clusterName(),
         config.self(),
         config.selfAddress(),
@@ -241,8 +242,7 @@ final class MemberLog {
     }
     before
         .keySet()
-        .forEach(
-            id -> log.info("member removed store={} member={} other={}", store, self, id));
+        .forEach(id -> log.info("member removed store={} member={} other={}", store, self, id));
   }
 
   private void lookAtData(Sight now) {

@@ -158,8 +158,7 @@ class MemberLogTest {
 
     members = List.of(member(SELF, true), member(added, true));
     assertThat(look())
-        .containsExactly(
-            "INFO member updated store=s member=a other=c address=c:1 role=voter");
+        .containsExactly("INFO member updated store=s member=a other=c address=c:1 role=voter");
   }
 
   @Test
@@ -173,7 +172,8 @@ class MemberLogTest {
     assertThat(look()).isEmpty();
 
     isFull = false;
-    assertThat(look()).containsExactly("INFO quota alarm cleared, accepting puts again store=s member=a");
+    assertThat(look())
+        .containsExactly("INFO quota alarm cleared, accepting puts again store=s member=a");
   }
 
   @Test

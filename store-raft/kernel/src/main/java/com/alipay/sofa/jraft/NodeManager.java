@@ -16,11 +16,11 @@ package com.alipay.sofa.jraft;
 import com.alipay.sofa.jraft.util.Endpoint;
 
 /**
- * Lets every node start, and remembers none.
+ * Lets every node start, and registers none.
  *
- * <p>Replaces jraft's own class of this name, the register in which its servers look for the node
- * that a request is for. It has room for one node of each group and address in a JVM; here requests
- * are handed to nodes directly, and clusters of the same name can be open at the same time.
+ * <p>Replaces jraft's own class of this name, the registry in which its servers look up a request's
+ * target node. That allows one node per group and address in a JVM. Here requests are passed to
+ * nodes directly, and clusters with the same name can be open at the same time.
  */
 public class NodeManager {
 

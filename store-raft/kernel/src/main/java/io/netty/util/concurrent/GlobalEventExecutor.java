@@ -16,11 +16,11 @@ package io.netty.util.concurrent;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs tasks where they are given, without a thread.
+ * Runs tasks on the calling thread.
  *
- * <p>Replaces Netty's own class of this name, on which groups of event loops tell that they have
- * ended. That one starts a thread, which is not a daemon, belongs to nobody, and is still there a
- * second after the last group is gone. What is told here needs no thread of its own.
+ * <p>Replaces Netty's own class of this name, on which event loop groups report their termination.
+ * That one starts a non-daemon thread that has no owner and outlives the last group by a second.
+ * These notifications need no dedicated thread.
  */
 public final class GlobalEventExecutor extends AbstractEventExecutor
     implements OrderedEventExecutor {
@@ -29,7 +29,7 @@ public final class GlobalEventExecutor extends AbstractEventExecutor
 
   private GlobalEventExecutor() {}
 
-  /** Nobody is: who waits for a promise of this executor does not keep it from being kept. */
+  /** Always false: a thread that waits for this executor's promise cannot block its completion. */
   @Override
   public boolean inEventLoop(Thread thread) {
     return false;

@@ -118,7 +118,11 @@ public final class MemberSnapshots {
       disk.record(index);
     } catch (StorageException e) {
       // Not fatal: without this record, lost entries are only detected later or not at all.
-      log.warn("cannot record the durable log index in IDENTITY store={} index={}", config.clusterName(), index, e);
+      log.warn(
+          "cannot record the durable log index in IDENTITY store={} index={}",
+          config.clusterName(),
+          index,
+          e);
     }
   }
 }

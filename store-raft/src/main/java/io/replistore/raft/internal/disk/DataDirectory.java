@@ -187,7 +187,8 @@ final class DataDirectory implements AutoCloseable {
   private synchronized void identify(String cluster, MemberId member) throws IOException {
     if (Files.exists(root.resolve(FILLING))) {
       throw new CorruptionException(
-          "a restore or recovery into the data directory did not complete; repeat it, or empty the directory: " + root);
+          "a restore or recovery into the data directory did not complete; repeat it, or empty the directory: "
+              + root);
     }
     Optional<Identity> found = read(root);
     if (found.isEmpty()) {
@@ -218,7 +219,8 @@ final class DataDirectory implements AutoCloseable {
   /** Throws if there is data without an IDENTITY, because it may belong to another member. */
   private void requireEmpty() {
     if (parts().stream().anyMatch(Files::exists)) {
-      throw new CorruptionException("the data directory contains data but no IDENTITY file: " + root);
+      throw new CorruptionException(
+          "the data directory contains data but no IDENTITY file: " + root);
     }
   }
 

@@ -84,7 +84,8 @@ record Identity(
     try {
       return parse(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(), root);
     } catch (CharacterCodingException | IllegalArgumentException e) {
-      throw new CorruptionException("cannot parse the IDENTITY file in the data directory: " + root, e);
+      throw new CorruptionException(
+          "cannot parse the IDENTITY file in the data directory: " + root, e);
     }
   }
 

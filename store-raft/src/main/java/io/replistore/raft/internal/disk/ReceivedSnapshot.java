@@ -57,7 +57,9 @@ final class ReceivedSnapshot extends LocalSnapshotWriter {
   private void check(String name) throws IOException {
     if (!checked.contains(name) && !isAsItWas(name)) {
       throw new IOException(
-          "checksum mismatch in received snapshot file " + name + "; if the leader's copy is corrupt, it transfers leadership and the new leader sends its own");
+          "checksum mismatch in received snapshot file "
+              + name
+              + "; if the leader's copy is corrupt, it transfers leadership and the new leader sends its own");
     }
     checked.add(name);
   }

@@ -131,8 +131,7 @@ final class VoteFile implements VoteStorage {
   }
 
   private CorruptionException unreadable(@Nullable Exception e) {
-    return new CorruptionException(
-        "the vote file is corrupt: " + file, e);
+    return new CorruptionException("the vote file is corrupt: " + file, e);
   }
 
   @Override

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
  * so it does not participate in Raft until its peers have reported their state:
  *
  * <ul>
- * <li>A cluster exists: it becomes a new {@link Incarnation} and waits to be admitted.
- * <li>All initial members report no cluster: it bootstraps one with them.
- * <li>If the application configured only {@code peers}, a majority of them is enough.
- * <li>A sole initial member has no peers to query: it bootstraps if none contacts it for a while.
- * <li>Some members run an older release: it starts as they expect.
+ *   <li>A cluster exists: it becomes a new {@link Incarnation} and waits to be admitted.
+ *   <li>All initial members report no cluster: it bootstraps one with them.
+ *   <li>If the application configured only {@code peers}, a majority of them is enough.
+ *   <li>A sole initial member has no peers to query: it bootstraps if none contacts it for a while.
+ *   <li>Some members run an older release: it starts as they expect.
  * </ul>
  *
  * <p>This prevents bootstrapping a second cluster while any member knows of the first: an
@@ -161,13 +161,17 @@ public final class Bootstrap {
     }
     if (!strangers.isEmpty()) {
       return Optional.of(
-          "this member was restored from a different backup than " + strangers + ", or is the only restored member: restore the same backup into empty directories on all initial members, and start all other members with empty directories");
+          "this member was restored from a different backup than "
+              + strangers
+              + ", or is the only restored member: restore the same backup into empty directories on all initial members, and start all other members with empty directories");
     }
     List<MemberId> founders = members.founders().stream().map(MemberEntry::id).toList();
     List<MemberId> missing = others(founders).filter(id -> silence(id) > 0).toList();
     if (!missing.isEmpty()) {
       return Optional.of(
-          "this member has no data and is waiting for " + missing + " to report whether a cluster already exists");
+          "this member has no data and is waiting for "
+              + missing
+              + " to report whether a cluster already exists");
     }
     return Optional.of(
         rule == Rule.NEVER && !founders.isEmpty()

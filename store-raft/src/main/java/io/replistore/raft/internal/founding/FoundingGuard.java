@@ -134,7 +134,10 @@ public final class FoundingGuard {
   }
 
   private String another(long theirs) {
-    return "cluster ID mismatch: the receiver has " + Founding.text(own.id()) + ", the sender " + Founding.text(theirs);
+    return "cluster ID mismatch: the receiver has "
+        + Founding.text(own.id())
+        + ", the sender "
+        + Founding.text(theirs);
   }
 
   /** Adopts the leader's cluster ID if its entries will be stored; false if they must not be. */
@@ -198,7 +201,10 @@ public final class FoundingGuard {
     }
     if (own.isCertain()) {
       throw new CorruptionException(
-          "cluster ID mismatch: the data has " + Founding.text(id) + ", but the member belongs to " + Founding.text(own.id()));
+          "cluster ID mismatch: the data has "
+              + Founding.text(id)
+              + ", but the member belongs to "
+              + Founding.text(own.id()));
     }
     set(new Founding(id, true));
   }

@@ -160,7 +160,13 @@ public final class PeerFoundings {
   }
 
   private String describe(MemberId id, MessageHeader header) {
-    return "member " + id + " has data with a different cluster ID (" + Founding.text(header.founding().id()) + ", ours is " + Founding.text(guard.own().id()) + ")";
+    return "member "
+        + id
+        + " has data with a different cluster ID ("
+        + Founding.text(header.founding().id())
+        + ", ours is "
+        + Founding.text(guard.own().id())
+        + ")";
   }
 
   private void report(MemberId id, MessageHeader header) {
@@ -219,8 +225,14 @@ public final class PeerFoundings {
     }
     return Optional.of(
         silent.isEmpty()
-            ? "a majority of the cluster has lost its data: " + lost + " restarted with empty directories. Bring back one of the original directories, or see RaftRecovery"
-            : "no quorum: " + silent + " unreachable" + (lost.isEmpty() ? "" : ", and " + lost + " restarted with empty directories") + ". Start the members that have data, or fix the network");
+            ? "a majority of the cluster has lost its data: "
+                + lost
+                + " restarted with empty directories. Bring back one of the original directories, or see RaftRecovery"
+            : "no quorum: "
+                + silent
+                + " unreachable"
+                + (lost.isEmpty() ? "" : ", and " + lost + " restarted with empty directories")
+                + ". Start the members that have data, or fix the network");
   }
 
   private boolean isSilent(MemberId id) {

@@ -106,6 +106,10 @@ public final class Internals {
   }
 
   private static String missing(Class<?> owner, String name) {
-    return "jraft has no readable field " + name + " in " + owner.getSimpleName() + ": see Internals.FIELDS and docs/internals/jraft-patches.md";
+    return "jraft has no readable field "
+        + name
+        + " in "
+        + owner.getSimpleName()
+        + ": see Internals.FIELDS and docs/internals/jraft-patches.md";
   }
 }

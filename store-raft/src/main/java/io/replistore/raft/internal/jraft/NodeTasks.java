@@ -64,7 +64,6 @@ final class NodeTasks {
 
   private static IllegalStateException changed(ReflectiveOperationException cause) {
     return new IllegalStateException(
-        "jraft's task handling has changed: see Upgrading in the kernel's README",
-        cause);
+        "jraft's task handling has changed: see Upgrading in the kernel's README", cause);
   }
 }

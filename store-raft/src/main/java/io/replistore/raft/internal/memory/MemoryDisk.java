@@ -58,7 +58,7 @@ public final class MemoryDisk implements MemberDisk {
     vote.loseUnsynced();
   }
 
-  /** Forgets everything, but for snapshots. Called while no member is open on it. */
+  /** Clears everything except snapshots. Called while no member has the disk open. */
   public void clear() {
     log = new MemoryLog();
     vote = new MemoryVote();

@@ -23,7 +23,7 @@ final class MemoryLog {
     private final byte[] bytes;
     private final boolean isConfiguration;
 
-    /** Nobody may change {@code bytes} any more. */
+    /** {@code bytes} must not be modified afterwards. */
     Stored(byte[] bytes, boolean isConfiguration) {
       this.bytes = bytes;
       this.isConfiguration = isConfiguration;
@@ -42,7 +42,7 @@ final class MemoryLog {
     return index < cutAt ? null : entries.get(index);
   }
 
-  /** All entries in order, as long as nobody writes. */
+  /** All entries in order, provided that there is no concurrent write. */
   Iterable<Stored> all() {
     return entries.values();
   }
@@ -65,13 +65,13 @@ final class MemoryLog {
     }
   }
 
-  /** Removes what is before {@code index}. */
+  /** Removes the entries before {@code index}. */
   void cutBefore(long index) {
     cutAt = index;
     entries.headMap(index, false).clear();
   }
 
-  /** Removes what is behind {@code index}; a crash does not bring it back. */
+  /** Removes the entries after {@code index}; a crash does not restore them. */
   void cutBehind(long index) {
     entries.tailMap(index, false).clear();
     syncedIndex = Math.min(syncedIndex, index);

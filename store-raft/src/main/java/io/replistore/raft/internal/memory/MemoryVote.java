@@ -9,11 +9,11 @@ final class MemoryVote {
   private volatile Vote newest = new Vote(0, PeerId.emptyPeer());
   private volatile Vote synced = newest;
 
-  /** Whom a node has voted for in a term; an empty peer if it has not voted. Never changed. */
+  /** A node's vote in a term; an empty peer if it has not voted. Immutable. */
   private record Vote(long term, PeerId peer) {}
 
   /**
-   * What a node keeps its votes with.
+   * Creates the vote storage for a node.
    *
    * @param sync whether a new vote survives a crash
    */

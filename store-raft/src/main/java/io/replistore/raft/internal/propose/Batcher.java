@@ -13,23 +13,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects items in batches, and hands each batch on as a whole. An item goes at once while there
- * is {@link Room} on the way. Otherwise it waits until a batch is over, or until there is enough
- * for a full one. So the busier the member is, the larger are the batches, and the less each item
- * costs (compare Nagle's algorithm, RFC 896).
+ * Collects items into batches and dispatches each batch as a whole. An item is sent immediately
+ * while there is {@link Room} in flight. Otherwise it waits until a batch completes or a full batch
+ * has accumulated. So the busier the member is, the larger the batches and the lower the cost per
+ * item (compare Nagle's algorithm, RFC 896).
  *
- * <p>What waits is bounded by the limits on pending requests of the member.
+ * <p>The queue is bounded by the member's limits on pending requests.
  */
 public final class Batcher<T extends Batcher.Item<T>> {
-  /** How many are handed on together at most. */
+  /** The maximum number of items per batch. */
   static final int COUNT_MAX = 128;
 
-  /** How many bytes they have together at most; what is larger by itself goes alone. */
+  /** The maximum size of a batch; a larger item is sent alone. */
   static final int BYTES_MAX = 128 << 10;
 
   /**
-   * After so long a batch is no longer waited for. Mostly it is only slow, but an error, such as a
-   * lack of memory, may have kept somebody from telling that it is over.
+   * How long a batch may hold up the queue. Usually it is just slow, but an error such as running
+   * out of memory may have prevented its completion from being reported.
    */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -44,21 +44,21 @@ public final class Batcher<T extends Batcher.Item<T>> {
   private final List<OpenTrip> onTheWay = new ArrayList<>();
   private long waitingBytes;
 
-  /** How many have come so far; written under the lock, and read without it. */
+  /** The number of items added so far; written under the lock, read without it. */
   private volatile long came;
 
-  /** Whether somebody hands on, or is about to, and will look for more afterwards. */
+  /** Whether a thread is dispatching, or about to, and will check for more items afterwards. */
   private boolean isHandingOn;
 
   /**
-   * What may be on its way before further items wait: fewer than {@code items}, or fewer than
-   * {@code batches}.
+   * The in-flight window: new items are sent while fewer than {@code items} items or fewer than
+   * {@code batches} batches are in flight.
    */
   public enum Room {
-    /** For a short way, on which each batch costs more than the wait for the one before. */
+    /** For low latency, where an extra batch costs more than waiting for the previous one. */
     ONE_BATCH(1, 1),
 
-    /** For a long way: a few items need not wait, and while one batch arrives, another leaves. */
+    /** For high latency: a few items need not wait, and two batches are pipelined. */
     SEVERAL(8, 2);
 
     final int items;
@@ -74,43 +74,43 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  /** What batches consist of. */
+  /** An element of a batch. */
   public interface Item<T> {
-    /** How many bytes it has. */
+    /** Its size in bytes. */
     int length();
 
-    /** Whether it can be handed on together with {@code first}. */
+    /** Whether it can be in the same batch as {@code first}. */
     boolean goesWith(T first);
   }
 
-  /** Takes the batches. */
+  /** Sends the batches. */
   @FunctionalInterface
   public interface Carrier<T> {
     /**
-     * Takes one batch; is called by one thread at a time, and does not block. If it throws, the
-     * batch is over.
+     * Sends one batch. Called by one thread at a time; must not block. If it throws, the batch
+     * counts as complete.
      *
-     * @param batch in the order in which they came; never empty
-     * @param trip to be told, on any thread, when the batch is no longer on its way
+     * @param batch the items in arrival order; never empty
+     * @param trip must be ended, on any thread, when the batch is no longer in flight
      */
     void carry(List<T> batch, Trip trip);
   }
 
-  /** The way of a batch. */
+  /** A batch in flight. */
   @FunctionalInterface
   public interface Trip {
-    /** It is over. Only counts once. */
+    /** Marks the batch as complete. Idempotent. */
     void end();
 
     /**
-     * So many callers will be told before the end, which then takes a moment in which they may come
-     * back.
+     * Announces that this many callers will be notified before {@link #end}, which then waits
+     * briefly for their next items.
      */
     default void expect(int callers) {}
 
     /**
-     * Ends it if it has a single item and no others wait, which takes no time; returns whether it
-     * did. Whoever is told afterwards finds the way free.
+     * Ends the batch, without waiting, if it has a single item and the queue is empty; returns
+     * whether it did. A caller notified afterwards can send its next item immediately.
      */
     default boolean endIfAlone() {
       return false;
@@ -118,12 +118,12 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /**
-   * Makes it.
+   * Creates a batcher.
    *
-   * @param room how much there is at present
-   * @param executor lends a thread, or refuses to, if there is more to hand on than the present one
-   *     has come for
-   * @param nanos the time
+   * @param room the current in-flight window
+   * @param executor dispatches further batches, so that the current thread does only its own; may
+   *     reject them
+   * @param nanos the clock
    */
   public Batcher(Supplier<Room> room, Executor executor, Carrier<T> carrier, LongSupplier nanos) {
     this(room, executor, carrier, nanos, new Regrouping(System::nanoTime, Thread::yield));
@@ -160,8 +160,8 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /**
-   * Holds back what {@code adds} adds, so that it goes together as far as it fits. If another
-   * thread is just handing on, that one may take a part of it.
+   * Holds back the items that {@code adds} adds, so that they are batched together as far as they
+   * fit. Another thread that is already dispatching may take some of them.
    */
   public void addTogether(Runnable adds) {
     boolean isFirst;
@@ -178,7 +178,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  /** On the thread that has made the batch possible: to call another one would cost more. */
+  /** Runs on the thread that made the batch possible; waking another one would cost more. */
   private void handOn(@Nullable OpenTrip first) {
     for (OpenTrip trip = first; trip != null; trip = nextBatchHere()) {
       carry(trip);
@@ -190,7 +190,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
       carrier.carry(trip.batch, trip);
     } catch (RuntimeException | Error e) {
       synchronized (waiting) {
-        // Without a call, for which a full stack may have no room.
+        // No method call here, because the stack may be full.
         trip.isOver = true;
         isHandingOn = false;
       }
@@ -199,7 +199,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  /** What follows a batch that was handed on, unless the executor takes care of it, or null. */
+  /** The next batch for this thread; null if there is none or the executor took it. */
   private @Nullable OpenTrip nextBatchHere() {
     OpenTrip next = batchAfterHandingOn();
     return next == null || Tasks.isTaken(executor, () -> handOn(next)) ? null : next;
@@ -220,7 +220,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     /** Guarded by waiting. */
     private boolean isOver;
 
-    /** One that has room for {@code items}. */
+    /** A trip with capacity for {@code items}. */
     OpenTrip(int items) {
       batch = new ArrayList<>(items);
     }
@@ -236,7 +236,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
 
     private void awaitCallers() {
-      // A single one has nobody to go with.
+      // A single caller with an empty queue has nothing to be batched with.
       if (callers > 1 || (callers == 1 && waitingCount() > 0)) {
         regrouping.await(callers, () -> came - cameBefore);
       }
@@ -273,13 +273,13 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  /** What is to be handed on now, or null; the caller holds the lock, and then hands it on. */
+  /** The batch to dispatch now, or null. The caller holds the lock, and must dispatch the batch. */
   private @Nullable OpenTrip nextBatch() {
     forgetThoseOver();
     if (isHandingOn || waiting.isEmpty() || isWorthWaiting()) {
       return null;
     }
-    // First what takes memory, so that nothing is lost if there is none.
+    // Allocate first, so that no item is lost if memory runs out.
     OpenTrip next = new OpenTrip(Math.min(waiting.size(), COUNT_MAX));
     onTheWay.add(next);
     take(next.batch);
@@ -291,7 +291,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     onTheWay.removeIf(trip -> trip.isOver);
     if (!onTheWay.isEmpty() && onTheWay.get(0).isLost()) {
       onTheWay.remove(0);
-      // Perhaps it was not even handed on. Only the newest one can be on its way there.
+      // It may never have been dispatched. Only the newest batch can be in that state.
       isHandingOn &= !onTheWay.isEmpty();
     }
   }

@@ -19,15 +19,15 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Commands on their way to the leader; those that come together are one message. */
+/** Forwards commands to the leader, batching concurrent ones into one message. */
 final class ForwardQueue {
   /**
-   * If the leader has never carried out commands in less than this lately, it is far away, or its
-   * disk is slow. Then a few commands do not wait for those before them.
+   * If the leader's minimum recent command latency exceeds this, it is distant or has a slow disk.
+   * A few commands are then sent without waiting for earlier ones.
    */
   private static final Duration FAR = Duration.ofMillis(10);
 
-  /** How long the next batch waits for callers that are not told yet. */
+  /** How long the next batch waits for callers that have not been notified yet. */
   static final Duration UNTOLD_MAX = Duration.ofMillis(10);
 
   private final LeaderCalls calls;
@@ -36,23 +36,23 @@ final class ForwardQueue {
   private final Distance distance;
   private final OpenRequests<Untold> untold;
 
-  /** One for each leader, so that nobody waits for a former one that is paused or cut off. */
+  /** One per leader, so that a paused or partitioned former leader holds up nothing. */
   private final Map<MemberId, Batcher<Forwarded>> batchers = new ConcurrentHashMap<>();
 
-  /** Hears what has become of a command. */
+  /** Receives a command's outcome. */
   @FunctionalInterface
   interface Listener {
     /**
-     * Hears once what {@link LeaderCalls#call} says of it.
+     * Called once with the command's result from {@link LeaderCalls#call}.
      *
-     * @return completes when nobody waits for this answer any more
+     * @return completes when no caller is waiting for this response any more
      */
     CompletableFuture<?> onAnswer(RpcCodec.@Nullable Answer answer, @Nullable Throwable error);
   }
 
   /**
-   * A batch that the leader has answered, while its callers wait until this member has applied it.
-   * If that takes long, such as during a snapshot, the next batch does not wait for it.
+   * A batch that the leader has responded to, whose callers wait for this member to apply it. If
+   * that takes long, for example during a snapshot, the next batch does not wait for it.
    */
   private final class Untold implements OpenRequests.Request {
     private final Batcher.Trip trip;
@@ -64,7 +64,7 @@ final class ForwardQueue {
 
     void end() {
       untold.remove(this);
-      // Not on the thread that applies changes, or on that of the clock.
+      // Must not run on the apply thread or the clock thread.
       Tasks.executeOrRun(executor, trip::end);
     }
 
@@ -88,10 +88,10 @@ final class ForwardQueue {
     private final Listener listener;
 
     /**
-     * Makes one.
+     * Creates a forwarded command.
      *
-     * @param leader who is taken for it
-     * @param deadlineNanos until when an answer is of use
+     * @param leader the presumed leader
+     * @param deadlineNanos the time after which a response is useless
      */
     Forwarded(MemberId leader, byte[] command, long deadlineNanos, Listener listener) {
       this.leader = leader;
@@ -111,7 +111,9 @@ final class ForwardQueue {
     }
   }
 
-  /** Asks by {@code calls}, on the threads of callers and of {@code executor}, which may refuse. */
+  /**
+   * Sends through {@code calls}, on caller threads and on {@code executor}, which may reject tasks.
+   */
   ForwardQueue(LeaderCalls calls, Timing timing, Executor executor) {
     this.calls = calls;
     this.timing = timing;
@@ -120,7 +122,7 @@ final class ForwardQueue {
     this.untold = new OpenRequests<>(timing.ticker(), Duration.ZERO);
   }
 
-  /** Sends it, perhaps a little later and with others; if {@code alone}, now. */
+  /** Sends the command, possibly slightly later in a batch; immediately if {@code alone}. */
   void add(Forwarded one, boolean alone) {
     if (alone) {
       send(List.of(one), () -> {});
@@ -148,7 +150,9 @@ final class ForwardQueue {
                 });
   }
 
-  /** Has {@code tell} tell the callers, and ends {@code trip} when they know. */
+  /**
+   * Notifies the callers through {@code tell}, and ends {@code trip} when they have their results.
+   */
   private void end(Batcher.Trip trip, Supplier<CompletableFuture<?>> tell) {
     if (trip.endIfAlone()) {
       CompletableFuture<?> unused = tell.get();
@@ -159,7 +163,7 @@ final class ForwardQueue {
     CompletableFuture<?> unused = tell.get().whenComplete((none, failure) -> one.end());
   }
 
-  /** Each command has a deadline of its own here; the leader gets the last of them. */
+  /** Each command has its own deadline locally; the leader gets the latest one. */
   private CompletableFuture<RpcCodec.Answer> call(List<Forwarded> batch) {
     long last = batch.get(0).deadlineNanos;
     for (Forwarded one : batch) {
@@ -175,11 +179,11 @@ final class ForwardQueue {
         timing.deadlines().left(last));
   }
 
-  /** Tells all listeners; completes when nobody waits for the answer any more. */
+  /** Notifies all listeners; completes when no caller is waiting for the response any more. */
   private static CompletableFuture<?> told(
       List<Forwarded> batch, RpcCodec.@Nullable Answer answer, @Nullable Throwable error) {
     if (batch.size() == 1 || !(answer instanceof RpcCodec.Answer.Done done)) {
-      // True of all of them: the leader looks at all before it proposes the first.
+      // Applies to every command, because the leader validates all before it proposes the first.
       return all(batch, i -> batch.get(i).listener.onAnswer(answer, error));
     }
     List<RpcCodec.Answer> answers;

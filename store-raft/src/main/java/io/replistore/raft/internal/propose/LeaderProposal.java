@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that is proposed once, in the log of this member, and is never repeated. It comes
- * either from another member, which repeats it itself if necessary, or from a part of this member
- * that acts only while it leads in a certain term.
+ * A command that is proposed once to this member's log and never retried here. It comes either from
+ * another member, which retries it if necessary, or from a component of this member that only acts
+ * as the leader of a specific term.
  */
 final class LeaderProposal extends PendingProposal implements LogQueue.Listener {
   static final long ANY_TERM = 0;
@@ -71,8 +71,8 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   }
 
   /**
-   * Fails with a signal instead of {@code cause}, which only concerns this member. The member that
-   * has sent the command then asks another one.
+   * Fails with a signal instead of {@code cause}, which only concerns this member. The sender then
+   * retries on another member.
    */
   @Override
   Exception notProposed(StoreException cause) {

@@ -12,16 +12,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Commands on their way into the log of this member; those that go together are one entry. */
+/** Proposes commands to this member's log, batching concurrent ones into one entry. */
 final class LogQueue {
   private final RaftPort port;
   private final Batcher<Waiting> batcher;
 
-  /** Is told what has become of a command, by one call. */
+  /** Notified of a command's outcome by exactly one call. */
   interface Listener {
-    /**
-     * Whether it tells a caller of this member, who may come back at once with the next command.
-     */
+    /** Whether it notifies a local caller, which may submit its next command immediately. */
     boolean isForCaller();
 
     /** This member has applied the command. */
@@ -30,7 +28,7 @@ final class LogQueue {
     /**
      * The command is certainly not in the log.
      *
-     * @param failure the failure to report; null if the proposal should be repeated, because the
+     * @param failure the failure to report; null if the proposal should be retried, because the
      *     leader is changing
      */
     void onNotProposed(@Nullable StoreException failure);
@@ -64,8 +62,8 @@ final class LogQueue {
   /** Proposes to {@code port}, on the threads of callers and of {@code executor}. */
   LogQueue(RaftPort port, Timing timing, Executor executor) {
     this.port = port;
-    // Each entry costs all members a sync and two messages. Only if it spends most of its time on
-    // the network, there is time left for others.
+    // Each entry costs every member an fsync and two messages. Pipelining only pays off if an entry
+    // spends most of its time on the network.
     this.batcher =
         new Batcher<>(
             () -> Batcher.Room.on(timing.distance()),
@@ -74,7 +72,7 @@ final class LogQueue {
             timing.ticker()::nanos);
   }
 
-  /** Hands a command that has an origin to the log, perhaps a little later and with others. */
+  /** Proposes a command that has an origin, possibly slightly later in a batch. */
   void add(byte[] command, long term, Listener listener) {
     batcher.add(new Waiting(command, term, listener));
   }
@@ -84,7 +82,7 @@ final class LogQueue {
     batcher.addTogether(adds);
   }
 
-  /** Hands a command to the log now, as an entry of its own. */
+  /** Proposes a command immediately, as its own entry. */
   void addAlone(byte[] command, long term, Listener listener) {
     propose(List.of(new Waiting(command, term, listener)), () -> {});
   }
@@ -96,10 +94,10 @@ final class LogQueue {
   }
 
   /**
-   * An entry on its way. Whoever tells what has become of it may have others to tell of, so it
-   * throws nothing.
+   * An entry in flight. Its methods never throw, because the notifying thread may have other
+   * entries to report.
    *
-   * @param callers how many of the commands are those of callers
+   * @param callers how many of the commands come from local callers
    */
   private record Entry(List<Waiting> commands, int callers, Batcher.Trip trip)
       implements RaftPort.EntryListener {
@@ -111,8 +109,8 @@ final class LogQueue {
     }
 
     /**
-     * Only to a caller of this member. The answer to another one has to be encoded, however long it
-     * is, and what follows a command of the member itself may wait for the node.
+     * Only for a local caller. A response to another member must be encoded, however large it is,
+     * and the continuation of an internal command may block on the node.
      */
     @Override
     public boolean onAppliedAtOnce(List<Outcome> outcomes) {
@@ -135,12 +133,12 @@ final class LogQueue {
 
     private void tell(Consumer<Listener> result) {
       tellListeners(result);
-      ListenerCall.run("the next entry of the log", trip::end);
+      ListenerCall.run("proposing the next log entry", trip::end);
     }
 
     private void tellListeners(Consumer<Listener> result) {
       for (Waiting one : commands) {
-        ListenerCall.run("the listener of a change", () -> result.accept(one.listener));
+        ListenerCall.run("a write listener", () -> result.accept(one.listener));
       }
     }
   }

@@ -20,20 +20,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that a caller of this member has requested. It is proposed to the leader, which may be
- * this member, again and again until its outcome is known or its timeout has passed.
+ * A command from a local caller. It is proposed to the leader, which may be this member, and
+ * retried until its outcome is known or it times out.
  *
- * <p>If it is not known what has become of an attempt, the next one has the same {@link Origin}.
- * The state machine then carries out only one of the copies, and gives all of them the same
- * outcome. So the first outcome that arrives is the right one, from whichever attempt. Failures of
- * earlier attempts are ignored as soon as there is a newer one.
+ * <p>If the outcome of an attempt is unknown, the retry has the same {@link Origin}. The state
+ * machine executes only one of the copies and returns the same outcome for all. So the first
+ * outcome to arrive is correct, whichever attempt it comes from. Failures of earlier attempts are
+ * ignored once there is a newer one.
  */
 final class OwnProposal extends PendingProposal {
   private final Command command;
   private final Attempt waiting = new Attempt(null);
   private final Attempt over = new Attempt(null);
 
-  /** The present attempt; {@link #waiting} between attempts, {@link #over} at the end. */
+  /** The current attempt; {@link #waiting} between attempts, {@link #over} at the end. */
   private final AtomicReference<Attempt> current = new AtomicReference<>(waiting);
 
   /** Whether an earlier attempt may be in a log. Once true, it stays true. */
@@ -45,9 +45,9 @@ final class OwnProposal extends PendingProposal {
   private volatile Duration retryDelay = Duration.ZERO;
 
   /**
-   * Makes it.
+   * Encodes the command.
    *
-   * @throws StoreException if the command cannot be written
+   * @throws StoreException if it cannot be encoded
    */
   OwnProposal(RaftProposer proposer, Command command, Origin origin, Duration timeout) {
     super(proposer, timeout);
@@ -84,7 +84,8 @@ final class OwnProposal extends PendingProposal {
     if (view.isLeading()) {
       proposer.log().add(bytes, view.term(), next);
     } else {
-      // Alone after a doubt, which may have come from an answer that was too long for the others.
+      // Send alone after an unknown outcome, which may mean that the response did not fit in a
+      // batch.
       proposer
           .forwards()
           .add(
@@ -96,13 +97,13 @@ final class OwnProposal extends PendingProposal {
   }
 
   /**
-   * Gives up an attempt at a former leader, which may be paused or cut off and then never answers.
+   * Abandons an attempt at a former leader, which may be paused or partitioned and never respond.
    */
   @Override
   void onLeadership(LeaderTracker.View view) {
     Attempt attempt = current.get();
     if (attempt != null && attempt.isWithAnotherThan(view.leader())) {
-      attempt.onUnknown("another member leads");
+      attempt.onUnknown("the leader changed");
     }
   }
 
@@ -138,7 +139,7 @@ final class OwnProposal extends PendingProposal {
     }
   }
 
-  /** Ends with an outcome that another member has told, as soon as this one has come as far. */
+  /** Completes with an outcome from a remote leader, once this member has applied the write. */
   private void endWhenReadable(Outcome.Done outcome) {
     if (current.getAndSet(over) != over) {
       Duration left = proposer.deadlines().left(deadlineNanos());
@@ -149,7 +150,7 @@ final class OwnProposal extends PendingProposal {
 
   /** One copy of the command on its way into the log of a leader. */
   private final class Attempt implements LogQueue.Listener {
-    /** The member that was asked; null for {@link #waiting} and {@link #over}. */
+    /** The member that the attempt was sent to; null for {@link #waiting} and {@link #over}. */
     private final @Nullable MemberId leader;
 
     Attempt(@Nullable MemberId leader) {
@@ -160,14 +161,14 @@ final class OwnProposal extends PendingProposal {
       return leader != null && leaderNow != null && !leader.equals(leaderNow);
     }
 
-    /** Completes when the caller knows the outcome, or when this attempt came to nothing. */
+    /** Completes when the caller has the outcome, or when this attempt has failed. */
     private CompletableFuture<?> onAnswer(
         RpcCodec.@Nullable Answer answer, @Nullable Throwable error) {
       if (error != null) {
         if (Futures.cause(error) instanceof LeaderCalls.NotSentException) {
           onNotProposed(null);
         } else {
-          onUnknown("the leader did not answer");
+          onUnknown("the leader did not respond");
         }
       } else if (answer instanceof RpcCodec.Answer.Done done) {
         onOutcome(done.payload().bytes());
@@ -188,8 +189,11 @@ final class OwnProposal extends PendingProposal {
       try {
         outcome = OutcomeCodec.decode(encoded);
       } catch (CorruptionException e) {
-        // Do not try again, because the next answer could not be decoded either.
-        end(null, new IndeterminateException("the leader's answer cannot be read", e));
+        // Do not retry, because the next response could not be decoded either.
+        end(
+            null,
+            new IndeterminateException(
+                "cannot decode the leader's response; the write may have been applied", e));
         return;
       }
       if (outcome instanceof Outcome.Done done) {
@@ -210,7 +214,7 @@ final class OwnProposal extends PendingProposal {
         end(
             null,
             new IndeterminateException(
-                "it was carried out, but its answer is lost: compacted since, or too large beside others",
+                "the write was applied, but its response is lost: it was compacted since, or too large for its batch",
                 lost.header().revision()));
       } else if (outcome instanceof Outcome.Forgotten forgotten) {
         onForgotten(forgotten.index());
@@ -221,10 +225,13 @@ final class OwnProposal extends PendingProposal {
 
     private void onForgotten(long index) {
       if (isDoubtful) {
-        end(null, new IndeterminateException("the outcome is not remembered any more"));
+        end(
+            null,
+            new IndeterminateException(
+                "the outcome is no longer in the deduplication history; the write may have been applied"));
       } else if (current.compareAndSet(this, waiting)) {
-        // This was the only copy, and it was refused because this member is too far behind. The
-        // next one is created later than this one, so it will be accepted.
+        // This was the only copy, and it was rejected because this member lags too far behind. The
+        // retry gets a newer index in its origin, so it will be accepted.
         origin = new Origin(origin.session(), origin.sequence(), index);
         bytes = CommandCodec.encode(new CommandCodec.Proposed(command, origin));
         tryAgain();

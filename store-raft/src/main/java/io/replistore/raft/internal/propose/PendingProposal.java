@@ -17,7 +17,7 @@ abstract class PendingProposal implements OpenRequests.Request {
   private final long deadlineNanos;
   private final CompletableFuture<Outcome> future = new CompletableFuture<>();
 
-  /** What it takes of the bytes that may wait; written before it begins. */
+  /** Its share of the budget for pending bytes; set before it begins. */
   int bytesTaken;
 
   PendingProposal(RaftProposer proposer, Duration timeout) {
@@ -29,7 +29,7 @@ abstract class PendingProposal implements OpenRequests.Request {
     return future;
   }
 
-  /** How many bytes its command has in the log. */
+  /** The size of its command in the log. */
   abstract int length();
 
   /** Proposes it. Called once. */
@@ -44,7 +44,7 @@ abstract class PendingProposal implements OpenRequests.Request {
   /** The failure to report if the command is in no log because of {@code cause}. */
   abstract Exception notProposed(StoreException cause);
 
-  /** Is called when the leader changes. */
+  /** Called when the leader changes. */
   void onLeadership(LeaderTracker.View view) {}
 
   @Override
@@ -58,13 +58,14 @@ abstract class PendingProposal implements OpenRequests.Request {
     boolean isLeaderKnown = leadership.view().leader() != null;
     StoreException cause =
         isLeaderKnown
-            ? new UnavailableException("no leader took the request in time")
+            ? new UnavailableException(
+                "no leader accepted the write before the timeout; it was not applied")
             : leadership.noLeader();
-    // What is already proposed was taken by a leader, so that cannot be what it waits for.
+    // A leader has accepted a command that was proposed, so that cause would be misleading.
     giveUp(
         cause,
         new IndeterminateException(
-            "it was proposed, but its outcome was not known in time",
+            "the write was proposed, but timed out before its outcome was known",
             isLeaderKnown ? null : cause));
   }
 

@@ -26,22 +26,23 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes where the leader is: in the own log, or by asking the leader.
+ * Proposes commands to the leader: to the local log, or by forwarding them.
  *
- * <p>A command is proposed until its outcome is known or its time is over, as leaders come and go.
- * Each proposer is a session of its own, drawn by chance, and counts its commands; with these two
- * numbers the state machine knows a command that comes again.
+ * <p>A command is retried across leader changes until its outcome is known or it times out. Each
+ * proposer has a random session ID and numbers its commands; the state machine uses this pair to
+ * deduplicate retries.
  */
 public final class RaftProposer implements Proposer {
   /**
-   * How many bytes of commands may wait for their outcome, so that many callers with large values
-   * do not fill the heap: a member holds up to five copies of each until it is applied.
+   * The limit on the bytes of pending commands, so that many concurrent large writes do not fill
+   * the heap: a member holds up to five copies of each until it is applied.
    */
   private static final long PENDING_BYTES_MAX =
       Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 10);
 
   /**
-   * Nobody fills the heap by these, as their number is limited; large ones do not keep them out.
+   * Commands up to this size bypass the byte limit: their count is limited, and large ones must not
+   * starve them.
    */
   static final int SMALL = 16 << 10;
 
@@ -62,11 +63,11 @@ public final class RaftProposer implements Proposer {
   private volatile @Nullable StoreException refusal;
 
   /**
-   * Makes it.
+   * Creates a proposer.
    *
-   * @param port the log of this member
-   * @param appliedIndex an entry of the log that is committed, the newest that is known
-   * @param readYourWrites holds back what a leader elsewhere has answered
+   * @param port this member's log
+   * @param appliedIndex the newest log entry known to be committed
+   * @param readYourWrites delays a remote leader's response until this member has applied the write
    */
   public RaftProposer(
       MemberContext context,
@@ -76,7 +77,7 @@ public final class RaftProposer implements Proposer {
     this(context, port, appliedIndex, readYourWrites, PENDING_BYTES_MAX);
   }
 
-  /** One in which {@code pendingBytesMax} of large commands may wait. */
+  /** A proposer with a limit of {@code pendingBytesMax} for large pending commands. */
   RaftProposer(
       MemberContext context,
       RaftPort port,
@@ -96,7 +97,7 @@ public final class RaftProposer implements Proposer {
     Runnable unused = leadership.addListener(this::onLeadership);
   }
 
-  /** Tells those that wait, on a thread where they may send. */
+  /** Notifies the pending proposals, on a thread that may send. */
   private void onLeadership(LeaderTracker.View view) {
     if (view.leader() != null && !pending.isEmpty()) {
       retries.soon(() -> pending.forEach(one -> one.onLeadership(view)));
@@ -114,10 +115,10 @@ public final class RaftProposer implements Proposer {
   }
 
   /**
-   * Proposes commands of another member, which takes this one for the leader.
+   * Proposes commands forwarded by a member that considers this one the leader.
    *
-   * @return one for each command; fails with {@code NotLeaderSignal} if this member does not lead,
-   *     and with {@link IndeterminateException} also if only this attempt came to nothing
+   * @return one future per command; fails with {@code NotLeaderSignal} if this member is not the
+   *     leader, and with {@link IndeterminateException} even if only this attempt was inconclusive
    */
   public List<CompletableFuture<Outcome>> proposeAsLeader(List<byte[]> commands, Duration timeout) {
     List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
@@ -134,12 +135,12 @@ public final class RaftProposer implements Proposer {
   }
 
   /**
-   * Proposes once, and only as the leader of {@code term}: in a later one the command can not get
-   * into a log. Only for the member itself, whose proposals, such as those of the clock of leases,
-   * are few and are never refused because the application has made too many.
+   * Proposes once, and only as the leader of {@code term}; the command cannot enter a log in a
+   * later term. Only for the member's internal proposals, such as those of the lease clock, which
+   * are few and are never rejected because of application load.
    *
-   * @return fails with {@code NotLeaderSignal} if this member does not lead in that term, and with
-   *     {@link IndeterminateException} if the outcome is not known
+   * @return fails with {@code NotLeaderSignal} if this member is not the leader in that term, and
+   *     with {@link IndeterminateException} if the outcome is unknown
    */
   public CompletableFuture<Outcome> proposeInTerm(Command command, long term, Duration timeout) {
     try {
@@ -163,11 +164,11 @@ public final class RaftProposer implements Proposer {
       pendingCount.decrementAndGet();
       return CompletableFuture.failedFuture(
           new OverloadedException(
-              "bytes of changes that wait, a tenth of the heap (-Xmx),", pendingBytesMax));
+              "bytes of pending writes, 1/10 of the heap (-Xmx),", pendingBytesMax));
     }
     pending.add(one);
     one.begin();
-    // A close between the first look and here has not seen it.
+    // A close between the first check and here has missed this proposal.
     StoreException refusedMeanwhile = refusal;
     if (refusedMeanwhile != null) {
       one.giveUp(refusedMeanwhile, stopped(refusedMeanwhile));
@@ -175,7 +176,7 @@ public final class RaftProposer implements Proposer {
     return one.future();
   }
 
-  /** The only one always fits. */
+  /** Reserves bytes for a proposal. A single proposal always fits. */
   private boolean takeBytes(PendingProposal one) {
     int length = one.length();
     if (length > SMALL) {
@@ -190,20 +191,20 @@ public final class RaftProposer implements Proposer {
   }
 
   /**
-   * Fails all that wait, and all that come: with {@code cause} what is not in a log, as
-   * indeterminate what may be.
+   * Fails all pending and future proposals: with {@code cause} if they are in no log, as
+   * indeterminate if they may be.
    */
   public void close(StoreException cause) {
     refusal = cause;
     pending.forEach(one -> one.giveUp(cause, stopped(cause)));
   }
 
-  /** What is told of a command that may be in a log when nothing is proposed any more. */
+  /** The failure for a command that may be in a log when the proposer closes. */
   static IndeterminateException stopped(StoreException cause) {
     return new IndeterminateException("the store stopped before the outcome was known", cause);
   }
 
-  /** How many wait for their outcome, those of other members among them. */
+  /** The number of pending proposals, including forwarded ones from other members. */
   public int pendingCount() {
     return pendingCount.get();
   }
@@ -212,12 +213,12 @@ public final class RaftProposer implements Proposer {
     return leadership;
   }
 
-  /** The way into the log of this member. */
+  /** The queue to this member's log. */
   LogQueue log() {
     return log;
   }
 
-  /** The way to a leader elsewhere. */
+  /** The queue to a remote leader. */
   ForwardQueue forwards() {
     return forwards;
   }
@@ -234,12 +235,12 @@ public final class RaftProposer implements Proposer {
     return retries;
   }
 
-  /** Why nothing is proposed any more, or null. */
+  /** Why proposals are rejected, or null. */
   @Nullable StoreException refusal() {
     return refusal;
   }
 
-  /** {@code one} gives its place to the next one. */
+  /** Releases the capacity that {@code one} held. */
   void onOver(PendingProposal one) {
     pending.remove(one);
     pendingBytes.addAndGet(-one.bytesTaken);

@@ -3,30 +3,30 @@ package io.replistore.raft.internal.propose;
 import java.util.function.LongSupplier;
 
 /**
- * Waits a moment for callers that have just been told what became of their commands. Most of them
- * come back at once with the next one. If the first to come back went alone, all others would wait
- * until it is over, and then it for them: two entries of the log where one is enough.
+ * Waits briefly for callers that were just notified of their outcomes, since most of them submit
+ * the next command immediately. If the first of these were sent alone, the others would wait for it
+ * and it would then wait for them: two log entries where one is enough.
  */
 final class Regrouping {
-  /** A fraction of what an entry takes, and enough for threads to wake up on a busy machine. */
+  /** A fraction of an entry's latency, and enough for threads to wake up on a busy machine. */
   private static final long PATIENCE_NANOS = 100_000;
 
-  /** How many times it does not wait at most, after it has waited in vain. */
+  /** The maximum number of waits that are skipped after an unsuccessful wait. */
   static final int RESTS_MAX = 63;
 
   private final LongSupplier nanos;
   private final Runnable pause;
 
-  /** How many times it did not wait, or will not, since most came back. */
+  /** The current backoff, in skipped waits; reset when most callers return in time. */
   private int rests;
 
   private int restsLeft;
 
   /**
-   * Makes it.
+   * Creates the helper.
    *
-   * @param nanos the time
-   * @param pause is called between two looks, and lets those run who are waited for
+   * @param nanos the clock
+   * @param pause called between polls, to let the awaited threads run
    */
   Regrouping(LongSupplier nanos, Runnable pause) {
     this.nanos = nanos;
@@ -34,10 +34,10 @@ final class Regrouping {
   }
 
   /**
-   * Returns when as many have come as were told, or when they are late.
+   * Returns when as many items have arrived as callers were notified, or after a short timeout.
    *
-   * @param told how many were told
-   * @param came how many have come since
+   * @param told the number of notified callers
+   * @param came the number of items that have arrived since
    */
   synchronized void await(int told, LongSupplier came) {
     if (restsLeft > 0) {

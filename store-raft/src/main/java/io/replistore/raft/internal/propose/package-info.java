@@ -1,6 +1,6 @@
 /**
- * Has commands agreed on: in the log of this member if it leads, otherwise by forwarding them to
- * the leader. What comes together goes together.
+ * Proposes commands, in batches: to this member's log if it is the leader, otherwise by forwarding
+ * them to the leader.
  */
 @NullMarked
 package io.replistore.raft.internal.propose;

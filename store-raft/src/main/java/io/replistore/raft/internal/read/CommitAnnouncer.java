@@ -12,19 +12,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Makes the leader tell its followers soon that an entry is committed. Normally they only learn
- * this with the next entry or the next heartbeat. After the last write of a burst, that can take a
- * fifth of the election timeout, and the watchers and reads on the followers have to wait for it.
- * So they get a heartbeat soon, and those that had not acknowledged the entry by then further ones.
+ * Makes the leader notify its followers promptly that an entry is committed. Normally they only
+ * learn this with the next entry or heartbeat. After the last write of a burst, that can take a
+ * fifth of the election timeout, which delays watchers and reads on followers. So they get an early
+ * heartbeat, and those that had not acknowledged the entry by then get further ones.
  */
 public final class CommitAnnouncer {
   /** After this long without new entries the first announcement is made. */
   static final Duration FIRST = Duration.ofMillis(2);
 
-  /** After this long those that were behind are told again, then after twice as long, and so on. */
+  /** The delay before lagging followers are notified again; doubles each time. */
   static final Duration REPEAT_PAUSE = Duration.ofMillis(1);
 
-  /** Who is behind for longer hears of it with a regular heartbeat. */
+  /** A follower that lags for longer learns the commit index from a regular heartbeat. */
   static final Duration REPEAT_PAUSE_MAX = Duration.ofMillis(8);
 
   private final LeaderTracker leadership;
@@ -40,9 +40,9 @@ public final class CommitAnnouncer {
   private Ticker.Timer repeat = () -> {};
 
   /**
-   * Makes it.
+   * Creates the announcer.
    *
-   * @param completer tells callers that entries were applied, and then proposes what has waited
+   * @param completer notifies callers of applied entries, and then proposes the queued commands
    */
   public CommitAnnouncer(
       LeaderTracker leadership, RaftPort port, Members members, Ticker ticker, Executor completer) {
@@ -65,8 +65,8 @@ public final class CommitAnnouncer {
   }
 
   /**
-   * Announces what was applied last, because a caller at a follower waits for it; once, however
-   * many wait. If another entry follows at once, that one tells it.
+   * Announces the last applied entry because a caller on a follower is waiting for it; only once,
+   * however many wait. If another entry follows immediately, it carries the commit index instead.
    */
   public void announceSoon() {
     if (!isAnnounced.getAndSet(true)) {
@@ -87,9 +87,9 @@ public final class CommitAnnouncer {
     }
   }
 
-  /** Makes an announcement if there were no new proposals; returns who did not hear of all. */
+  /** Announces unless there are new proposals; returns the members that are still behind. */
   private List<MemberId> announce(List<MemberId> others) {
-    // A newer proposal already tells the followers, and is announced itself when it is applied.
+    // A newer proposal carries the commit index, and is announced itself when it is applied.
     boolean isQuiet = port.proposedCount() == proposedAtApply && leadership.view().isLeading();
     return isQuiet ? port.announceCommit(others) : List.of();
   }

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Begins another round beside one that takes long: a hedged request.
+ * Starts an extra round alongside a slow one: a hedged request.
  *
- * <p>This does not only help when messages get lost. A follower may not have acknowledged the
- * newest entry yet when the leader answers. It then learns only with the next message of the leader
- * that this entry is committed, which can take a whole heartbeat interval. A second round makes the
- * leader send that message immediately.
+ * <p>This helps not only when messages are lost. A follower may not have acknowledged the newest
+ * entry yet when the leader responds. It then only learns that the entry is committed from the
+ * leader's next message, which can take a whole heartbeat interval. A second round makes the leader
+ * send that message immediately.
  */
 final class HedgedRounds {
   /** After this long a follower begins another round. The delay doubles each time. */
@@ -34,7 +34,7 @@ final class HedgedRounds {
     this.ticker = ticker;
   }
 
-  /** A read waits for a round. */
+  /** Called when a read is waiting for a round. */
   void start() {
     lookAfter(firstDelay());
   }
@@ -51,14 +51,14 @@ final class HedgedRounds {
       long oldest = reads.oldest();
       ticker.schedule(delay, () -> look(oldest, delay));
     } catch (RuntimeException | Error e) {
-      // No memory, or a full stack. The next one has to try again.
+      // Out of memory or stack overflow. The next read must retry.
       isWatching.set(false);
       throw e;
     }
   }
 
   private void look(long oldestBefore, Duration delay) {
-    // Reset before looking, so that a round that begins after that is watched as well.
+    // Reset before checking, so that a round that starts afterwards is watched too.
     isWatching.set(false);
     long oldest = reads.oldest();
     if (oldest == WaitingReads.NONE || !rounds.isUnderWay()) {

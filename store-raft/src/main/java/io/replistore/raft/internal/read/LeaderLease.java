@@ -6,19 +6,18 @@ import io.replistore.raft.internal.context.RaftPort;
 import java.time.Duration;
 
 /**
- * Allows a leader to answer linearizable reads, and to renew the leases of applications, for a
- * while without asking the other members. A lease begins with a round in which a majority confirms
- * the leader. Every member that confirms it promises not to help elect another leader for an
- * election timeout, see {@link VoteGuard}. The lease is shorter than that, so that clocks may run
- * at slightly different speeds.
+ * Lets a leader serve linearizable reads and renew application leases for a while without
+ * contacting the other members. A leader lease starts with a round in which a majority confirms the
+ * leader. Every member that confirms it promises not to help elect another leader for an election
+ * timeout; see {@link VoteGuard}. The lease is shorter than that, to tolerate clock drift.
  *
- * <p>When a leader hands over, the target stands for election as soon as the message arrives, which
- * can be much later, and ignores these promises. So after an attempt to hand over there is no lease
- * any more in the same term.
+ * <p>In a leadership transfer, the target starts an election as soon as the message arrives, which
+ * can be much later, and ignores these promises. So after an attempted transfer there is no lease
+ * for the rest of the term.
  */
 public final class LeaderLease {
   /**
-   * The length of a lease in percent of the election timeout. The rest is the tolerance for clocks.
+   * The lease duration in percent of the election timeout. The rest is the margin for clock drift.
    */
   private static final int PERCENT = 75;
 
@@ -32,10 +31,10 @@ public final class LeaderLease {
   private volatile long termGivenUp;
 
   /**
-   * A round that begins a lease if it succeeds.
+   * A round that starts a lease if it succeeds.
    *
-   * @param view who led when it began
-   * @param begin when it began
+   * @param view the leader at its start
+   * @param begin its start time
    */
   public record Renewal(LeaderTracker.View view, long begin) {}
 
@@ -60,7 +59,7 @@ public final class LeaderLease {
 
   /** The round that began after {@code renewal} has succeeded. */
   public void renew(Renewal renewal) {
-    // This member led in the same term before and after the round, so the round has confirmed it.
+    // This member was the leader in the same term before and after the round, so it was confirmed.
     boolean isOurs =
         renewal.view().isLeading() && renewal.view().equals(leadership.view()) && port.isLeading();
     if (isWanted && isOurs && renewal.begin() - held.begin() >= 0) {
@@ -68,12 +67,12 @@ public final class LeaderLease {
     }
   }
 
-  /** Whether this member may answer now from what it has applied. */
+  /** Whether this member may serve a read from its applied state now. */
   public boolean covers() {
     if (!isWanted) {
       return false;
     }
-    // Read before the lease is checked: while the lease lasts, nobody else can have committed more.
+    // Read before checking the lease: while it lasts, no other leader can have committed more.
     long committed = port.committedIndex();
     Renewal renewal = held;
     return ticker.nanos() - renewal.begin() < nanos
@@ -95,7 +94,7 @@ public final class LeaderLease {
     isHandingOver = true;
   }
 
-  /** Ends all leases of {@code term} and earlier terms for good. */
+  /** Permanently ends all leases of {@code term} and earlier terms. */
   public void giveUpThrough(long term) {
     termGivenUp = Math.max(termGivenUp, term);
     isHandingOver = false;

@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Prepares the leader for handing leadership over. First it stops answering reads by its lease.
- * Then it releases the other members from their promises to vote for nobody else, because otherwise
- * they could not elect the new leader in time.
+ * Prepares the leader for a leadership transfer. It first stops serving reads from its lease, and
+ * then releases the other members from their promises not to vote, because otherwise they could not
+ * elect the new leader in time.
  */
 public final class LeadershipTransfer {
   private final LeaderTracker leadership;
@@ -30,9 +30,9 @@ public final class LeadershipTransfer {
   private final Duration patience;
 
   /**
-   * Makes it.
+   * Creates the helper.
    *
-   * @param guard keeps the promises of this member; empty if reads by lease are turned off
+   * @param guard enforces this member's promises; empty if lease reads are disabled
    */
   public LeadershipTransfer(MemberContext context, LeaderLease lease, Optional<VoteGuard> guard) {
     this.leadership = context.leadership();
@@ -45,9 +45,9 @@ public final class LeadershipTransfer {
   }
 
   /**
-   * Prepares to hand over. Completes when all other members have been released or the time for that
-   * is over. A member that was not released votes later, when its promise has ended. Does nothing
-   * if this member does not lead: promises to another leader are not its own to end.
+   * Prepares a transfer. Completes when all other members are released, or after a timeout. A
+   * member that was not released votes later, when its promise has expired. Does nothing unless
+   * this member is the leader, because it must not release promises made to another leader.
    */
   public CompletableFuture<Void> prepare() {
     LeaderTracker.View view = leadership.view();
@@ -70,14 +70,14 @@ public final class LeadershipTransfer {
     return all.whenComplete((done, failure) -> timer.cancel());
   }
 
-  /** The same, but blocks until it is complete. */
+  /** Like {@link #prepare}, but blocks until it completes. */
   public void prepareAndWait() {
     try {
       prepare().get(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      // The others can still vote when their promises have ended.
+      // The others can still vote when their promises have expired.
       return;
     }
   }

@@ -20,11 +20,11 @@ public final class RaftReadBarrier implements ReadBarrier {
   /** What a round does. */
   @FunctionalInterface
   public interface Confirmation {
-    /** Has a quorum confirm the leader of {@code view}; as {@link RaftPort#readIndex}. */
+    /** Confirms the leader of {@code view} with a quorum; see {@link RaftPort#readIndex}. */
     void begin(LeaderTracker.View view, RaftPort.ReadListener listener);
   }
 
-  /** One for reads: what was committed before them is applied afterwards. */
+  /** A barrier for reads: when it completes, everything committed before the read is applied. */
   public RaftReadBarrier(
       LeaderTracker leadership, LeaderLease lease, RaftPort port, Timing timing, int waitingMax) {
     this(leadership, lease, (view, listener) -> port.readIndex(listener), timing, waitingMax);
@@ -56,12 +56,12 @@ public final class RaftReadBarrier implements ReadBarrier {
     return served;
   }
 
-  /** How many wait. */
+  /** The number of waiting reads. */
   public int waitingCount() {
     return reads.count();
   }
 
-  /** Fails all reads that wait, and all later ones, with {@code cause}. */
+  /** Fails all waiting and future reads with {@code cause}. */
   public void close(StoreException cause) {
     reads.close(cause);
   }

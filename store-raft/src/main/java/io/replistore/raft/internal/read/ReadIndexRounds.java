@@ -29,12 +29,12 @@ final class ReadIndexRounds {
   private boolean isRetrying;
   private Duration retryDelay = Duration.ZERO;
 
-  /** A round, which equals no other. */
+  /** A round; compared by identity. */
   private static final class Round {
     /** The last read that it serves. */
     final long newestRead;
 
-    /** Whether it could not begin, so that nobody may ever tell its end. */
+    /** Whether it failed to start, so that its end may never be reported. */
     volatile boolean hasFailed;
 
     Round(long newestRead) {
@@ -58,12 +58,12 @@ final class ReadIndexRounds {
     leadership.addListener(view -> forgetRounds());
   }
 
-  /** Begins one, unless one is under way or about to begin. */
+  /** Starts a round unless one is in progress or about to start. */
   void beginIfIdle() {
     run(nextIfIdle());
   }
 
-  /** The same if a read waits for it, which then does not depend on one round alone. */
+  /** Like {@link #beginIfIdle}, but only if a read is waiting, and with hedging. */
   void beginIfAwaited() {
     if (reads.count() > 0) {
       run(nextIfIdle());
@@ -71,7 +71,7 @@ final class ReadIndexRounds {
     }
   }
 
-  /** Begins another one beside those that are under way. */
+  /** Starts an extra round alongside those in progress. */
   void beginAnother() {
     run(another());
   }
@@ -103,15 +103,15 @@ final class ReadIndexRounds {
     }
     LeaderTracker.View view = leadership.view();
     if (!view.isLeading() && !leadership.isFollowing()) {
-      // Without a known leader there is nobody to ask. This is also so while a new leader, even the
-      // only member of its cluster, has not committed an entry of its term yet.
+      // There is no known leader to ask. This includes a new leader, even in a single-member
+      // cluster, that has not committed an entry of its term yet.
       end(round, false, view);
       return;
     }
     try {
       confirm(round, view);
     } catch (RuntimeException | Error e) {
-      // No memory, or a full stack, which may have no room for a call: first what needs none.
+      // Out of memory, or a full stack that may not fit a call: set the flag first.
       round.hasFailed = true;
       end(round, false, view);
       throw e;
@@ -130,15 +130,15 @@ final class ReadIndexRounds {
         });
   }
 
-  /** Only the first call counts for a round that could not begin, and yet is answered. */
+  /** If a round failed to start and still gets a response, only the first call counts. */
   private void end(Round round, boolean success, LeaderTracker.View asked) {
     List<CompletableFuture<Void>> served = success ? reads.takeUpTo(round.newestRead) : List.of();
-    // First, as readers mostly come back at once, and then all of them share the next round.
+    // Complete first: most readers return immediately, and then all share the next round.
     served.forEach(read -> read.complete(null));
     run(next(round, success, asked));
   }
 
-  /** What follows on {@code ended}: the next round at once, or after a while, or nothing. */
+  /** Decides what follows {@code ended}: the next round now, a delayed retry, or nothing. */
   private synchronized @Nullable Round next(
       Round ended, boolean success, LeaderTracker.View asked) {
     underWay.remove(ended);
@@ -164,7 +164,7 @@ final class ReadIndexRounds {
     }
   }
 
-  /** Has {@code way} call {@link #retry}. The caller holds the lock. */
+  /** Schedules {@link #retry} through {@code way}. The caller holds the lock. */
   private void retryBy(Runnable way) {
     isRetrying = true;
     try {

@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Keeps the promise that a member gives when it confirms its leader: not to help elect another
- * leader for an election timeout. The Raft implementation checks this before an election
- * (pre-vote), but not for the vote itself, whose request can arrive much later.
+ * Enforces the promise that a member makes when it confirms its leader: not to help elect another
+ * leader for an election timeout. jraft checks this for the pre-vote but not for the vote itself,
+ * whose request can arrive much later.
  *
- * <p>A member that has just started does not know what it has promised before, so it does not vote
- * for an election timeout either. A leader that hands over releases the other members from their
+ * <p>A member that has just started does not know its earlier promises, so it does not vote for an
+ * election timeout either. A leader that transfers leadership releases the other members from their
  * promises.
  */
 public final class VoteGuard {
@@ -37,8 +37,8 @@ public final class VoteGuard {
   }
 
   /**
-   * Runs {@code heartbeat}, which handles a heartbeat of the leader of {@code term}, and returns
-   * its answer. If {@code isConfirmed} says that the answer confirms the leader, a promise begins.
+   * Runs {@code heartbeat}, which handles a heartbeat from the leader of {@code term}, and returns
+   * its response. If that confirms the leader according to {@code isConfirmed}, a promise starts.
    */
   public <T> T confirm(long term, Supplier<T> heartbeat, Predicate<T> isConfirmed) {
     lock.readLock().lock();
@@ -53,7 +53,7 @@ public final class VoteGuard {
     }
   }
 
-  /** A late heartbeat of a former leader does not end the promise to the present one. */
+  /** A late heartbeat of a former leader does not end the promise to the current one. */
   private synchronized void promise(long term) {
     boolean isFirst = confirmedTerm == Long.MAX_VALUE;
     confirmedTerm = isFirst ? term : Math.max(confirmedTerm, term);
@@ -71,9 +71,9 @@ public final class VoteGuard {
   }
 
   /**
-   * Runs {@code handling}, which tells whether it has done something, while no vote can begin.
-   * Returns false without running it if a vote is under way, or waits: a busy leader sends so much
-   * that it might otherwise wait for long.
+   * Runs {@code handling}, which returns whether it did anything, while no vote can start. Returns
+   * false without running it if a vote is in progress or waiting, which a busy leader's messages
+   * could otherwise starve.
    */
   public boolean runBetweenVotes(BooleanSupplier handling) {
     if (lock.hasQueuedThreads() || !lock.readLock().tryLock()) {
@@ -86,7 +86,7 @@ public final class VoteGuard {
     }
   }
 
-  /** Returns the answer of {@code vote}, or that of {@code refusal} while a promise lasts. */
+  /** Returns the result of {@code vote}, or that of {@code refusal} while a promise lasts. */
   public <T> T vote(Supplier<T> vote, Supplier<T> refusal) {
     lock.writeLock().lock();
     try {

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Reads that wait for a ReadIndex round, numbered in the order in which they came. */
+/** Reads waiting for a ReadIndex round, numbered in arrival order. */
 final class WaitingReads {
-  /** The number of no read. */
+  /** A number that no read has. */
   static final long NONE = 0;
 
-  /** One may end late by at most that time. */
+  /** The sweep interval; a read times out at most this much late. */
   static final Duration SWEEP = Duration.ofMillis(20);
 
   private final LeaderTracker leadership;
@@ -66,18 +66,18 @@ final class WaitingReads {
     return reads.size();
   }
 
-  /** The one that has waited longest, or {@link #NONE}. */
+  /** The number of the oldest waiting read, or {@link #NONE}. */
   synchronized long oldest() {
     Read first = reads.peek();
     return first == null ? NONE : first.number;
   }
 
-  /** The one that came last, whether it still waits or not. */
+  /** The number of the newest read, whether or not it is still waiting. */
   synchronized long newest() {
     return newest;
   }
 
-  /** Removes all up to the one numbered {@code last}; the caller completes them. */
+  /** Removes all reads up to number {@code last}; the caller completes them. */
   synchronized List<CompletableFuture<Void>> takeUpTo(long last) {
     List<CompletableFuture<Void>> served = new ArrayList<>();
     for (Read first = reads.peek(); first != null && first.number <= last; first = reads.peek()) {
@@ -102,7 +102,7 @@ final class WaitingReads {
         : new DeadlineExceededException(read.timeout);
   }
 
-  /** Fails all that wait, and all later ones, with {@code cause}. */
+  /** Fails all waiting and future reads with {@code cause}. */
   void close(StoreException cause) {
     List<CompletableFuture<Void>> all;
     synchronized (this) {

@@ -1,6 +1,4 @@
-/**
- * Makes reads linearizable: ReadIndex rounds, and the lease by which a leader answers without one.
- */
+/** Linearizable reads: ReadIndex rounds, and the leader lease that makes a round unnecessary. */
 @NullMarked
 package io.replistore.raft.internal.read;
 

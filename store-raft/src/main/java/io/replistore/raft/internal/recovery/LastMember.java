@@ -139,7 +139,9 @@ public final class LastMember {
   private void found(RaftStoreConfig config) {
     if (!config.clusterName().equals(owner.cluster())) {
       throw new InvalidConfigException(
-          "clusterName", config.clusterName(), "must match the cluster name in the data, " + owner.cluster());
+          "clusterName",
+          config.clusterName(),
+          "must match the cluster name in the data, " + owner.cluster());
     }
     int incarnation = Incarnation.newNumber(RANDOM);
     Founding founding = new Founding(Founding.ofNewCluster(RANDOM).id(), true);

@@ -103,7 +103,8 @@ final class OtherMembers {
         .ifPresent(
             reason -> {
               throw new MajorityAliveException(
-                  Set.of(), reason + ": join that cluster with an empty directory, or stop it first");
+                  Set.of(),
+                  reason + ": join that cluster with an empty directory, or stop it first");
             });
     alive.keySet().removeIf(id -> !others.mayHaveData(id));
     alive.forEach(this::checkNoMore);
@@ -116,7 +117,8 @@ final class OtherMembers {
             .count();
     if (able > voters / 2) {
       throw new MajorityAliveException(
-          present, "a majority still has the data: start this member unchanged and the cluster will resume");
+          present,
+          "a majority still has the data: start this member unchanged and the cluster will resume");
     }
   }
 
@@ -124,7 +126,13 @@ final class OtherMembers {
     if (committed > left.lastIndex()) {
       throw new MajorityAliveException(
           Set.of(id),
-          "member " + id + " has more data, up to index " + committed + " instead of " + left.lastIndex() + ": stop it and recover from its directory");
+          "member "
+              + id
+              + " has more data, up to index "
+              + committed
+              + " instead of "
+              + left.lastIndex()
+              + ": stop it and recover from its directory");
     }
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the answer to a message of the Raft node, and gives it to the node. */
+/** Decodes the response to a Raft message and passes it to the node. */
 final class AnswerListener implements CallListener {
   private static final Logger log = LoggerFactory.getLogger(AnswerListener.class);
 
@@ -21,9 +21,9 @@ final class AnswerListener implements CallListener {
   private final Predicate<Message> isQuick;
 
   /**
-   * Makes it.
+   * Creates the listener.
    *
-   * @param isQuick whether the thread of the network may do what follows from an answer
+   * @param isQuick whether a response may be handled on the network thread
    */
   AnswerListener(MessageType type, InvokeCallback callback, Predicate<Message> isQuick) {
     this.type = type;

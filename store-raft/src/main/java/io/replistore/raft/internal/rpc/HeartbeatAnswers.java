@@ -8,20 +8,19 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a refusal of the leader from passing for a confirmation. In a ReadIndex round the Raft
- * implementation has one object for the answers of all members. Each answer is put there, and then
- * read from there; another one may come in between. So a refusal is handled while no other answer
- * is.
+ * Prevents a heartbeat rejection from being counted as a confirmation of the leader. In a ReadIndex
+ * round, jraft uses one object for the responses of all members. Each response is stored there and
+ * then read back, and another may overwrite it in between. So rejections are handled exclusively.
  */
 final class HeartbeatAnswers {
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
 
-  /** Whether no answer has to wait for a refusal. */
+  /** Whether no response has to wait for a rejection. */
   boolean isFree() {
     return !lock.isWriteLocked() && !lock.hasQueuedThreads();
   }
 
-  /** Passes the answer to a heartbeat on to {@code callback}. */
+  /** Forwards a heartbeat response to {@code callback}. */
   InvokeCallback to(InvokeCallback callback) {
     return new InvokeCallback() {
       @Override

@@ -34,27 +34,27 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the requests of other members, has them carried out, and encodes the answers. Requests
- * come from the network, so invalid ones must do no harm; they are answered with an error.
+ * Decodes requests from other members, executes them, and encodes the responses. Requests come from
+ * the network, so invalid ones must do no harm; they get an error response.
  */
 public final class LeaderService {
-  /** What the answers to several commands have together; one alone may have more. */
+  /** The size limit for a batch of responses; a single response may be larger. */
   private static final long ANSWERS_BYTES_MAX = 1 << 20;
 
   private static final byte[] TOO_LONG =
       RpcCodec.encode(
           new RpcCodec.Answer.Failed(
-              new IndeterminateException("the answer is too long to come with others")));
+              new IndeterminateException("the response is too large for its batch")));
 
   private final Members members;
   private final Handlers handlers;
 
   /**
-   * Carries out requests. Each call may fail with {@link NotLeaderSignal} if this member does not
-   * lead.
+   * Executes requests. Each call may fail with {@link NotLeaderSignal} if this member is not the
+   * leader.
    */
   public interface Handlers {
-    /** Proposes commands that have come together; returns an outcome for each. */
+    /** Proposes a batch of commands; returns an outcome for each. */
     List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout);
 
     CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout);
@@ -75,24 +75,25 @@ public final class LeaderService {
         MemberChangeCodec.Request request, Duration timeout);
 
     /**
-     * Reports how this member is doing. Need not be the leader.
+     * Reports this member's status. Need not be the leader.
      *
-     * @param header what the member that asks has said of itself; null if it runs an older release
+     * @param header the requester's header; null if it runs an older release
      */
     ReportResponse report(MemberId asker, @Nullable MessageHeader header);
 
     CompletableFuture<ClusterHealth> health();
 
     /**
-     * An instance has told what it wishes; completes with whether it is a member.
+     * Handles an instance's announcement of its settings; completes with whether it is a member.
      *
-     * @param isForAnybody whether it knows no leader, so that this member asks in its place
+     * @param isForAnybody whether the instance knows no leader, so that this member forwards the
+     *     announcement
      */
     CompletableFuture<Boolean> announce(Wishes wishes, boolean isForAnybody);
 
     CompletableFuture<Arrangement> arrangement();
 
-    /** What this member tells of itself. Need not be the leader. */
+    /** This member's attributes. Need not be the leader. */
     Map<String, String> attributes();
 
     /** The exported ages of revisions; empty if there are none. Need not be the leader. */
@@ -107,9 +108,9 @@ public final class LeaderService {
   }
 
   /**
-   * Carries out a request. The future always completes with an answer, which may be an error.
+   * Executes a request. The future always completes with a response, which may be an error.
    *
-   * @param asker what the member that asks says of itself; null if it runs an older release
+   * @param asker the requester's header; null if it runs an older release
    */
   CompletableFuture<byte[]> answer(byte[] request, @Nullable MessageHeader asker) {
     return begin(request, asker)
@@ -128,6 +129,7 @@ public final class LeaderService {
           : CompletableFuture.failedFuture(
               new UnavailableException("another member listens on this address"));
     } catch (CorruptionException e) {
+      // This text is protocol: senders match it to detect a request type that this release lacks.
       return CompletableFuture.failedFuture(
           new UnavailableException("the leader could not read the request", e));
     } catch (StoreException e) {
@@ -149,7 +151,7 @@ public final class LeaderService {
       }
       case PROPOSE_ALL -> {
         List<byte[]> commands = RpcCodec.decodeAll(payload);
-        // All of them first: what is said of the message is true of each.
+        // Validate all first, so that an error for the message applies to every command.
         commands.forEach(LeaderService::requireOrdinary);
         yield proposeAll(commands, timeout);
       }
@@ -203,8 +205,8 @@ public final class LeaderService {
   }
 
   /**
-   * The answers, as far as they fit into one message. A command whose answer does not is proposed
-   * again, alone, and the state machine tells what came of it.
+   * The responses that fit into one message. A command whose response does not fit is retried
+   * alone, and the state machine then returns its original outcome.
    */
   private static List<byte[]> bounded(List<CompletableFuture<byte[]>> answers) {
     List<byte[]> bounded = new ArrayList<>();
@@ -219,18 +221,18 @@ public final class LeaderService {
   }
 
   /**
-   * What cannot be read must not get into the log, where it would stop every member. The members
-   * are changed by their leader alone, which looks after the quorum.
+   * An undecodable command must not enter the log, where it would stop every member. Membership
+   * changes are only proposed by the leader itself, which protects the quorum.
    */
   private static void requireOrdinary(byte[] bytes) {
     CommandCodec.Proposed proposed = CommandCodec.decode(bytes);
     Command command = proposed.command();
     if (command instanceof Command.BeginMemberChange
         || command instanceof Command.SettleMemberChange) {
-      throw new UnavailableException("members are not changed in this way");
+      throw new UnavailableException("membership changes cannot be forwarded as commands");
     }
     if (proposed.origin() == null) {
-      throw new UnavailableException("nobody knows whose command that is");
+      throw new UnavailableException("a forwarded command must have an origin");
     }
   }
 

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kinds of messages between members. The codes are part of the protocol. Messages that are not
- * listed here are refused, in particular the administration commands of the Raft implementation.
+ * The message types between members. The codes are part of the protocol. Unlisted messages are
+ * rejected, in particular jraft's administration commands.
  */
 final class MessageType {
-  /** An error of Raft, as the answer to any request. */
+  /** A Raft error, as the response to any request. */
   static final int ERROR = 0;
 
   /** Entries of the log, or a heartbeat. */
   static final int APPEND = 2;
 
-  /** A follower's question up to where the log is committed. */
+  /** A follower's request for the leader's commit index. */
   static final int READ_INDEX = 5;
 
-  /** A question of {@code LeaderCalls}, and its answer. */
+  /** A {@code LeaderCalls} request or its response. */
   static final int LEADER_CALL = 7;
 
-  /** The same, each behind a {@code MessageHeader}. Older releases do not know this type. */
+  /** The same, prefixed with a {@code MessageHeader}. Older releases do not know this type. */
   static final int CALL_WITH_HEADER = 8;
 
   private static final List<MessageType> ALL =
@@ -71,7 +71,7 @@ final class MessageType {
     return ALL.stream().filter(type -> type.code == code).findFirst();
   }
 
-  /** The type of a request of the Raft implementation. */
+  /** The type of a jraft request. */
   static Optional<MessageType> ofRequest(Object request) {
     return ALL.stream().filter(type -> type.request.getClass() == request.getClass()).findFirst();
   }
@@ -80,18 +80,18 @@ final class MessageType {
     return request.getParserForType().parseFrom(body);
   }
 
-  /** Reads an answer whose frame says that it is of {@code answerType}. */
+  /** Parses a response whose frame has the type {@code answerType}. */
   Message parseAnswer(int answerType, byte[] body) throws InvalidProtocolBufferException {
     if (answerType == ERROR) {
       return RpcRequests.ErrorResponse.parseFrom(body);
     }
     if (answerType != code) {
-      throw new InvalidProtocolBufferException("an answer of another kind");
+      throw new InvalidProtocolBufferException("unexpected response type");
     }
     return answer.getParserForType().parseFrom(body);
   }
 
-  /** The type in the frame of {@code message}, which is an answer to a request of this type. */
+  /** The frame type for {@code message}, a response to a request of this type. */
   int answerTypeOf(Message message) {
     return message instanceof RpcRequests.ErrorResponse ? ERROR : code;
   }

@@ -9,13 +9,13 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import io.replistore.raft.shaded.protobuf.Message;
 
-/** Takes the answer of the Raft node to a request, and sends it to the member that asked. */
+/** Sends the Raft node's response to the requesting member. */
 final class NodeAnswer extends RpcRequestClosure {
   NodeAnswer(MessageType type, Reply reply) {
     super(new Context(type, reply));
   }
 
-  /** Takes the answer to a question for the commit index, and passes it on. */
+  /** Forwards the response to a ReadIndex request. */
   static final class OfReadIndex extends RpcResponseClosureAdapter<RpcRequests.ReadIndexResponse> {
     private final RpcRequestClosure done;
 
@@ -51,7 +51,7 @@ final class NodeAnswer extends RpcRequestClosure {
 
     @Override
     public Connection getConnection() {
-      throw new UnsupportedOperationException("a request does not know its connection");
+      throw new UnsupportedOperationException("a request has no access to its connection");
     }
 
     @Override

@@ -8,10 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Remembers which snapshots this member has offered to others. The Raft implementation gives access
- * to the snapshots of all members in the JVM by a number. This class makes sure that only those of
- * this member can be read through its address, and not those of another member, perhaps of another
- * cluster.
+ * Tracks the snapshots that this member has offered to others. jraft gives access to the snapshots
+ * of all members in the JVM by number. This class ensures that only this member's snapshots can be
+ * read through its address, and not those of another member, possibly of another cluster.
  */
 public final class OfferedSnapshots {
   /** How many offers are remembered. That many members never need a snapshot at the same time. */
@@ -38,17 +37,17 @@ public final class OfferedSnapshots {
       }
     }
 
-    /** Whether that member has asked for a part of it since the last call. */
+    /** Whether that member has requested a chunk since the last call. */
     boolean hasMoved() {
       return moved.getAndSet(false);
     }
   }
 
   /**
-   * This member is about to offer a snapshot.
+   * Registers a snapshot that this member is about to offer.
    *
-   * @param onBegun called once, when the other member asks for the first part of it; never if that
-   *     member is not there
+   * @param onBegun called once, when the other member requests the first chunk; never if that
+   *     member is unreachable
    */
   synchronized Offer onOffered(RpcRequests.InstallSnapshotRequest request, Runnable onBegun) {
     Offer offer = new Offer(onBegun);
@@ -60,9 +59,9 @@ public final class OfferedSnapshots {
   }
 
   /**
-   * The offer in {@code request} was answered, or did not arrive. It is only remembered if it was
-   * taken up, for requests that come late. One that a lost member gets again and again must not
-   * displace those that others take up.
+   * Called when the offer in {@code request} got a response or failed. It is only kept, for late
+   * requests, if the transfer started. Repeated offers to a lost member must not evict those that
+   * other members are using.
    */
   synchronized void onOver(RpcRequests.InstallSnapshotRequest request) {
     offers.computeIfPresent(readerId(request), (id, offer) -> offer.begun.get() ? offer : null);

@@ -22,11 +22,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands what other members say to the Raft node of this one, or to {@link LeaderService}. A request
- * is input from the network: it reaches this node and no other of the JVM, whatever it names.
+ * Dispatches requests from other members to this member's Raft node or to {@link LeaderService}.
+ * Requests are untrusted input: whatever node they name, they reach no other node in the JVM.
  */
 public final class RaftRequests implements RequestHandler {
-  /** The largest piece of a file that is read at once, whatever is asked for. */
+  /** The largest file chunk that is read at once, regardless of the requested size. */
   private static final int FILE_BYTES_MAX = 4 << 20;
 
   private final String group;
@@ -42,23 +42,23 @@ public final class RaftRequests implements RequestHandler {
 
   private volatile @Nullable RaftServerService node;
 
-  /** Null if the thread of the network must not handle anything. */
+  /** Null if nothing may be handled on the network thread. */
   private volatile @Nullable AtOnce atOnce;
 
   /**
-   * Where requests are handled.
+   * The executors that handle requests.
    *
-   * @param raft Raft's own
-   * @param serve those of applications
-   * @param urgent those that wait for no others
+   * @param raft for Raft messages
+   * @param serve for application requests
+   * @param urgent for requests that must not queue behind others
    */
   public record Executors(Executor raft, Executor serve, Executor urgent) {}
 
   /**
-   * Makes it.
+   * Creates the dispatcher.
    *
-   * @param snapshots those that may be read
-   * @param others says who belongs to another founding
+   * @param snapshots the snapshots that may be read
+   * @param others detects peers with a different cluster ID
    */
   public RaftRequests(
       Members members,
@@ -75,37 +75,37 @@ public final class RaftRequests implements RequestHandler {
     this.executors = executors;
   }
 
-  /** Connects the node; before, and after null, all that is meant for it is refused. */
+  /** Connects the node. Its requests are rejected before this call, and after a call with null. */
   public void connect(@Nullable RaftServerService started) {
     self = PeerIds.of(members, members.self()).toString();
     node = started;
   }
 
-  /** Handles messages that need no waiting on the thread of the caller. */
+  /** Handles non-blocking messages on the calling thread. */
   @FunctionalInterface
   public interface AtOnce {
-    /** Runs {@code handling} of a message of {@code term}, or returns false if it must wait. */
+    /** Runs {@code handling} for a message of {@code term}, or returns false if it would block. */
     boolean run(long term, Runnable handling);
   }
 
   /**
-   * Allows the thread of the network to handle short messages itself.
+   * Lets the network thread handle small messages itself.
    *
-   * @param runner runs the handling of a message if the node does not have to wait for it
+   * @param runner handles a message if the node can do so without blocking
    */
   public void handleAtOnceBy(AtOnce runner) {
     atOnce = runner;
   }
 
   /**
-   * Entries and heartbeats, questions for the commit index, and the changes and renewals of callers
-   * at other members. Votes are written down.
+   * Covers entries, heartbeats, ReadIndex requests, and forwarded writes and keep-alives. Votes are
+   * excluded because they are written to disk.
    */
   @Override
   public boolean handleAtOnce(int type, byte[] body, Reply reply) {
     RaftServerService running = node;
     AtOnce runner = atOnce;
-    // A founding that is not certain may have to be written down as well.
+    // A cluster ID that is not certain may have to be written to disk too.
     if (running == null
         || runner == null
         || body.length > AppendAtOnce.BYTES_MAX
@@ -126,7 +126,7 @@ public final class RaftRequests implements RequestHandler {
       Message request = type.parseRequest(body);
       return runner.run(termOf(request), () -> handleUnlessClosing(running, request, type, reply));
     } catch (InvalidProtocolBufferException e) {
-      return false; // refused when it is handled
+      return false; // rejected by the regular handler
     }
   }
 
@@ -148,7 +148,7 @@ public final class RaftRequests implements RequestHandler {
     return isUrgent ? executors.urgent() : executors.serve();
   }
 
-  /** The node sorts nothing: entries must come in the order of the log. */
+  /** The node does not reorder messages, so entries must arrive in log order. */
   @Override
   public boolean isOrdered(int type) {
     return type == MessageType.APPEND;
@@ -170,15 +170,15 @@ public final class RaftRequests implements RequestHandler {
       Message request = known.get().parseRequest(body);
       handleUnlessClosing(running, request, known.get(), reply);
     } catch (InvalidProtocolBufferException e) {
-      reply.refuse("the request cannot be read");
+      reply.refuse("cannot decode the request");
     }
   }
 
-  /** Answers a question; one from another founding only with who is here. */
+  /** Responds to a request; a peer with a different cluster ID gets only this member's header. */
   private void answer(int type, byte[] body, Reply reply) {
     if (type == MessageType.LEADER_CALL) {
       if (founding.own().isCertain()) {
-        reply.refuse("the member that asks runs an older release than this cluster allows");
+        reply.refuse("the requesting member runs an older release than this cluster allows");
         return;
       }
       CompletableFuture<Void> unused =
@@ -210,7 +210,7 @@ public final class RaftRequests implements RequestHandler {
       if (node == running) {
         throw e;
       }
-      reply.refuse("the member is closing"); // it has begun to while this was handled
+      reply.refuse("the member is closing"); // closing began while this request was handled
     }
   }
 
@@ -222,7 +222,7 @@ public final class RaftRequests implements RequestHandler {
     if (request instanceof RpcRequests.RequestVoteRequest vote
         && vote.getLastLogIndex() == 0
         && others.mustLeaveItToOthers()) {
-      reply.refuse("another member has the data of the cluster");
+      reply.refuse("another member has the cluster's data");
       return;
     }
     founding
@@ -256,7 +256,7 @@ public final class RaftRequests implements RequestHandler {
     return groupId.equals(group) && peerId.equals(self);
   }
 
-  /** The answer, or null if {@code done} gets it. */
+  /** The response, or null if it goes to {@code done}. */
   private static @Nullable Message dispatch(
       RaftServerService node, Message request, RpcRequestClosure done) {
     if (request instanceof RpcRequests.RequestVoteRequest r) {
@@ -277,9 +277,9 @@ public final class RaftRequests implements RequestHandler {
   }
 
   /**
-   * Reads a piece of a snapshot. If this member no longer offers that snapshot, the answer is
-   * "cancelled". After "not found" the member that asks would try each file of it three times, one
-   * second apart, and only then be ready for the next snapshot.
+   * Reads a snapshot chunk. If this member no longer offers that snapshot, the response is
+   * "cancelled". After "not found", the requester would try each file three times, one second
+   * apart, before it was ready for the next snapshot.
    */
   private static Message readFile(RpcRequests.GetFileRequest request, RpcRequestClosure done) {
     Message answer = FileService.getInstance().handleGetFile(bounded(request), done);

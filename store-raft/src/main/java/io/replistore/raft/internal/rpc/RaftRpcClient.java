@@ -28,17 +28,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the messages of a Raft node to other members.
+ * Sends a Raft node's messages to other members.
  *
- * <p>Before it sends a message, the Raft node asks whether it is connected, while it holds its
- * lock. To avoid connecting under that lock, this class always answers yes. It connects when there
- * is a message to send, and the message waits for that. If there is no connection, the message
- * fails soon; the node treats this like any lost message, and sends it again.
+ * <p>Before each message, the node checks whether it is connected, while holding its lock. To avoid
+ * connecting under that lock, this class always returns true. It connects when there is a message
+ * to send, and the message waits for that. If the connection fails, so does the message; the node
+ * treats it like any lost message and retries.
  */
 public final class RaftRpcClient implements RpcClient {
   private static final Logger log = LoggerFactory.getLogger(RaftRpcClient.class);
 
-  /** A network that is slower than this is not good for anything: 128 KiB a second. */
+  /** The minimum usable network throughput: 128 KiB/s. */
   private static final long BYTES_PER_MILLI_MIN = 128;
 
   private final Peers peers;
@@ -52,22 +52,21 @@ public final class RaftRpcClient implements RpcClient {
   private volatile TimingListener timings = new TimingListener() {};
   private volatile boolean closed;
 
-  /** Says which answers need no waiting. */
+  /** Decides which responses can be handled without blocking. */
   @FunctionalInterface
   public interface AtOnce {
-    /** Whether the thread of the network may do what follows from {@code answer}. */
+    /** Whether {@code answer} may be handled on the network thread. */
     boolean isQuick(MemberId from, Object request, Object answer);
   }
 
   /**
-   * Makes it.
+   * Creates the client.
    *
-   * @param context is told how far the others are
-   * @param snapshots is told of those that are offered to other members
-   * @param others tells to which founding this member belongs, and whether it may stand for
-   *     election
-   * @param electionTimeout is told how long answers take
-   * @param atOnce says which answers the thread of the network handles itself
+   * @param context receives round-trip times for the distance estimate
+   * @param snapshots tracks the snapshots offered to other members
+   * @param others provides this member's cluster ID and whether it may start an election
+   * @param electionTimeout receives round-trip times
+   * @param atOnce decides which responses are handled on the network thread
    */
   public RaftRpcClient(
       Peers peers,
@@ -85,7 +84,7 @@ public final class RaftRpcClient implements RpcClient {
     this.atOnce = atOnce;
   }
 
-  /** Sets who is told how long answers take. */
+  /** Sets the listener for round-trip times. */
   public void tellTimes(TimingListener listener) {
     timings = listener;
   }
@@ -116,19 +115,17 @@ public final class RaftRpcClient implements RpcClient {
     peers.disconnect(PeerIds.memberAt(endpoint).name());
   }
 
-  /**
-   * Does nothing: replicators always count as connected, so they need not be told of connections.
-   */
+  /** Does nothing: replicators always count as connected, so they need no connection events. */
   @Override
   public void registerConnectEventListener(ReplicatorGroup replicators) {}
 
-  /** Is only called to test a connection, and so always succeeds. */
+  /** Only called to test a connection, so it always succeeds. */
   @Override
   public Object invokeSync(
       Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)
       throws RemotingException {
     if (closed || !(request instanceof RpcRequests.PingRequest)) {
-      throw new RemotingException("cannot wait for an answer to " + request.getClass());
+      throw new RemotingException("synchronous calls are not supported for " + request.getClass());
     }
     return RpcRequests.ErrorResponse.newBuilder().setErrorCode(0).build();
   }
@@ -143,7 +140,8 @@ public final class RaftRpcClient implements RpcClient {
       throws RemotingException {
     MessageType type =
         MessageType.ofRequest(request)
-            .orElseThrow(() -> new RemotingException("not to be sent, " + request.getClass()));
+            .orElseThrow(
+                () -> new RemotingException("unsupported request type: " + request.getClass()));
     if (closed) {
       throw new RemotingException("closed");
     }
@@ -152,7 +150,7 @@ public final class RaftRpcClient implements RpcClient {
       throw new RemotingException("not a member");
     }
     if (isVote(request) && others.mustLeaveItToOthers()) {
-      throw new RemotingException("another member has the data of the cluster");
+      throw new RemotingException("another member has the cluster's data");
     }
     byte[] body = FoundingTag.encode((Message) request, others.foundingId());
     CallListener listener =
@@ -165,11 +163,11 @@ public final class RaftRpcClient implements RpcClient {
             Math.max(1, timeoutMillis) + bytesToMove(request, body) / BYTES_PER_MILLI_MIN);
     if (isVote(request) || GuardedNode.isHeartbeat(request)) {
       listener = new TimedListener(listener, target);
-      // The next heartbeat is only sent after the answer to this one. A late answer is better than
-      // none: connections lose nothing, so who does not answer yet would not do so earlier again.
+      // The next heartbeat is only sent after the response to this one. Waiting is better than
+      // retrying: connections lose nothing, so a slow member would not respond to a retry sooner.
       timeout = isVote(request) ? electionTimeout.voteTimeout() : electionTimeout.timeout();
     } else if (request instanceof RpcRequests.InstallSnapshotRequest offer) {
-      // A member that is not there is offered one again and again.
+      // Log only once the transfer starts: an unreachable member gets repeated offers.
       Runnable onBegun = () -> logSending(endpoint, offer);
       listener =
           new SnapshotListener(listener, offer, snapshots.onOffered(offer, onBegun), timeout);
@@ -188,7 +186,7 @@ public final class RaftRpcClient implements RpcClient {
 
   private void logSending(Endpoint to, RpcRequests.InstallSnapshotRequest offer) {
     log.info(
-        "snapshot is being sent store={} member={} other={} index={}",
+        "sending snapshot store={} member={} other={} index={}",
         members.cluster(),
         members.self(),
         to.getIp(),
@@ -199,7 +197,7 @@ public final class RaftRpcClient implements RpcClient {
     return request instanceof RpcRequests.RequestVoteRequest;
   }
 
-  /** Measures how long an answer takes. */
+  /** Measures the round-trip time. */
   private final class TimedListener implements CallListener {
     private final CallListener listener;
     private final MemberId target;
@@ -229,14 +227,14 @@ public final class RaftRpcClient implements RpcClient {
     }
   }
 
-  /** The Raft implementation gives large messages as much time as small ones. */
+  /** The bytes that extend the timeout; jraft gives large messages no more time than small ones. */
   private static long bytesToMove(Object request, byte[] body) {
     return request instanceof RpcRequests.GetFileRequest part ? part.getCount() : body.length;
   }
 
   /**
    * Waits until the other member has fetched and loaded a snapshot. That may take days, so only the
-   * time in which nothing of it is fetched is limited.
+   * time without progress is limited.
    */
   private final class SnapshotListener implements CallListener {
     private final CallListener listener;

@@ -19,11 +19,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to other members, over the same connections as Raft, each with what this member
- * says of itself. A member of an older release refuses that, and is asked as it expects.
+ * Sends requests to other members over the same connections as Raft, each with this member's
+ * header. A member on an older release rejects the header, and then gets the request without it.
  */
 public final class RpcCalls implements LeaderCalls {
-  /** How older releases refuse what they do not know. */
+  /** The text with which older releases reject a request that has a header. */
   private static final String UNKNOWN = "unknown type " + MessageType.CALL_WITH_HEADER;
 
   private final Members members;
@@ -33,11 +33,11 @@ public final class RpcCalls implements LeaderCalls {
   private volatile @Nullable Peers peers;
 
   /**
-   * Makes it.
+   * Creates the client.
    *
-   * @param others is told what the members say of themselves
-   * @param executor where answers are handled
-   * @param urgent where those are that wait for no others
+   * @param others receives the peers' headers
+   * @param executor handles responses
+   * @param urgent handles responses that must not queue behind others
    */
   public RpcCalls(Members members, PeerFoundings others, Executor executor, Executor urgent) {
     this.members = members;
@@ -46,7 +46,7 @@ public final class RpcCalls implements LeaderCalls {
     this.urgent = urgent;
   }
 
-  /** Connects it; before, nothing can be sent. */
+  /** Sets the connections; nothing can be sent before. */
   public void connect(Peers connections) {
     peers = connections;
   }
@@ -55,7 +55,7 @@ public final class RpcCalls implements LeaderCalls {
   public CompletableFuture<RpcCodec.Answer> call(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(question(target, kind, payload, timeout), timeout, null);
-    // A report is asked for all the time, and so finds out when the member has been upgraded.
+    // Reports are polled continuously and always try the header, which detects an upgrade.
     call.send(kind != RpcCodec.Kind.REPORT && others.runsOlderRelease(target));
     return call.future;
   }
@@ -75,14 +75,14 @@ public final class RpcCalls implements LeaderCalls {
         members.cluster(), target, kind, timeoutMillis, new RpcCodec.Payload(payload));
   }
 
-  /** A question until it is answered. */
+  /** A request that is waiting for its response. */
   private final class Call implements CallListener {
     final CompletableFuture<RpcCodec.Answer> future = new CompletableFuture<>();
     private final RpcCodec.Question question;
     private final Duration timeout;
     private final Executor listening;
 
-    /** Where to ask; null if the target is a member, and so there is a connection to it. */
+    /** The destination; null if the target is a member, which has its own connection. */
     private final @Nullable String address;
 
     Call(RpcCodec.Question question, Duration timeout, @Nullable String address) {
@@ -125,7 +125,7 @@ public final class RpcCalls implements LeaderCalls {
       }
     }
 
-    /** Whether the thread of the network reads {@code answer} itself. */
+    /** Whether {@code answer} is decoded on the network thread. */
     private boolean isReadAtOnce(byte[] answer) {
       Peers connected = peers;
       return question.kind().isQuick()
@@ -150,7 +150,7 @@ public final class RpcCalls implements LeaderCalls {
       future.completeExceptionally(failure.isUnsent() ? new NotSentException(failure) : failure);
     }
 
-    /** A member that is asked how it is has not said so. */
+    /** Records that a member did not respond to a status request. */
     private void missAnswer() {
       if (address == null
           && (question.kind() == RpcCodec.Kind.REPORT
@@ -166,7 +166,7 @@ public final class RpcCalls implements LeaderCalls {
         } else if (type == MessageType.CALL_WITH_HEADER) {
           readClaimed(body);
         } else {
-          throw new IOException("an answer of another kind");
+          throw new IOException("unexpected response type");
         }
       } catch (IOException | RuntimeException e) {
         missAnswer();
@@ -174,7 +174,7 @@ public final class RpcCalls implements LeaderCalls {
       }
     }
 
-    /** Whether it is certain who has answered: anybody may be at an address. */
+    /** Whether the responder's identity is confirmed; any instance may be at an address. */
     private boolean isReport(byte[] answer) {
       return question.kind() == RpcCodec.Kind.REPORT
           && answer.length > 0
@@ -190,8 +190,9 @@ public final class RpcCalls implements LeaderCalls {
       if (answer.length > 0) {
         future.complete(RpcCodec.decodeAnswer(answer));
       } else {
-        // Members of two foundings tell each other no more than that.
-        IOException reason = new IOException(refusal.orElse("the member has a different cluster ID"));
+        // Members with different cluster IDs exchange only their headers.
+        IOException reason =
+            new IOException(refusal.orElse("the member has a different cluster ID"));
         future.completeExceptionally(new NotSentException(reason));
       }
     }

@@ -1,7 +1,4 @@
-/**
- * The messages between members, those of Raft and our own: sending them, and handing them to
- * whoever handles them.
- */
+/** Sends and dispatches the messages between members, both Raft's and our own. */
 @NullMarked
 package io.replistore.raft.internal.rpc;
 

@@ -6,22 +6,22 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What addresses of members must look like. */
+/** Validates member addresses. */
 public final class AddressForm {
   private static final Pattern ADDRESS =
       Pattern.compile("([A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):([0-9]{1,5})");
 
-  /** Stands for all addresses of a machine, in the spellings that no name server is asked for. */
+  /** The IPv4 wildcard address, in the spellings that need no DNS lookup. */
   private static final Pattern IPV4_WILDCARD = Pattern.compile("0+(\\.0+){0,3}");
 
-  /** The transport takes none above. */
+  /** The highest port that the transport accepts. */
   private static final int PORT_MAX = 65_535;
 
   private AddressForm() {}
 
   /**
-   * What is wrong with {@code address} as one at which others reach a member; empty if it is valid.
-   * Does not resolve the host.
+   * Why {@code address} is invalid as a member's advertised address; empty if it is valid. Does not
+   * resolve the host.
    */
   public static Optional<String> problem(String address) {
     return formProblem(address)
@@ -29,8 +29,7 @@ public final class AddressForm {
             () ->
                 isWildcard(address.substring(0, address.lastIndexOf(':')))
                     ? Optional.of(
-                        "must be an address at which others reach the member; to listen on all"
-                            + " addresses of the machine, use bindHost")
+                        "must be an address at which other members can reach this one; to listen on all interfaces, use bindHost")
                     : Optional.empty());
   }
 
@@ -48,7 +47,7 @@ public final class AddressForm {
         : Optional.empty();
   }
 
-  /** Whether it has the right form. What is in the log may name no address that can be reached. */
+  /** Checks only the syntax, because an address in the log may be unreachable. */
   static boolean isWellFormed(String address) {
     return formProblem(address).isEmpty();
   }
@@ -59,7 +58,7 @@ public final class AddressForm {
         : IPV4_WILDCARD.matcher(host).matches();
   }
 
-  /** Because of the brackets, this never asks a name server. */
+  /** Because of the brackets, this never does a DNS lookup. */
   private static Optional<InetAddress> parseIpv6(String bracketed) {
     try {
       return Optional.of(InetAddress.getByName(bracketed));

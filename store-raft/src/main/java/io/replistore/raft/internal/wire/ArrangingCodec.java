@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Encodes what instances wish, and what the leader makes of it. */
+/** Encodes the autopilot messages: the instances' settings and the leader's status. */
 public final class ArrangingCodec {
   /**
-   * Also stands for the changes that a member can read. A release with further ones raises it, and
-   * its leader makes them when all members have sent the new one.
+   * Also indicates which membership changes a member can read. A release that adds some raises it,
+   * and its leader only proposes them once all members have sent the new version.
    */
   private static final int FORMAT = 1;
 
@@ -37,13 +37,13 @@ public final class ArrangingCodec {
   }
 
   /**
-   * Reads what an instance wishes.
+   * Decodes an instance's settings.
    *
-   * @throws io.replistore.api.error.CorruptionException if the bytes do not say that
+   * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
    */
   public static Wishes decodeWishes(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("format of wishes", FORMAT);
+    in.expectVersion("announcement format", FORMAT);
     Wishes wishes =
         new Wishes(
             MemberChangeCodec.readId(in),
@@ -51,8 +51,8 @@ public final class ArrangingCodec {
             in.takeString("zone"),
             in.takeInt("voters"),
             in.takeDuration(),
-            in.takeBoolean("whether it never votes"),
-            in.takeBoolean("whether it leaves"));
+            in.takeBoolean("neverVotes flag"),
+            in.takeBoolean("leave flag"));
     in.expectEnd("wishes");
     if (wishes.zone().length() > Wishes.ZONE_CHARS_MAX
         || wishes.voters() < 0
@@ -62,7 +62,7 @@ public final class ArrangingCodec {
     return wishes;
   }
 
-  /** What the leader answers to wishes: whether the instance is a member. */
+  /** Encodes the leader's response to an announcement: whether the instance is a member. */
   public static byte[] encode(boolean isMember) {
     return new HessianWriter(8).putInt(FORMAT).putBoolean(isMember).toByteArray();
   }
@@ -70,13 +70,13 @@ public final class ArrangingCodec {
   /**
    * Reads whether an instance is a member.
    *
-   * @throws io.replistore.api.error.CorruptionException if the bytes do not say that
+   * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
    */
   public static boolean decodeIsMember(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("format of an answer to wishes", FORMAT);
-    boolean isMember = in.takeBoolean("whether it is a member");
-    in.expectEnd("answer to wishes");
+    in.expectVersion("announcement response format", FORMAT);
+    boolean isMember = in.takeBoolean("membership flag");
+    in.expectEnd("announcement response");
     return isMember;
   }
 
@@ -106,13 +106,13 @@ public final class ArrangingCodec {
   }
 
   /**
-   * Reads an arrangement.
+   * Decodes the autopilot status.
    *
-   * @throws io.replistore.api.error.CorruptionException if the bytes are not those of one
+   * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
    */
   public static Arrangement decodeArrangement(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("format of an arrangement", FORMAT);
+    in.expectVersion("autopilot status format", FORMAT);
     List<Member> members = new ArrayList<>();
     for (int left = in.takeCount("members"); left > 0; left--) {
       members.add(

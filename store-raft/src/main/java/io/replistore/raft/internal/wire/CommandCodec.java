@@ -32,7 +32,7 @@ public final class CommandCodec {
   private static final int SETTLE_MEMBER_CHANGE = 10;
   private static final int SEVERAL = 11;
 
-  /** How long the format version is before each command. */
+  /** The length of the format version that precedes each command. */
   private static final int FORMAT_LENGTH = 1;
 
   private CommandCodec() {}
@@ -70,7 +70,7 @@ public final class CommandCodec {
       throw new InvalidArgumentException(
           "request",
           proposed.command().getClass().getSimpleName() + ", " + e.getMessage(),
-          "must be one that all members can read");
+          "must be decodable by all members");
     }
   }
 
@@ -108,11 +108,11 @@ public final class CommandCodec {
   }
 
   /**
-   * The bytes of one entry with several commands: their number, then each without its format
-   * version. Each has an origin, so that none is carried out twice if a member stops within the
-   * entry.
+   * Encodes one entry with several commands: their count, then each command without its format
+   * version. Each has an origin, so that none is applied twice if a member stops partway through
+   * the entry.
    *
-   * @param commands as {@link #encode} gave them; one stays as it is
+   * @param commands as returned by {@link #encode}; a single command is returned unchanged
    */
   public static byte[] join(List<byte[]> commands) {
     if (commands.size() == 1) {
@@ -154,7 +154,7 @@ public final class CommandCodec {
   /**
    * Reads a command.
    *
-   * @throws CorruptionException if the bytes are not those of a command
+   * @throws CorruptionException if the bytes are malformed
    */
   public static Proposed decode(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -165,16 +165,16 @@ public final class CommandCodec {
   }
 
   /**
-   * Reads an entry of the log: one command, or several.
+   * Reads a log entry: one command, or several.
    *
-   * @throws CorruptionException if the bytes are not those of an entry
+   * @throws CorruptionException if the bytes are malformed
    * @throws UnsupportedFormatException if a newer release has proposed it
    */
   public static List<Proposed> decodeEntry(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     int version = in.takeInt("command format");
     if (version > FORMAT) {
-      throw new UnsupportedFormatException("an entry of the log", version, FORMAT);
+      throw new UnsupportedFormatException("a Raft log entry", version, FORMAT);
     }
     HessianReader.requireVersion("command format", version, FORMAT);
     int kind = in.takeInt("command kind");
@@ -212,14 +212,15 @@ public final class CommandCodec {
   private static Command readBody(HessianReader in, int kind) {
     return switch (kind) {
       case PUT -> new Command.Put(OpCodec.readPut(in), notNegative(in, "quota"));
-      case DELETE -> new Command.Delete(OpCodec.readDelete(in), positive(in, "answer limit"));
+      case DELETE ->
+          new Command.Delete(OpCodec.readDelete(in), positive(in, "response size limit"));
       case TXN ->
           new Command.Txn(
-              OpCodec.readTxn(in), positive(in, "answer limit"), notNegative(in, "quota"));
+              OpCodec.readTxn(in), positive(in, "response size limit"), notNegative(in, "quota"));
       case COMPACT -> new Command.Compact(notNegative(in, "compact revision"));
       case LEASE_GRANT ->
           new Command.LeaseGrant(
-              readLease(in), positive(in, "time to live"), notNegative(in, "quota"));
+              readLease(in), positive(in, "lease TTL"), notNegative(in, "quota"));
       case LEASE_REVOKE -> new Command.LeaseRevoke(readLease(in), OpCodec.readRange(in));
       case LEASE_EXPIRE -> new Command.LeaseExpire(readLeases(in));
       case LEASE_CHECKPOINT -> new Command.LeaseCheckpoint(readRemaining(in));

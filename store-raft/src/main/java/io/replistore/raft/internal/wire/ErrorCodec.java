@@ -54,9 +54,9 @@ final class ErrorCodec {
   private static final int INDETERMINATE = 2;
 
   /**
-   * How one type is written; its number comes first.
+   * The encoding of one exception type, which starts with its number.
    *
-   * @param number never changes, and is never used again
+   * @param number never changes and is never reused
    */
   private record Kind<E extends StoreException>(
       int number,
@@ -169,9 +169,7 @@ final class ErrorCodec {
               in ->
                   new MemberExistsException(
                       new Member(
-                          readId(in),
-                          in.takeString("address"),
-                          in.takeBoolean("whether it votes")))),
+                          readId(in), in.takeString("address"), in.takeBoolean("voter flag")))),
           ofMember(
               41, MemberNotFoundException.class, e -> e.member(), MemberNotFoundException::new),
           ofMember(42, MemberRemovedException.class, e -> e.member(), MemberRemovedException::new),
@@ -208,7 +206,7 @@ final class ErrorCodec {
 
   private ErrorCodec() {}
 
-  /** One that tells nothing but a member. */
+  /** A kind whose only value is a member. */
   private static <E extends StoreException> Kind<E> ofMember(
       int number, Class<E> type, Function<E, MemberId> member, Function<MemberId, E> create) {
     return new Kind<>(

@@ -54,7 +54,7 @@ public final class HealthCodec {
     return response;
   }
 
-  /** Encodes the report of a leader. So the reason why there is no leader is left out. */
+  /** Encodes a leader's health report, which therefore has no reason for a missing leader. */
   public static byte[] encode(ClusterHealth health) {
     HessianWriter out = new HessianWriter(512).putInt(FORMAT);
     out.putString(health.reportedBy().name()).putLong(health.term().value());

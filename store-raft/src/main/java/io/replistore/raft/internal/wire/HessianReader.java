@@ -27,13 +27,13 @@ public final class HessianReader {
     this(input, 0);
   }
 
-  /** Reads what {@code input} has from {@code start} on. */
+  /** Reads {@code input} from {@code start} on. */
   HessianReader(byte[] input, int start) {
     this.input = input;
     this.at = start;
   }
 
-  /** The smaller a number, the shorter its form; the first byte tells which one it has. */
+  /** Numbers have variable length; the first byte determines the form. */
   int takeInt(String what) {
     int first = next(what);
     if (first >= 0x80 && first <= 0xbf) {
@@ -92,7 +92,7 @@ public final class HessianReader {
     return value.toString();
   }
 
-  /** A character of UTF-16: those beyond the first 65,536 are two, of three bytes each. */
+  /** Reads one UTF-16 code unit. A supplementary character is two units of three bytes each. */
   private char takeChar(String what) {
     int first = next(what);
     if (first < 0x80) {
@@ -186,7 +186,11 @@ public final class HessianReader {
     if (found != version) {
       throw malformed(
           found > version
-              ? what + ": version " + found + " is of a newer release, this one reads " + version
+              ? what
+                  + ": version "
+                  + found
+                  + " is from a newer release; this release reads version "
+                  + version
               : what);
     }
   }
@@ -214,7 +218,7 @@ public final class HessianReader {
     return input[at++] & 0xff;
   }
 
-  /** The number that the next {@code length} bytes are, the highest first. */
+  /** Reads a big-endian number of {@code length} bytes. */
   private long number(int length, String what) {
     long number = 0;
     for (int i = 0; i < length; i++) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes values one after the other as Hessian 2 scalars. No object, list, map or class name is
- * ever written; {@link HessianReader} reads the same values in the same order. For one thread, and
- * over with {@link #toByteArray}.
+ * ever written; {@link HessianReader} reads the same values in the same order. Not thread-safe, and
+ * unusable after {@link #toByteArray}.
  */
 final class HessianWriter {
   private final Buffer buffer;
@@ -26,8 +26,8 @@ final class HessianWriter {
   }
 
   /**
-   * Gathers the bytes, for one writer after the other: a new one would take ten times the memory of
-   * a small command. Each thread looks for one in a place that it shares with few others.
+   * A buffer that successive writers reuse, because a new one would allocate ten times the size of
+   * a small command. Idle buffers are kept in slots striped by thread.
    */
   private static final class Buffer extends ByteArrayOutputStream {
     private static final int KEPT_BYTES_MAX = 16 << 10;
@@ -78,7 +78,9 @@ final class HessianWriter {
     return putLong(value.getSeconds()).putInt(value.getNano());
   }
 
-  /** Writes the length, then the bytes: a reader knows what to expect before it takes memory. */
+  /**
+   * Writes the length, then the bytes, so that a reader can validate the size before it allocates.
+   */
   HessianWriter putBytes(byte[] value) {
     return write(
         () -> {
@@ -107,7 +109,7 @@ final class HessianWriter {
 
   private HessianWriter write(Write action) {
     if (isOver) {
-      throw new IllegalStateException("the bytes were taken");
+      throw new IllegalStateException("toByteArray() was already called");
     }
     try {
       action.run();

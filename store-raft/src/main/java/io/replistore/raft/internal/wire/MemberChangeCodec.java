@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Encodes changes of the members for commands and messages. */
+/** Encodes membership changes for commands and messages. */
 public final class MemberChangeCodec {
   private static final int FORMAT = 1;
   private static final int FOUND = 1;
@@ -19,7 +19,7 @@ public final class MemberChangeCodec {
   private static final int REMOVE = 4;
   private static final int MOVE = 5;
 
-  /** A founding that has an id. */
+  /** A bootstrap with a cluster ID. */
   private static final int FOUND_AS = 6;
 
   private static final int RELOCATE = 7;
@@ -35,9 +35,9 @@ public final class MemberChangeCodec {
   private MemberChangeCodec() {}
 
   /**
-   * A request to change the members.
+   * A membership change request.
    *
-   * @param number a random number that identifies the request when it is repeated
+   * @param number a random number that identifies the request across retries
    * @param change what to change
    */
   public record Request(long number, MemberChange change) {}
@@ -56,7 +56,7 @@ public final class MemberChangeCodec {
     if (request.change() instanceof MemberChange.Found
         || request.change() instanceof MemberChange.Relocate
         || request.change() instanceof MemberChange.Renew) {
-      // Cannot be requested: only the leader knows when it is time for these.
+      // These cannot be requested; only the leader initiates them.
       throw HessianReader.malformed("change");
     }
     return request;
@@ -147,7 +147,7 @@ public final class MemberChangeCodec {
     int count = in.takeCount("members");
     List<MemberEntry> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      members.add(new MemberEntry(readId(in), readAddress(in), in.takeBoolean("whether it votes")));
+      members.add(new MemberEntry(readId(in), readAddress(in), in.takeBoolean("voter flag")));
     }
     if (members.isEmpty()) {
       throw HessianReader.malformed("members");

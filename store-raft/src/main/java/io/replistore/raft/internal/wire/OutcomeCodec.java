@@ -62,7 +62,7 @@ public final class OutcomeCodec {
   /**
    * Reads an outcome.
    *
-   * @throws CorruptionException if the bytes are not those of an outcome
+   * @throws CorruptionException if the bytes are malformed
    */
   public static Outcome decode(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Encodes requests between members, and their answers. */
+/** Encodes requests between members, and their responses. */
 public final class RpcCodec {
   private static final int FORMAT = 1;
 
@@ -38,45 +38,43 @@ public final class RpcCodec {
 
   private RpcCodec() {}
 
-  /** What is asked. */
+  /** The request type. */
   public enum Kind {
-    /** Propose the command in the payload, and answer with its outcome. */
+    /** Propose the command in the payload, and respond with its outcome. */
     PROPOSE,
-    /** Give the lease in the payload its full time again. */
+    /** Renew the lease in the payload. */
     KEEP_ALIVE,
-    /** Report the remaining time of the lease in the payload. */
+    /** Report the remaining TTL of the lease in the payload. */
     TIME_TO_LIVE,
-    /** Hand over to the member in the payload. */
+    /** Transfer leadership to the member in the payload. */
     TRANSFER_LEADERSHIP,
-    /** Make the change of the members in the payload, and answer with the table after it. */
+    /** Make the membership change in the payload, and respond with the resulting table. */
     CHANGE_MEMBERS,
-    /**
-     * Report how this member is doing; the payload is the name of the sender. Need not be the
-     * leader.
-     */
+    /** Report this member's status; the payload is the sender's name. Need not be the leader. */
     REPORT,
-    /** Report how all members are doing; there is no payload. */
+    /** Report the health of all members; there is no payload. */
     HEALTH,
     /**
      * The leader of the term in the payload releases the member from its promise, so that it may
      * vote for others.
      */
     RELEASE,
-    /** Propose each of the commands in the payload, and answer with an answer for each. */
+    /** Propose each command in the payload, and return a response for each. */
     PROPOSE_ALL,
-    /** The member in the payload is reached at the address there. Need not be the leader. */
+    /** The payload holds a member and its new address. Need not be the leader. */
     MOVED,
 
     /**
-     * The instance in the payload has the wishes there; the answer is whether it is a member. If it
-     * does not know the leader, it asks anybody in its own name, who asks the leader.
+     * The payload holds an instance's settings; the response is whether it is a member. An instance
+     * that does not know the leader addresses the request to its own name and sends it to any
+     * member, which forwards it to the leader.
      */
     ANNOUNCE,
 
-    /** Report who votes and what is about to change; there is no payload. */
+    /** Report the autopilot status: the voters and the next change. There is no payload. */
     ARRANGEMENT,
 
-    /** Tell the attributes of this member; there is no payload. Need not be the leader. */
+    /** Report the attributes of this member; there is no payload. Need not be the leader. */
     ATTRIBUTES,
 
     /**
@@ -86,8 +84,8 @@ public final class RpcCodec {
     KEEP_ALIVE_ALL;
 
     /**
-     * Whether sessions or the cluster itself depend on the answer. Such questions are few and
-     * quick, and wait for no other ones.
+     * Whether sessions or the cluster itself depend on the response. Such requests are few and
+     * fast, and never queue behind others.
      */
     public boolean isUrgent() {
       return switch (this) {
@@ -97,20 +95,20 @@ public final class RpcCodec {
       };
     }
 
-    /** Whether the thread of the network may take such a question and its answer: none waits. */
+    /** Whether the request and its response never block, so the network thread may handle them. */
     public boolean isQuick() {
       return this == PROPOSE || this == PROPOSE_ALL || this == KEEP_ALIVE;
     }
   }
 
   /**
-   * A question.
+   * A request.
    *
-   * @param cluster the cluster that it is meant for
-   * @param target the member that it is meant for
-   * @param kind what is asked
-   * @param timeoutMillis how long the asking side waits
-   * @param payload what it is asked about
+   * @param cluster the target cluster
+   * @param target the target member
+   * @param kind the request type
+   * @param timeoutMillis how long the sender waits
+   * @param payload the arguments
    */
   public record Question(
       String cluster, MemberId target, Kind kind, long timeoutMillis, Payload payload) {}
@@ -128,12 +126,12 @@ public final class RpcCodec {
     }
   }
 
-  /** An answer. */
+  /** A response. */
   public sealed interface Answer {
-    /** It was done, with the result in {@code payload}. */
+    /** The request succeeded, with the result in {@code payload}. */
     record Done(Payload payload) implements Answer {}
 
-    /** The member that was asked does not lead; nothing was done. */
+    /** The target is not the leader; nothing was done. */
     record NotLeader() implements Answer {}
 
     /** It failed, and {@code reason} is to be thrown. */
@@ -148,12 +146,12 @@ public final class RpcCodec {
     return out.toByteArray();
   }
 
-  /** Whether the question in {@code message} from {@code start} on is urgent, if it is one. */
+  /** Whether {@code message}, from {@code start} on, is an urgent request. */
   public static boolean isUrgent(byte[] message, int start) {
     return kindOf(message, start).filter(Kind::isUrgent).isPresent();
   }
 
-  /** Whether the question in {@code message} from {@code start} on is quick, if it is one. */
+  /** Whether {@code message}, from {@code start} on, is a non-blocking request. */
   public static boolean isQuick(byte[] message, int start) {
     return kindOf(message, start).filter(Kind::isQuick).isPresent();
   }
@@ -161,23 +159,23 @@ public final class RpcCodec {
   private static Optional<Kind> kindOf(byte[] message, int start) {
     try {
       HessianReader in = new HessianReader(message, start);
-      in.expectVersion("question format", FORMAT);
+      in.expectVersion("request format", FORMAT);
       String unusedCluster = in.takeString("cluster");
       String unusedTarget = in.takeString("target");
       return Optional.of(KIND.read(in));
     } catch (CorruptionException e) {
-      return Optional.empty(); // whoever handles it says what is wrong
+      return Optional.empty(); // the handler reports the error
     }
   }
 
   /**
-   * Reads a question.
+   * Decodes a request.
    *
-   * @throws CorruptionException if the bytes are not those of a question
+   * @throws CorruptionException if the bytes are malformed
    */
   public static Question decodeQuestion(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("question format", FORMAT);
+    in.expectVersion("request format", FORMAT);
     String cluster = in.takeString("cluster");
     String target = in.takeString("target");
     Kind kind = KIND.read(in);
@@ -207,13 +205,13 @@ public final class RpcCodec {
   }
 
   /**
-   * Reads an answer.
+   * Decodes a response.
    *
-   * @throws CorruptionException if the bytes are not those of an answer
+   * @throws CorruptionException if the bytes are malformed
    */
   public static Answer decodeAnswer(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("answer format", FORMAT);
+    in.expectVersion("response format", FORMAT);
     Answer answer =
         switch (in.takeInt("answer")) {
           case ANSWER -> new Answer.Done(new Payload(in.takeArray("payload")));
@@ -225,7 +223,7 @@ public final class RpcCodec {
     return answer;
   }
 
-  /** The bytes of several commands, or of the answers to them. */
+  /** Encodes a batch of commands or responses. */
   public static byte[] encodeAll(List<byte[]> all) {
     int length = 16;
     for (byte[] one : all) {
@@ -237,31 +235,31 @@ public final class RpcCodec {
   }
 
   /**
-   * Reads several commands, or the answers to them.
+   * Decodes a batch of commands or responses.
    *
-   * @throws CorruptionException if the bytes are not those of several
+   * @throws CorruptionException if the bytes are malformed
    */
   public static List<byte[]> decodeAll(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("format of several", FORMAT);
+    in.expectVersion("batch format", FORMAT);
     int count = in.takeCount("several");
     List<byte[]> all = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      all.add(in.takeArray("one of several"));
+      all.add(in.takeArray("batch element"));
     }
     in.expectEnd("several");
     return all;
   }
 
   /**
-   * Reads the answers to {@code count} commands.
+   * Decodes the responses to {@code count} commands.
    *
-   * @throws CorruptionException if the bytes are not those of so many answers
+   * @throws CorruptionException if the bytes are malformed or the count differs
    */
   public static List<Answer> decodeAnswers(byte[] bytes, int count) {
     List<byte[]> all = decodeAll(bytes);
     if (all.size() != count) {
-      throw HessianReader.malformed("number of answers");
+      throw HessianReader.malformed("number of responses");
     }
     return all.stream().map(RpcCodec::decodeAnswer).toList();
   }
@@ -275,7 +273,7 @@ public final class RpcCodec {
   /**
    * Reads attributes.
    *
-   * @throws CorruptionException if the bytes are not those of attributes
+   * @throws CorruptionException if the bytes are malformed
    */
   public static Map<String, String> decodeAttributes(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
@@ -328,7 +326,7 @@ public final class RpcCodec {
     }
   }
 
-  /** Where a member is reached. */
+  /** Encodes a member and its address. */
   public static byte[] encodeAddress(MemberId member, String address) {
     return new HessianWriter(128)
         .putInt(FORMAT)
@@ -338,9 +336,9 @@ public final class RpcCodec {
   }
 
   /**
-   * Reads where a member is reached.
+   * Decodes a member and its address.
    *
-   * @throws CorruptionException if the bytes do not tell that
+   * @throws CorruptionException if the bytes are malformed
    */
   public static Map.Entry<MemberId, String> decodeAddress(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);

@@ -4,15 +4,15 @@ import io.replistore.api.cluster.MemberId;
 import java.time.Duration;
 
 /**
- * What an instance tells the leader of itself, whether it is a member yet or wants to become one.
+ * The cluster settings that an instance reports to the leader, as a member or in order to join.
  *
  * @param member its name
- * @param address where it is reached, as it is configured
- * @param zone where it runs; empty if it does not say
- * @param voters how many members are to vote, as it is configured; 0 if it does not say
- * @param patience how long a member may be silent, as it is configured
- * @param neverVotes whether it is to stay a learner
- * @param leaves whether it goes for good
+ * @param address its configured address
+ * @param zone its zone; empty if not set
+ * @param voters the configured number of voters; 0 if not set
+ * @param patience how long a member may be unreachable before it is replaced, as configured
+ * @param neverVotes whether it is a permanent learner
+ * @param leaves whether it is leaving the cluster permanently
  */
 public record Wishes(
     MemberId member,
@@ -22,9 +22,9 @@ public record Wishes(
     Duration patience,
     boolean neverVotes,
     boolean leaves) {
-  /** How many members can be to vote. */
+  /** The maximum number of voters. */
   public static final int VOTERS_MAX = 7;
 
-  /** How long the name of a zone can be. */
+  /** The maximum length of a zone name. */
   public static final int ZONE_CHARS_MAX = 64;
 }

@@ -1,6 +1,6 @@
 /**
- * The bytes of commands in the log and of the messages between members. Knows only the API and the
- * values of the engine, and is prepared for any input.
+ * The wire format of log commands and of messages between members. Depends only on the API and the
+ * engine's value types, and handles arbitrary input safely.
  */
 @NullMarked
 package io.replistore.raft.internal.wire;

@@ -24,6 +24,6 @@ class InternalsTest {
     assertThatThrownBy(() -> Internals.read(new ThreadId(this, (id, data, error) -> {}), "gone"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no readable field gone in ThreadId")
-        .hasMessageContaining("Upgrading");
+        .hasMessageContaining("jraft-patches.md");
   }
 }

@@ -213,7 +213,7 @@ class RaftProposerTest {
     assertThat(larger).isNotDone(); // the only one always fits
     assertThat(Failure.of(small.propose(put(2 * RaftProposer.SMALL), TIMEOUT)))
         .isInstanceOf(OverloadedException.class)
-        .hasMessageContainingAll("a tenth of the heap", "was not applied", "reduce concurrency");
+        .hasMessageContainingAll("1/10 of the heap", "was not applied", "reduce concurrency");
     assertThat(small.propose(COMMAND, TIMEOUT)).isNotDone();
     assertThat(small.pendingCount()).isEqualTo(2);
 

@@ -418,7 +418,7 @@ class RaftRequestsTest {
     assertThat(handle(99, new byte[0])).containsExactly("refused: unknown type 99");
     assertThat(handle(0, new byte[0])).containsExactly("refused: unknown type 0");
     assertThat(handle(1, "nonsense".getBytes(UTF_8)))
-        .containsExactly("refused: the request cannot be read");
+        .containsExactly("refused: cannot decode the request");
   }
 
   @Test

@@ -30,10 +30,10 @@ import org.apache.commons.lang3.SerializationException;
  * The messages jraft sends and stores, found by Java class name or by protobuf name.
  *
  * <p>Replaces jraft's own class of this name. That one reads the resource {@code /raft.desc} and
- * builds class names from the packages written in it, which breaks in two ways: the packages are no
- * longer true after relocation, and a second jraft on the class path offers a resource of the same
- * name. Here the generated classes themselves are the list, so relocation rewrites it too. The
- * messages of jraft's command line are not among them: nobody can send it any.
+ * builds class names from the packages written in it, which breaks in two ways: the packages are
+ * wrong after relocation, and a second jraft on the class path offers a resource of the same name.
+ * Here the generated classes themselves are the list, so relocation rewrites it too. The messages
+ * of jraft's command line are omitted, because the transport accepts none of them.
  */
 public class ProtobufMsgFactory {
 
@@ -64,7 +64,7 @@ public class ProtobufMsgFactory {
         defaultInstance.getDescriptorForType().getFullName(), defaultInstance);
   }
 
-  /** Makes sure that the messages are known: the initializer does it. */
+  /** Ensures that the static initializer has registered the messages. */
   public static void load() {
     if (DEFAULTS_BY_JAVA_NAME.isEmpty()) {
       throw new IllegalStateException("No protobuf message was found");
@@ -92,7 +92,7 @@ public class ProtobufMsgFactory {
     return (T) defaultInstance;
   }
 
-  @SuppressWarnings("unchecked") // A parser returns what its default instance is.
+  @SuppressWarnings("unchecked") // A parser returns the type of its default instance.
   private static <T extends Message> T parse(T defaultInstance, byte[] bytes) {
     try {
       return (T) defaultInstance.getParserForType().parseFrom(bytes);

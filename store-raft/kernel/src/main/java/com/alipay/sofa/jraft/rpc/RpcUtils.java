@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs what follows on an answer, or on its absence, when no lock may be held.
+ * Runs the callbacks for responses and timeouts on threads that hold no lock.
  *
- * <p>Replaces jraft's own class of this name. Its pool has no queue and refuses tasks when all
- * threads are busy; the task that is lost may be the next heartbeat to a member, which then never
- * gets another one.
+ * <p>Replaces jraft's own class of this name, whose pool has no queue and rejects tasks when all
+ * threads are busy. The lost task may be the next heartbeat to a member, which then never gets
+ * another one.
  */
 public final class RpcUtils {
 

@@ -21,8 +21,8 @@ import java.nio.ByteOrder;
 /**
  * The checksum of log entries, CRC-64/ECMA-182.
  *
- * <p>Replaces jraft's own class of this name, which takes one byte after the other. This one takes
- * 16 at once (slicing), which is five times as fast. The checksums are the same.
+ * <p>Replaces jraft's own class of this name, which processes one byte at a time. This one
+ * processes 16 at once (slicing), which is five times as fast. The checksums are the same.
  */
 public final class CrcUtil {
 
@@ -31,7 +31,7 @@ public final class CrcUtil {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-  /** For each slice, what each byte becomes when as many bytes follow it. */
+  /** For each slice n, the CRC contribution of a byte that is followed by n more bytes. */
   private static final long[] TABLE = newTable();
 
   private CrcUtil() {}
@@ -75,7 +75,7 @@ public final class CrcUtil {
     return crc;
   }
 
-  /** What eight bytes become; {@code slice} is that of the last one. */
+  /** The CRC contribution of eight bytes; {@code slice} is the table offset for the last one. */
   private static long eight(long[] table, int slice, long bytes) {
     return table[slice + 0x700 + (int) (bytes >>> 56)]
         ^ table[slice + 0x600 + ((int) (bytes >>> 48) & 0xff)]
@@ -87,7 +87,7 @@ public final class CrcUtil {
         ^ table[slice + ((int) bytes & 0xff)];
   }
 
-  /** The checksum of what remains in {@code buffer}, which stays where it stands. */
+  /** The checksum of the remaining bytes in {@code buffer}, whose position is not changed. */
   public static long crc64(ByteBuffer buffer) {
     if (buffer.hasArray()) {
       return crc64(buffer.array(), buffer.arrayOffset() + buffer.position(), buffer.remaining());

@@ -18,22 +18,22 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Keeps objects that are costly to make for the next who needs one.
+ * An object pool for objects that are expensive to create.
  *
- * <p>Replaces jraft's own class of this name, which keeps them for each thread, together with the
- * thread, so that neither is ever given up. These are asked for once for a batch of entries, so all
- * threads can share them.
+ * <p>Replaces jraft's own class of this name, which keeps a pool per thread together with a
+ * reference to the thread, so that neither is ever released. The pool is used once per batch of
+ * entries, so all threads can share it.
  */
 public abstract class Recyclers<T> {
 
-  /** The handle of what is not kept. */
+  /** The handle of objects that are not pooled. */
   public static final Handle NOOP_HANDLE = new Handle() {};
 
   private static final int KEPT_MAX = 32;
 
   private final int keptMax;
 
-  /** Given up when memory is short. Guarded by this. */
+  /** Cleared when memory is low. Guarded by this. */
   private SoftReference<Deque<Kept<T>>> kept = new SoftReference<>(null);
 
   protected Recyclers(int keptMax) {
@@ -60,7 +60,7 @@ public abstract class Recyclers<T> {
     return next;
   }
 
-  /** Takes {@code value} back; returns whether it is kept. */
+  /** Returns {@code value} to the pool; true if it was kept. */
   @SuppressWarnings("unchecked")
   public final synchronized boolean recycle(T value, Handle handle) {
     if (handle == NOOP_HANDLE) {
@@ -83,13 +83,13 @@ public abstract class Recyclers<T> {
     return true;
   }
 
-  /** How many are kept. */
+  /** The number of pooled objects. */
   public final synchronized int threadLocalSize() {
     Deque<Kept<T>> all = kept.get();
     return all == null ? 0 : all.size();
   }
 
-  /** How many can be kept. */
+  /** The pool's capacity. */
   public final int threadLocalCapacity() {
     return keptMax;
   }

@@ -20,12 +20,11 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import java.util.function.Supplier;
 
 /**
- * Gives each node the transport that its starter has for it.
+ * Gives each node the transport supplied by the code that starts it.
  *
- * <p>Replaces jraft's own class of this name, which looks for one transport for all nodes of the
- * JVM. A node asks for its client on the thread that initializes it, and nowhere else, so whoever
- * initializes one says there which it shall be. There are no servers: requests are handed to nodes
- * directly.
+ * <p>Replaces jraft's own class of this name, which looks up one transport for all nodes in the
+ * JVM. A node requests its client only on the thread that initializes it, so the client is set for
+ * that thread. There are no servers: requests are passed to nodes directly.
  */
 public class RpcFactoryHelper {
 
@@ -35,9 +34,8 @@ public class RpcFactoryHelper {
   private RpcFactoryHelper() {}
 
   /**
-   * Runs {@code initialization}; the node that is initialized in it gets its client from {@code
-   * client}. It asks when it has loaded its log and its snapshot, and before it takes part in
-   * anything.
+   * Runs {@code initialization}; the node initialized in it gets its client from {@code client}.
+   * The node requests it after loading its log and snapshot, and before participating in Raft.
    */
   public static <T> T withClient(Supplier<RpcClient> client, Supplier<T> initialization) {
     CLIENT.set(client);
@@ -59,7 +57,7 @@ public class RpcFactoryHelper {
   private static final class ScopedFactory implements RaftRpcFactory {
     @Override
     public void registerProtobufSerializer(String className, Object... args) {
-      // The transport knows the messages by itself.
+      // The transport has its own list of message types.
     }
 
     @Override

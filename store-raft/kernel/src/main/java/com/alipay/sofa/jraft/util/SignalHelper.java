@@ -16,11 +16,11 @@ package com.alipay.sofa.jraft.util;
 import java.util.List;
 
 /**
- * Says that signals are not supported.
+ * Reports that signals are not supported.
  *
  * <p>Replaces jraft's own class of this name, through which the first raft node of a JVM takes over
- * SIGUSR2. The signal belongs to the host application, and a dump of raft state into its working
- * directory is nothing it asked for.
+ * SIGUSR2. The signal belongs to the host application, which does not expect a dump of raft state
+ * in its working directory.
  */
 public final class SignalHelper {
 

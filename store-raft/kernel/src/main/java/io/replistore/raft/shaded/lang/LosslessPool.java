@@ -6,17 +6,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs short tasks of jraft, none of which may be lost: it could be the one that goes on to send
- * entries to a member, and nothing would be committed any more. So tasks wait while all threads are
- * busy. If there is no room for them either, or the system has no thread left, whoever comes with a
- * task runs it. Idle threads end.
+ * Runs jraft's short tasks without ever dropping one: a lost task could be the one that continues
+ * replication to a member, and commits would stall. Tasks are queued while all threads are busy. If
+ * the queue is full or no thread can be created, the submitting thread runs the task. Idle threads
+ * exit.
  */
 public final class LosslessPool extends ThreadPoolExecutor {
   private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
   private static final int TASKS_MAX = 100_000;
   private static final long IDLE_SECONDS = 2;
 
-  /** One whose threads are daemons with numbers behind {@code prefix}. */
+  /** A pool of daemon threads, named {@code prefix} plus a number. */
   public LosslessPool(String prefix) {
     super(
         THREADS,
@@ -28,7 +28,7 @@ public final class LosslessPool extends ThreadPoolExecutor {
     AtomicInteger number = new AtomicInteger();
     setThreadFactory(
         work -> {
-          // It works for all, and must not hold what the thread has that needs it first.
+          // The thread is shared, so it must not retain the context of the thread that creates it.
           String name = prefix + number.incrementAndGet();
           Thread thread = new Thread(null, () -> runUntilEnd(work), name, 0, false);
           thread.setContextClassLoader(LosslessPool.class.getClassLoader());
@@ -38,7 +38,7 @@ public final class LosslessPool extends ThreadPoolExecutor {
     allowCoreThreadTimeOut(true);
   }
 
-  /** What comes while a thread ends waits for the next one, which the system may not have. */
+  /** Drains the queue on exit, because creating a new thread for late tasks may fail. */
   private void runUntilEnd(Runnable work) {
     try {
       work.run();
@@ -49,14 +49,14 @@ public final class LosslessPool extends ThreadPoolExecutor {
     }
   }
 
-  /** Only for tasks that do nothing when they are run once more, as those of {@link #submit}. */
+  /** Only for tasks that do nothing when run a second time, like those from {@link #submit}. */
   @Override
   public void execute(Runnable task) {
     try {
       super.execute(task);
     } catch (OutOfMemoryError e) {
-      // A thread that is there takes it, even one that is about to end. That is better than to run
-      // it here, where jraft may hold a lock. The heartbeats of a leader keep a thread alive.
+      // An existing thread takes the task, even one that is about to exit. That is better than
+      // running it here, where jraft may hold a lock. A leader's heartbeats keep a thread alive.
       if (!getQueue().offer(task) || (getPoolSize() == 0 && remove(task))) {
         task.run();
       }

@@ -7,10 +7,10 @@ import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
 /**
- * Takes the place of Java's class of this name for all libraries in this jar; see the relocations
- * in the pom. What they keep for a thread is held here and not by the thread. A thread of the
- * application would otherwise hold the class loader of the store for as long as it lives. A value
- * must not refer to its thread, or both are held from here.
+ * Replaces Java's class of this name for all libraries in this jar; see the relocations in the pom.
+ * Values are strongly referenced from here and not from the thread. Otherwise an application thread
+ * would retain the store's class loader for its whole life. A value must not refer to its thread,
+ * or both leak.
  */
 public class ThreadLocal<T> {
   /** Each value in an array of one, because it may be null. */
@@ -53,8 +53,8 @@ public class ThreadLocal<T> {
   }
 
   /**
-   * Finds the value of a thread without a lock. It extends the inheritable kind, and lets nothing be
-   * inherited, because the name of the other one is relocated here as well.
+   * Looks up a thread's value without locking. It extends the inheritable variant, with inheritance
+   * disabled, because the name of the plain class is relocated here too.
    */
   private static final class Known extends InheritableThreadLocal<WeakReference<Object[]>> {
     @Override

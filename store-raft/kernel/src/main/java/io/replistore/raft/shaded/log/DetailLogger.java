@@ -4,8 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.MarkerIgnoringBase;
 
 /**
- * Logs what the libraries in this jar say as a detail: at level debug, however important they take
- * it for.
+ * Demotes the info, warning and error messages of the libraries in this jar to debug level.
  *
  * <p>Extends a class that slf4j 1.7 has too, because an application may bring that version.
  */

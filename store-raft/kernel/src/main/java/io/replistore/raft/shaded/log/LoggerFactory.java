@@ -7,16 +7,18 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.Logger;
 
 /**
- * Takes the place of slf4j's class of this name for all libraries in this jar; see the relocations
- * in the pom. Their loggers log details only: what an operator must know is said by the store
- * itself, once and in its own words.
+ * Replaces slf4j's class of this name for all libraries in this jar; see the relocations in the
+ * pom. Their loggers log at debug level at most, because the store itself logs what an operator
+ * must know, once.
  */
 public final class LoggerFactory {
   private static final MethodHandle SLF4J = slf4j();
 
   private LoggerFactory() {}
 
-  /** Finds the real one by a name in two parts, because a whole one would be relocated as well. */
+  /**
+   * Looks up the real class by a name in two parts, because a complete name would be relocated too.
+   */
   private static MethodHandle slf4j() {
     try {
       Class<?> real = Class.forName(Logger.class.getPackageName() + ".LoggerFactory");

@@ -21,8 +21,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /**
- * Reads pieces of snapshots, to send them. The reader of jraft makes room for a piece by a kibibyte
- * at a time, and copies all that it has read so far each time: half a gigabyte for each mebibyte.
+ * Reads snapshot chunks for sending. jraft's reader grows its buffer by 1 KiB at a time and copies
+ * the whole buffer each time: half a gigabyte of copying per MiB.
  */
 public class LocalDirReader implements FileReader {
   private final String directory;
@@ -43,7 +43,7 @@ public class LocalDirReader implements FileReader {
     return readFileWithMeta(target, name, null, offset, bytesMax);
   }
 
-  /** How many bytes were read into {@code target}; {@link #EOF} with the last ones of the file. */
+  /** Returns the number of bytes read into {@code target}, or {@link #EOF} for the last chunk. */
   protected int readFileWithMeta(
       ByteBufferCollector target, String name, Message unused, long offset, long bytesMax)
       throws IOException {
