@@ -37,8 +37,8 @@ import org.springframework.util.unit.DataSize;
  *     can then read and change everything.
  * @param requestTimeout How long requests may take.
  * @param electionTimeout How long the leader may be silent before another one is elected.
- * @param history How long old revisions are kept. Zero keeps them for ever, until the quota is
- *     reached.
+ * @param history How long old revisions are retained, even if they fill the quota. Zero retains
+ *     them forever. By default one hour, or less when the store gets close to its quota.
  * @param quota How much data the store may hold, history included.
  * @param elections Elections in which this instance takes part, besides those of methods with
  *     OnLeader.
@@ -64,7 +64,7 @@ record ReplistoreProperties(
     @DefaultValue("false") boolean plaintextAllowed,
     @DefaultValue("5s") Duration requestTimeout,
     @DefaultValue("400ms") Duration electionTimeout,
-    @DefaultValue("1h") Duration history,
+    @Nullable Duration history,
     @DefaultValue("2GB") DataSize quota,
     @DefaultValue List<String> elections,
     @DefaultValue Tls tls,

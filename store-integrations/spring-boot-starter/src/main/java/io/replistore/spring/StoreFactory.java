@@ -11,12 +11,15 @@ import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the store that the properties describe. */
 final class StoreFactory {
+  private static final Duration HISTORY_DEFAULT = Duration.ofHours(1);
+
   private final ReplistoreProperties properties;
   private final String applicationName;
   private volatile @Nullable RaftStoreConfig opened;
@@ -144,9 +147,11 @@ final class StoreFactory {
   }
 
   private AutoCompaction compaction() {
-    return properties.history().isZero()
-        ? AutoCompaction.off()
-        : AutoCompaction.keepFor(properties.history());
+    Duration history = properties.history();
+    if (history == null) {
+      return new AutoCompaction.NearQuota(AutoCompaction.keepFor(HISTORY_DEFAULT));
+    }
+    return history.isZero() ? AutoCompaction.off() : AutoCompaction.keepFor(history);
   }
 
   private static <T> T required(String property, @Nullable T value) {

@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -240,6 +242,24 @@ class ReplistoreAutoConfigurationTest {
 
   private static Long failWith(StoreException failure) {
     throw failure;
+  }
+
+  @Test
+  void history_unset_isCompactedNearTheQuota_butNotWhenItIsSet() {
+    Consumer<ReplicatedStore> overwrite =
+        store -> IntStream.range(0, 100).forEach(i -> store.kv().put("key", "value"));
+    ApplicationContextRunner small =
+        RUNNER.withPropertyValues("replistore.mode=memory", "replistore.quota=10KB");
+
+    small.run(context -> overwrite.accept(context.getBean(ReplicatedStore.class)));
+    for (String history : new String[] {"1h", "0"}) {
+      small
+          .withPropertyValues("replistore.history=" + history)
+          .run(
+              context ->
+                  assertThatThrownBy(() -> overwrite.accept(context.getBean(ReplicatedStore.class)))
+                      .isInstanceOf(NoSpaceException.class));
+    }
   }
 
   @Test
