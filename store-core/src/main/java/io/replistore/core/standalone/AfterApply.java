@@ -6,10 +6,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs background tasks in a store without threads, on the thread of the caller. A task is run
- * immediately, unless the thread is just applying a command. Then it is run when the thread has
- * released the log, so that a long task does not block the changes of other threads. It is still
- * complete before the call that caused it returns.
+ * Runs background tasks on the caller's thread in a store without threads. A task runs immediately,
+ * unless the thread is applying a command. It then runs after the thread has released the log, so a
+ * long task does not block other threads' writes. It still completes before the call that caused it
+ * returns.
  */
 final class AfterApply implements Executor {
   /** The thread that is applying a command. Written by that thread while it holds the log. */

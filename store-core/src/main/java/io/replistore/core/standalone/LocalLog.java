@@ -30,7 +30,7 @@ final class LocalLog implements Proposer {
   private final AfterApply afterApply;
   private final Admission pending;
 
-  /** Held by the thread that applies. Fair, so that nobody waits for long beside busy writers. */
+  /** Held by the thread that is applying. Fair, so that busy writers cannot starve others. */
   private final ReentrantLock applying = new ReentrantLock(true);
 
   LocalLog(LocalState state, AfterApply afterApply) {
@@ -69,8 +69,8 @@ final class LocalLog implements Proposer {
     try {
       return machine.apply(List.of(entry)).get(0);
     } catch (RuntimeException | Error e) {
-      // Errors too: the state may be changed in part, so nothing more may be applied to it.
-      log.error("applying failed; the store stops", e);
+      // Catch errors too: the state may be partly changed, so nothing more may be applied to it.
+      log.error("failed to apply a command; stopping the store", e);
       StoreException cause = StoreException.unexpected("a command cannot be applied", e);
       state.fail(cause);
       throw cause;
@@ -82,12 +82,12 @@ final class LocalLog implements Proposer {
     return pending.count();
   }
 
-  /** Whether the calling thread is just applying a command, so that it must not call listeners. */
+  /** Whether the calling thread is applying a command and so must not call listeners. */
   boolean isApplying() {
     return applying.isHeldByCurrentThread();
   }
 
-  /** Waits until the present command is applied, and refuses all later ones. */
+  /** Waits for the current command to be applied, and rejects all later ones. */
   void stop() {
     applying.lock();
     try {

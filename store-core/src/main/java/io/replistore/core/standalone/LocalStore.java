@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 
-/** A store of one member without replication: what is proposed is applied at once. */
+/** A single-member store without replication: proposals are applied immediately. */
 public final class LocalStore {
   private static final MemberId SELF = MemberId.of("local");
   private static final long CACHE_BYTES_MAX = 16L << 20;
@@ -61,7 +61,7 @@ public final class LocalStore {
       Dispatcher dispatcher = threads.map(t -> Dispatcher.on(t.dispatch)).orElse(inline);
       AfterApply afterApply = new AfterApply();
       Ticker ticker = new SettlingTicker(clock, dispatcher);
-      // With a manual clock the smallest tick costs nothing, and leases end exactly on time.
+      // With a manual clock the smallest tick costs nothing, and leases expire exactly on time.
       LessorOptions options = LessorOptions.DEFAULT.withExpireIdsMax(limits.leasesPerExpiryMax());
       options = given.isPresent() ? options.withTick(Duration.ofMillis(1)) : options;
       lessor = new Lessor(ticker, new Proposals(), options);
@@ -78,8 +78,8 @@ public final class LocalStore {
               new LessorListener(lessor));
       closer.add(state::close);
       log = new LocalLog(state, afterApply);
-      // Before the watchers end: closing waits for running listeners, and if they make changes
-      // meanwhile, these are refused immediately instead of blocking.
+      // Runs before the watchers end: closing waits for running listeners, and any writes they make
+      // meanwhile are rejected immediately instead of blocking.
       closer.add(log::stop);
       closer.add(lessor::close);
       lessor.promote(LessorListener.leaseStates(state), Duration.ZERO);
@@ -102,16 +102,16 @@ public final class LocalStore {
   }
 
   /**
-   * Opens a store over {@code storage}, which it owns from now on.
+   * Opens a store on {@code storage} and takes ownership of it.
    *
-   * @param ticker where the time comes from; with one of the caller's the store has no thread
+   * @param ticker the time source; if the caller supplies one, the store has no threads
    */
   public static ReplicatedStore open(
       OrderedStorage storage, StoreLimits limits, Optional<Ticker> ticker) {
     return open(storage, limits, ticker, AutoCompaction.off());
   }
 
-  /** The same with automatic compaction. */
+  /** Opens a store with automatic compaction. */
   public static ReplicatedStore open(
       OrderedStorage storage,
       StoreLimits limits,
@@ -150,7 +150,7 @@ public final class LocalStore {
     }
   }
 
-  /** The threads of a store that has the time from the system. */
+  /** The threads of a store that uses the system clock. */
   private static final class Threads {
     final ElasticPool dispatch;
     final ElasticPool listeners;
@@ -186,7 +186,7 @@ public final class LocalStore {
           || elastic().stream().anyMatch(ElasticPool::isInside);
     }
 
-    /** Calls of the application are waited for as long as from now on. */
+    /** Starts the timeout for application callbacks that are still running. */
     void beginClosing() {
       waitsUntil = System.nanoTime() + ElasticPool.CLOSE_WAIT.toNanos();
     }

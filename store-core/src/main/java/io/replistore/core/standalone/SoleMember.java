@@ -29,7 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A cluster of one, which always leads itself. */
+/** A single-member cluster, whose member is always the leader. */
 final class SoleMember implements ClusterState {
   private final LocalState state;
   private final MemberId self;
@@ -149,7 +149,7 @@ final class SoleMember implements ClusterState {
     return tellOnce(() -> listener.onHealthChanged(health()));
   }
 
-  /** Calls a listener once with the present state, which never changes. */
+  /** Calls a listener once with the current state, which never changes. */
   private Subscription tellOnce(Runnable call) {
     AtomicBoolean ended = new AtomicBoolean();
     try {
@@ -170,9 +170,9 @@ final class SoleMember implements ClusterState {
   }
 
   /**
-   * Members that never change.
+   * A fixed membership.
    *
-   * @param list all of them
+   * @param list the members
    */
   private record FixedMembership(List<Member> list) implements Membership {
     private static InvalidArgumentException refusal(MemberId id) {

@@ -1,6 +1,6 @@
 /**
- * A store of one member without replication. Provides what the engine asks of replication: what is
- * proposed is applied at once, and every read is fresh.
+ * A single-member store without replication. It implements the engine's replication interfaces
+ * trivially: proposals are applied immediately, and every read is up to date.
  */
 @NullMarked
 package io.replistore.core.standalone;

@@ -1,21 +1,21 @@
 package io.replistore.core.threads;
 
 /**
- * Marks the calls that a thread of a pool makes one after the other within a task, so that one that
- * lasts for long can be told from many short ones, and none finds its thread interrupted by the one
- * before. Does nothing on other threads.
+ * Marks the individual calls that a pool thread makes within one task. This distinguishes one long
+ * call from many short ones, and keeps an interrupt from leaking into the next call. Does nothing
+ * on other threads.
  */
 public final class Calls {
   private Calls() {}
 
-  /** Something that calls code of the application, and can say what that holds up. */
+  /** A component that calls application code and can describe what a slow call delays. */
   @FunctionalInterface
   public interface Caller {
-    /** What waits until the present call returns, for the log. Any thread. */
+    /** Describes what is waiting for the current call, for log messages. Any thread. */
     String waiting();
   }
 
-  /** The calling thread begins a call for {@code caller}; an earlier one is over. */
+  /** Marks the start of a call for {@code caller}, and the end of the previous one. */
   public static void begin(Object caller) {
     if (Thread.currentThread() instanceof DaemonPool.Worker worker) {
       worker.forgetInterrupt();
@@ -23,7 +23,7 @@ public final class Calls {
     }
   }
 
-  /** The calling thread begins a task, which is a call too until it makes others. */
+  /** Marks the start of a task, which counts as one call until it marks others. */
   static void beginTask(Object task) {
     if (Thread.currentThread() instanceof DaemonPool.Worker worker) {
       worker.forgetInterrupt();

@@ -4,28 +4,26 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs a task whenever there are news, one run at a time. News that come while a run waits or is
- * under way lead to a single further one, however many they are. So there is no queue, and the last
- * run sees the newest state.
+ * Runs a task on each notification, one run at a time. Any number of notifications that arrive
+ * while a run is scheduled or in progress cause a single further run. There is no queue, and the
+ * last run sees the newest state.
  */
 public final class CoalescingTask {
   private final Executor executor;
   private final Runnable task;
 
-  /**
-   * How often {@link #notifyNews} was called since the present run began; zero if there is none.
-   */
+  /** The calls of {@link #notifyNews} since the current run began; zero if no run is pending. */
   private final AtomicInteger news = new AtomicInteger();
 
-  /** Runs {@code task}, which throws nothing, on {@code executor}. */
+  /** Runs {@code task}, which must not throw, on {@code executor}. */
   public CoalescingTask(Executor executor, Runnable task) {
     this.executor = executor;
     this.task = task;
   }
 
   /**
-   * There are news. If the executor refuses the task, because the store closes, it runs here. The
-   * caller must not hold a lock.
+   * Requests a run. If the executor rejects it because the store is closing, the task runs on this
+   * thread. The caller must not hold a lock.
    */
   public void notifyNews() {
     if (news.getAndIncrement() == 0) {
@@ -48,7 +46,9 @@ public final class CoalescingTask {
     } while (isNextHere(seen));
   }
 
-  /** Whether there is more news than {@code seen}, for which the executor lends no thread. */
+  /**
+   * Whether more than {@code seen} notifications arrived and the executor cannot take the next run.
+   */
   private boolean isNextHere(int seen) {
     return news.addAndGet(-seen) != 0 && !Tasks.isTaken(executor, this::run);
   }

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of daemon threads, which start when they are needed and end when they are idle. Their
- * context class loader is that of the thread that has made the pool.
+ * A pool of daemon threads that start on demand and exit when idle. They use the context class
+ * loader of the thread that created the pool.
  */
 public class DaemonPool extends ThreadPoolExecutor {
   private static final long IDLE_SECONDS = 30;
@@ -25,7 +25,7 @@ public class DaemonPool extends ThreadPoolExecutor {
   /**
    * A pool of {@code size} threads, called {@code name} with a number.
    *
-   * @param tasks where tasks wait
+   * @param tasks the task queue
    * @param gate called by a thread before each task; may block and must not throw
    */
   @SuppressWarnings("this-escape") // No thread starts before there is a task.
@@ -46,15 +46,12 @@ public class DaemonPool extends ThreadPoolExecutor {
     return Thread.currentThread() instanceof Worker worker && worker.pool() == this;
   }
 
-  /** Its threads that have not ended. */
+  /** The live threads. */
   final Set<Worker> workers() {
     return alive;
   }
 
-  /**
-   * Waits for the threads as well, because a pool already reports its end shortly before they have
-   * ended.
-   */
+  /** Also joins the threads, because a pool reports termination shortly before they exit. */
   @Override
   public final boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
     long end = System.nanoTime() + unit.toNanos(timeout);
@@ -93,7 +90,7 @@ public class DaemonPool extends ThreadPoolExecutor {
       return progress;
     }
 
-    /** Forgets an interrupt that the last call has left, unless it tells of the end of the pool. */
+    /** Clears an interrupt left by the previous call, unless the pool is shutting down. */
     void forgetInterrupt() {
       if (Thread.interrupted() && isShutdown()) {
         interrupt();
@@ -102,7 +99,7 @@ public class DaemonPool extends ThreadPoolExecutor {
 
     @Override
     public void run() {
-      alive.add(this); // not before: the system may have no thread for it
+      alive.add(this); // not earlier: starting the thread may fail
       try {
         super.run();
       } finally {

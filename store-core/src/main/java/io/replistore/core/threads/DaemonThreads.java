@@ -8,9 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates and closes pools of daemon threads, which start when they are needed and end when they
- * are idle. A pool refuses a task if it is shut down, or if {@link #TASKS_MAX} tasks are already
- * waiting.
+ * Creates and closes pools of daemon threads that start on demand and exit when idle. A pool
+ * rejects a task if it is shut down or if {@link #TASKS_MAX} tasks are already queued.
  */
 public final class DaemonThreads {
   /** How long closing waits for tasks that are running. */
@@ -18,7 +17,7 @@ public final class DaemonThreads {
 
   private static final Logger log = LoggerFactory.getLogger(DaemonThreads.class);
 
-  /** How many tasks may wait in a pool. More are refused, and the caller has to handle that. */
+  /** The queue capacity of a pool. Further tasks are rejected, which the caller must handle. */
   static final int TASKS_MAX = 50_000;
 
   private DaemonThreads() {}
@@ -29,18 +28,17 @@ public final class DaemonThreads {
   }
 
   /**
-   * The same, but the thread calls {@code gate} before each task, which may block and must not
-   * throw.
+   * A pool whose threads call {@code gate} before each task. The gate may block and must not throw.
    */
   public static ExecutorService pool(String name, int size, Runnable gate) {
     return new DaemonPool(name, size, new LinkedBlockingQueue<>(TASKS_MAX), gate);
   }
 
   /**
-   * Shuts {@code pool} down, lets it finish its tasks, and waits until its threads have ended, at
-   * most for {@link #CLOSE_WAIT}. A thread of the pool itself does not wait. When the time is over,
-   * or the caller is interrupted, the threads are interrupted, and tasks that have not begun are
-   * dropped. An interrupt does not end the wait, and its flag stays set.
+   * Shuts {@code pool} down and waits up to {@link #CLOSE_WAIT} for its tasks to finish and its
+   * threads to exit. A thread of the pool itself does not wait. On timeout, or if the caller is
+   * interrupted, the threads are interrupted and queued tasks are dropped. An interrupt does not
+   * end the wait, and its flag is preserved.
    */
   public static void close(ExecutorService pool) {
     pool.shutdown();
@@ -53,7 +51,7 @@ public final class DaemonThreads {
       try {
         if (!pool.awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           pool.shutdownNow();
-          log.warn("a callback of the application still runs after close pool={}", pool);
+          log.warn("an application callback is still running after close pool={}", pool);
         }
         break;
       } catch (InterruptedException e) {

@@ -14,22 +14,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A pool for code that may block, such as that of the application. A thread that is blocked is
- * replaced within some {@link #SOON}, so a task only waits for those that it would wait for anyway.
- * At most {@link #BLOCKED_MAX} threads are replaced; if more are blocked, tasks wait until one of
- * them goes on.
+ * A pool for code that may block, such as application callbacks. A blocked thread is replaced
+ * within a few {@link #SOON} intervals, so a task waits only for tasks that it would have waited
+ * for anyway. At most {@link #BLOCKED_MAX} threads are replaced; beyond that, tasks wait until a
+ * blocked thread resumes.
  *
- * <p>If the system has no thread left, tasks wait until it has one again, as no other thread may
- * run code of the application.
+ * <p>If the OS cannot create a thread, tasks stay queued until it can, because application code
+ * must not run on any other thread.
  *
- * <p>A call that lasts for long is named in the log, again whenever its time has doubled. If there
- * are many, the first few are named, and the others counted.
+ * <p>A long-running call is logged, and logged again each time its duration doubles. If there are
+ * many, the first few are named and the rest are counted.
  *
- * <p>Nothing looks at an idle pool: the first task after a pause starts a timer, which goes on
- * while there are calls.
+ * <p>An idle pool is not monitored: the first task after a pause starts a timer, which runs as long
+ * as calls are in progress.
  */
 public final class ElasticPool extends DaemonPool {
-  /** How many blocked threads are replaced. */
+  /** The maximum number of blocked threads that are replaced. */
   public static final int BLOCKED_MAX = 256;
 
   /** How long closing waits for calls that are running; applications rely on it. */
@@ -37,21 +37,25 @@ public final class ElasticPool extends DaemonPool {
 
   private static final Logger log = LoggerFactory.getLogger(ElasticPool.class);
 
-  /** How often it looks while something moves. */
+  /** The check interval while tasks are making progress. */
   private static final Duration SOON = Duration.ofMillis(10);
 
-  /** How often it looks while nothing but blocked threads is left. */
+  /** The check interval while only blocked threads remain. */
   private static final Duration LATER = Duration.ofSeconds(1);
 
   /**
-   * A thread that does not wait for anything has work for a processor, and more threads would only
-   * take that from others. But what it does in native code may be waiting too.
+   * How long a RUNNABLE thread may stay in one task before it counts as blocked. Such a thread is
+   * normally using the CPU, and more threads would only compete with it, but it may also be waiting
+   * in native code.
    */
   private static final long BUSY_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** How many reports there are within {@link #LONG_NANOS}; the next one counts what has waited. */
+  /**
+   * The maximum number of reports per {@link #LONG_NANOS}; the next report counts the deferred
+   * calls.
+   */
   static final int REPORTS_MAX = 3;
 
   private static final long CLOSE_LOOK_MILLIS = 20;
@@ -60,11 +64,11 @@ public final class ElasticPool extends DaemonPool {
   private final Ticker ticker;
   private final Consumer<LongCall> reports;
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "hasTooFew"; the first and the last are read without.
+  // Guarded by lock, down to "hasTooFew"; the first and the last are read without it.
   private volatile boolean isLookingSoon;
   private Ticker.@Nullable Timer timer;
 
-  /** When the present number of threads was last needed. */
+  /** When the current number of threads was last needed. */
   private long neededNanos;
 
   /** When the first of the last {@link #reported} reports was made. */
@@ -72,20 +76,20 @@ public final class ElasticPool extends DaemonPool {
 
   private int reported;
 
-  /** Whether the system had no thread at the last look. Then there is another one. */
+  /** Whether thread creation failed at the last check. If so, another check is scheduled. */
   private volatile boolean hasTooFew;
 
   /**
-   * A pool that has {@code size} threads besides those that are blocked.
+   * A pool with {@code size} threads in addition to the blocked ones.
    *
-   * @param ticker times its looks; it must run tasks on a thread of its own
+   * @param ticker schedules the checks; it must run tasks on its own thread
    * @param gate called by a thread before each task; may block and must not throw
    */
   public ElasticPool(String name, int size, Ticker ticker, Runnable gate) {
     this(name, size, ticker, gate, LongCall::warn);
   }
 
-  /** The same, but tells {@code reports} of calls that last for long. */
+  /** A pool that passes long-running calls to {@code reports}. */
   ElasticPool(String name, int size, Ticker ticker, Runnable gate, Consumer<LongCall> reports) {
     super(name, size, new LinkedBlockingQueue<>(), gate);
     this.size = size;
@@ -98,7 +102,7 @@ public final class ElasticPool extends DaemonPool {
     if (hasTooFew) {
       keep(task);
       if (hasTooFew) {
-        return; // the next look is still to come
+        return; // the next check is still pending
       }
     } else {
       try {
@@ -114,11 +118,11 @@ public final class ElasticPool extends DaemonPool {
     }
   }
 
-  /** Lets {@code task} wait for a thread. */
+  /** Queues {@code task} until a thread is available. */
   private void keep(Runnable task) {
     getQueue().add(task);
     if (isShutdown() && remove(task)) {
-      throw new RejectedExecutionException("the pool has ended while it had no thread");
+      throw new RejectedExecutionException("the pool was shut down before it could start a thread");
     }
   }
 
@@ -156,7 +160,8 @@ public final class ElasticPool extends DaemonPool {
     List<Worker> slow = new ArrayList<>(0);
     lock.lock();
     try {
-      // Before it looks at the queue: who adds a task after that finds it false, and plans a look.
+      // Clear the flag before reading the queue, so that a thread that adds a task later schedules
+      // a check.
       isLookingSoon = false;
       hasTooFew = false;
       int busy = replaceBlocked(slow);
@@ -175,7 +180,7 @@ public final class ElasticPool extends DaemonPool {
     }
   }
 
-  /** Returns how many threads are busy; adds those to {@code slow} that are to be reported. */
+  /** Returns the number of busy threads, and adds those to be reported to {@code slow}. */
   private int replaceBlocked(List<Worker> slow) {
     long now = ticker.nanos();
     int busy = 0;
@@ -190,13 +195,13 @@ public final class ElasticPool extends DaemonPool {
       }
     }
     reported += slow.isEmpty() ? 0 : 1;
-    // If nothing moves at all, more are likely to be blocked the next time.
+    // If all threads are blocked, more are likely to block before the next check.
     int replaced = blocked < getPoolSize() ? blocked : 2 * blocked;
     resize(size + Math.min(replaced, BLOCKED_MAX), now);
     return busy;
   }
 
-  /** Runs {@code start}. If the system has no thread left, the next look starts one. */
+  /** Runs {@code start}. If no thread can be created, the next check retries. */
   private void startThreads(Runnable start) {
     try {
       start.run();
@@ -213,14 +218,14 @@ public final class ElasticPool extends DaemonPool {
     return reported < REPORTS_MAX;
   }
 
-  /** Many short calls keep a thread from the tasks that wait, just as a long one does. */
+  /** Many short calls starve the queued tasks just as one long call does. */
   private static boolean isBlocked(Worker worker, long callNanos, long now) {
     boolean isWaiting = callNanos > 0 && worker.getState() != Thread.State.RUNNABLE;
     Progress progress = worker.progress();
     return isWaiting || (progress.isBusy() && progress.taskNanos(now) > BUSY_NANOS_MAX);
   }
 
-  /** Grows at once, and shrinks when it was too large for a while. */
+  /** Grows immediately, and shrinks after being too large for a while. */
   private void resize(int needed, long now) {
     int present = getCorePoolSize();
     if (needed >= present) {
@@ -249,24 +254,24 @@ public final class ElasticPool extends DaemonPool {
   }
 
   /**
-   * Lets it finish its tasks, and waits until its threads have ended. A thread of the pool itself
-   * does not wait, and none waits for a call that ends the JVM, because that one waits for the
-   * shutdown hooks. At {@code endNanos} the calls that still run are interrupted, and this returns.
-   * Tasks that wait then run all the same, since futures of the application may depend on them. An
-   * interrupt does not end the wait, and its flag stays set.
+   * Shuts the pool down and waits for its tasks to finish and its threads to exit. A thread of the
+   * pool itself does not wait, and a call that is exiting the JVM is not waited for, because it
+   * waits for the shutdown hooks. At {@code endNanos}, running calls are interrupted and this
+   * method returns. Queued tasks still run, since application futures may depend on them. An
+   * interrupt does not end the wait, and its flag is preserved.
    */
   public void close(long endNanos) {
     shutdown();
     if (isInside()) {
       replaceAll();
     } else if (!awaitEnd(endNanos)) {
-      log.warn("closed while a call is running: its end is not waited for pool={}", this);
+      log.warn("closed without waiting for a callback that is still running pool={}", this);
       workers().forEach(Thread::interrupt);
       replaceAll();
     }
   }
 
-  /** Returns false if there is no use in waiting any longer. */
+  /** Returns false if further waiting is pointless. */
   private boolean awaitEnd(long endNanos) {
     boolean interrupted = false;
     boolean ended = false;
@@ -279,7 +284,7 @@ public final class ElasticPool extends DaemonPool {
         interrupted = true;
       }
       if (!ended) {
-        look(); // the ticker may have ended
+        look(); // the ticker may have stopped
       }
     }
     if (interrupted) {
@@ -288,7 +293,9 @@ public final class ElasticPool extends DaemonPool {
     return ended;
   }
 
-  /** Starts all threads at once that tasks may need, as nobody will look which ones are blocked. */
+  /**
+   * Starts all threads that the tasks may need, because blocked threads are no longer monitored.
+   */
   private void replaceAll() {
     lock.lock();
     try {
@@ -300,7 +307,8 @@ public final class ElasticPool extends DaemonPool {
 
   private boolean isOnlyExiting() {
     long exiting = workers().stream().filter(Frames::isExiting).count();
-    // A thread that was started but has not begun is in the pool, and no worker yet.
+    // A thread that was started but has not run yet counts toward the pool size but is not in
+    // workers().
     return getQueue().isEmpty() && exiting > 0 && exiting == getPoolSize();
   }
 }

@@ -2,7 +2,7 @@ package io.replistore.core.threads;
 
 import java.util.stream.Stream;
 
-/** Reads the stack of a thread that runs code of the application. */
+/** Inspects the stack of a thread that runs application code. */
 public final class Frames {
   private static final String[] OF_THE_JDK = {"java.", "javax.", "jdk.", "sun.", "com.sun."};
   private static final String[] OF_THE_LIBRARY = {
@@ -12,8 +12,8 @@ public final class Frames {
   private Frames() {}
 
   /**
-   * Whether {@code thread} is ending the JVM. It then waits for the shutdown hooks, and so perhaps
-   * for the very store that would wait for it.
+   * Whether {@code thread} is exiting the JVM. It then waits for the shutdown hooks, which may be
+   * closing the very store that would wait for it.
    */
   public static boolean isExiting(Thread thread) {
     return Stream.of(thread.getStackTrace())
@@ -24,8 +24,8 @@ public final class Frames {
   }
 
   /**
-   * Where {@code thread} has come into the code of the application; for a listener that is a method
-   * of the JDK, this method.
+   * The frame at which {@code thread} entered application code. If the listener is a JDK method,
+   * that method.
    */
   static String entry(Thread thread) {
     StackTraceElement[] frames = thread.getStackTrace();
@@ -43,7 +43,7 @@ public final class Frames {
   }
 
   private static String text(StackTraceElement frame) {
-    // Without the names of class loader and module, which its own text has.
+    // Omit the class loader and module names that the frame's own toString() includes.
     return new StackTraceElement(
             frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
         .toString();

@@ -3,17 +3,17 @@ package io.replistore.core.threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls listeners, mostly of the application, on threads that others need too. */
+/** Calls listeners, mostly the application's, on shared threads. */
 public final class ListenerCall {
   private static final Logger log = LoggerFactory.getLogger(ListenerCall.class);
 
   private ListenerCall() {}
 
   /**
-   * Makes {@code call}, and logs what it throws. Errors too, such as a failed assertion: the thread
-   * is needed for others.
+   * Runs {@code call} and logs anything it throws, including errors such as a failed assertion,
+   * because the thread is shared.
    *
-   * @param listener what is called, for the log
+   * @param listener describes the listener in the log
    */
   public static void run(String listener, Runnable call) {
     try {

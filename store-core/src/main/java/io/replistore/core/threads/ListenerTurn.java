@@ -3,9 +3,8 @@ package io.replistore.core.threads;
 import java.util.concurrent.Executor;
 
 /**
- * Tells one listener of the application what is new, one call at a time, so that one that blocks
- * delays nobody else. There is no queue: after a slow call, the listener is told of the newest
- * state.
+ * Notifies one application listener of changes, one call at a time, so that a blocking listener
+ * delays no other. There is no queue: after a slow call, the listener receives the newest state.
  */
 public abstract class ListenerTurn implements AutoCloseable {
   private final String listener;
@@ -15,15 +14,15 @@ public abstract class ListenerTurn implements AutoCloseable {
   /**
    * Calls the listener on {@code executor}.
    *
-   * @param listener what is called, for the log
+   * @param listener describes the listener in the log
    */
-  @SuppressWarnings("this-escape") // The turn begins with the first news.
+  @SuppressWarnings("this-escape") // The turn does not run before the first notification.
   protected ListenerTurn(String listener, Executor executor) {
     this.listener = listener;
     this.turn = new CoalescingTask(executor, this::tellUnlessEnded);
   }
 
-  /** There may be something to tell. The caller must not hold a lock. */
+  /** Signals that the state may have changed. The caller must not hold a lock. */
   public final void notifyNews() {
     turn.notifyNews();
   }
@@ -34,17 +33,17 @@ public abstract class ListenerTurn implements AutoCloseable {
     }
   }
 
-  /** Reads the newest state, and makes a {@link #call} for whatever the listener does not know. */
+  /** Reads the newest state and makes a {@link #call} for each change the listener has not seen. */
   protected abstract void tell();
 
-  /** Makes {@code call}, unless this has ended. */
+  /** Runs {@code call} unless this turn is closed. */
   protected final void call(Runnable call) {
     if (!ended) {
       ListenerCall.run(listener, call);
     }
   }
 
-  /** No further call begins. */
+  /** Prevents further calls from starting. */
   @Override
   public void close() {
     ended = true;

@@ -4,14 +4,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A call that holds its thread for long.
+ * A report of a long-running call.
  *
- * @param entry where it came into the code of the application
- * @param seconds how long it has lasted
- * @param waiting what waits for it to return
+ * @param entry the frame at which it entered application code
+ * @param seconds its duration so far
+ * @param waiting what is waiting for it to return
  * @param thread the name of its thread
- * @param others how many other calls are reported with it
- * @param tasksWaiting how many tasks find no free thread
+ * @param others the number of other calls covered by this report
+ * @param tasksWaiting the number of tasks waiting for a free thread
  */
 record LongCall(
     String entry, long seconds, String waiting, String thread, int others, int tasksWaiting) {

@@ -1,7 +1,7 @@
 package io.replistore.core.threads;
 
 /**
- * Marks a listener of the library itself, which is then called on a thread that the application
- * cannot block.
+ * Marks one of the library's own listeners, which is called on a thread that the application cannot
+ * block.
  */
 public interface NeverBlocks {}

@@ -4,20 +4,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present call of a thread. The thread only counts its calls; how long one lasts is found out
- * by whoever looks at it now and then, since reading the clock twice a call would cost more than
- * most calls do.
+ * Tracks the current call of a thread. The thread only counts its calls, and a monitor derives
+ * durations by sampling, because reading the clock twice per call would cost more than most calls.
  */
 final class Progress {
-  /** Odd during a call. Written by the thread alone, and always after {@link #caller}. */
+  /** Odd during a call. Written only by the thread, and always after {@link #caller}. */
   private final AtomicLong steps = new AtomicLong();
 
   private @Nullable Object caller;
 
-  /** The same for the tasks that calls belong to. */
+  /** Counts the tasks that the calls belong to. */
   private final AtomicLong tasks = new AtomicLong();
 
-  // Written by whoever looks, one at a time.
+  // Written by the monitor, one thread at a time.
   private long seenSteps;
   private long seenNanos;
   private long reportNanos;
@@ -40,15 +39,15 @@ final class Progress {
     steps.lazySet((steps.getPlain() | 1) + 1);
   }
 
-  /** Whether there is a call. */
+  /** Whether a call is in progress. */
   boolean isBusy() {
     return (steps.get() & 1) == 1;
   }
 
   /**
-   * How long the present call is known to last; zero if there is none.
+   * Takes a sample and returns the known duration of the current call; zero if there is none.
    *
-   * @param reportNanosMin how long a call lasts before it is first reported
+   * @param reportNanosMin the duration at which a call is first reported
    */
   long lookAt(long now, long reportNanosMin) {
     long current = steps.get();
@@ -67,20 +66,20 @@ final class Progress {
   }
 
   /**
-   * How long the task was known to last when somebody looked {@code now}, whatever it has called.
+   * The known duration of the current task, across all its calls, as of the sample at {@code now}.
    */
   long taskNanos(long now) {
     return now - taskSeenNanos;
   }
 
-  /** What the last look has found. */
+  /** The result of the last sample. */
   long lastedNanos() {
     return lastedNanos;
   }
 
   /**
-   * Whether a call that has lasted for {@code nanos} is to be reported: at first after the time
-   * that was set, and then whenever it has doubled.
+   * Whether a call that has lasted {@code nanos} is due for a report: first at the configured
+   * threshold, then each time the duration doubles.
    */
   boolean takeReport(long nanos) {
     if (nanos < reportNanos) {
@@ -90,7 +89,7 @@ final class Progress {
     return true;
   }
 
-  /** Who makes the call, if it is still the one that was last looked at. */
+  /** The owner of the call, if it is still the call that was last sampled. */
   @Nullable Object caller() {
     Object current = steps.get() == seenSteps ? caller : null;
     return steps.get() == seenSteps ? current : null;

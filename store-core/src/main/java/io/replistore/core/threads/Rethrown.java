@@ -4,15 +4,15 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 
-/** What a blocking call throws because of a failure on another thread. */
+/** Prepares a failure from another thread to be thrown by a blocking call. */
 public final class Rethrown {
   private Rethrown() {}
 
   /**
-   * Returns {@code failure} as an exception of the calling thread alone: others may wait for the
-   * same thing, such as the common session. It has the stack trace of this thread, so that a log
-   * shows which call of the application has failed. What has broken the whole store keeps that of
-   * the place where it came up, which matters more.
+   * Copies {@code failure} for the calling thread, because several threads may wait for the same
+   * thing, such as the shared session. The copy has this thread's stack trace, so a log shows which
+   * application call failed. A failure that stopped the whole store keeps its original stack trace,
+   * which is more useful.
    */
   public static StoreException here(StoreException failure) {
     StoreException own = failure.copy();

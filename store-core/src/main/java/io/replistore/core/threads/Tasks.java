@@ -6,16 +6,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs tasks that somebody may wait for. */
+/** Submits tasks that must not be lost, because a caller may be waiting for them. */
 public final class Tasks {
-  /** How long to wait for the system to have a thread again. */
+  /** The retry delay after thread creation has failed. */
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   private Tasks() {}
 
   /**
-   * Runs {@code task} on {@code executor}, or on this thread if the executor cannot: the store is
-   * being closed, or the system has no thread left. Somebody may still wait for the task.
+   * Runs {@code task} on {@code executor}, or on this thread if the store is closing or no thread
+   * can be created. A caller may still be waiting for the task.
    */
   public static void executeOrRun(Executor executor, Runnable task) {
     if (!isTaken(executor, task)) {
@@ -24,8 +24,8 @@ public final class Tasks {
   }
 
   /**
-   * Hands {@code task} to {@code executor}, and says whether that runs it. If it cannot, the task
-   * is left to the caller. For loops that would otherwise call themselves for each turn.
+   * Submits {@code task} to {@code executor} and returns whether the executor will run it. If not,
+   * the caller must. For loops that would otherwise recurse on each iteration.
    */
   public static boolean isTaken(Executor executor, Runnable task) {
     AtomicBoolean isDecided = new AtomicBoolean();
@@ -44,11 +44,10 @@ public final class Tasks {
   }
 
   /**
-   * Runs {@code task} on {@code executor}, and if the system has no thread left for it, as soon as
-   * there is one. For tasks that must not run on this thread, and that nobody else would begin
-   * again.
+   * Runs {@code task} on {@code executor}, retrying while no thread can be created. For tasks that
+   * must not run on this thread and that nothing else would restart.
    *
-   * @param whenEnded runs here instead, if the executor has ended with the store
+   * @param whenEnded runs on this thread instead if the executor was shut down with the store
    */
   public static void executeOrRetry(
       Executor executor, Ticker ticker, Runnable task, Runnable whenEnded) {
@@ -62,7 +61,7 @@ public final class Tasks {
     }
   }
 
-  /** Does {@code action} the first time that it is run. */
+  /** Wraps {@code action} so that it runs at most once. */
   public static Runnable onlyOnce(Runnable action) {
     AtomicBoolean isDone = new AtomicBoolean();
     return () -> {

@@ -1,7 +1,4 @@
-/**
- * Pools of threads, calls of listeners, and what becomes of a thread that code of the application
- * blocks.
- */
+/** Thread pools, listener calls, and the handling of threads blocked by application code. */
 @NullMarked
 package io.replistore.core.threads;
 

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *                             d
  * }</pre>
  *
- * <p>A subclass adds what an entry holds, and what it wants to know of its subtree.
+ * <p>A subclass adds the entry's payload and any subtree aggregates.
  *
- * @param <K> the keys, which have an order
+ * @param <K> the keys, which are ordered
  * @param <T> the subclass
  */
 public abstract class AvlTree<K, T extends AvlTree<K, T>> {
@@ -36,7 +36,7 @@ public abstract class AvlTree<K, T extends AvlTree<K, T>> {
   /** Negative if {@code key} comes before that of this entry, zero if it is the same. */
   protected abstract int compare(K key);
 
-  /** The same entry above other subtrees. */
+  /** A copy of this entry with different subtrees. */
   protected abstract T with(@Nullable T newLeft, @Nullable T newRight);
 
   public static int height(@Nullable AvlTree<?, ?> tree) {
@@ -71,7 +71,7 @@ public abstract class AvlTree<K, T extends AvlTree<K, T>> {
     return entry.with(tree.left, tree.right);
   }
 
-  /** The tree without {@code key}; the same tree, if it does not hold it. */
+  /** The tree without {@code key}; the same instance if the key is absent. */
   public static <K, T extends AvlTree<K, T>> @Nullable T remove(@Nullable T tree, K key) {
     if (tree == null) {
       return null;
@@ -88,7 +88,7 @@ public abstract class AvlTree<K, T extends AvlTree<K, T>> {
     return joined(tree.left, tree.right);
   }
 
-  /** The tree of two siblings that lost their parent. */
+  /** Joins the two subtrees of a removed entry. */
   private static <K, T extends AvlTree<K, T>> @Nullable T joined(
       @Nullable T left, @Nullable T right) {
     if (left == null) {
@@ -113,8 +113,8 @@ public abstract class AvlTree<K, T extends AvlTree<K, T>> {
   }
 
   /**
-   * The tree of {@code entry} between two subtrees whose heights differ by at most two: the most by
-   * which one change can bring a balanced tree out of balance.
+   * Builds a balanced tree from {@code entry} and two subtrees whose heights differ by at most two,
+   * the largest imbalance that one change can cause.
    */
   private static <K, T extends AvlTree<K, T>> T balanced(
       T entry, @Nullable T left, @Nullable T right) {

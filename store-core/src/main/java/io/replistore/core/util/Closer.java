@@ -19,7 +19,9 @@ public final class Closer {
     steps.push(step);
   }
 
-  /** Runs all steps. An interrupt does not shorten those that follow, and its flag stays set. */
+  /**
+   * Runs all steps. An interrupt does not affect the remaining steps, and its flag is preserved.
+   */
   public void run() {
     boolean interrupted = false;
     for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
@@ -27,7 +29,7 @@ public final class Closer {
       try {
         step.run();
       } catch (RuntimeException | Error e) {
-        log.error("a part of a store does not close", e);
+        log.error("failed to close a component of the store", e);
       }
     }
     if (interrupted) {

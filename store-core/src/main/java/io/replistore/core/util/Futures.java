@@ -5,11 +5,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
-/** What the futures of the JDK leave to do. */
+/** Helpers for {@link CompletableFuture}. */
 public final class Futures {
   private Futures() {}
 
-  /** The future that {@code call} gives; one that has failed, if it throws instead. */
+  /** Returns the future from {@code call}, or a failed future if the call throws. */
   public static <T> CompletableFuture<T> of(Supplier<CompletableFuture<T>> call) {
     try {
       return call.get();
@@ -18,7 +18,7 @@ public final class Futures {
     }
   }
 
-  /** What a future has failed with, without the exceptions that it may have wrapped it in. */
+  /** Unwraps the CompletionException and ExecutionException layers around a failure. */
   public static Throwable cause(Throwable failure) {
     Throwable cause = failure.getCause();
     boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;

@@ -1,20 +1,20 @@
 package io.replistore.core.util;
 
 /**
- * Whether the stack of the calling thread has room for a request. An application that calls itself
- * without end, and the store each time, would otherwise run out of it in the middle of one: with
- * locks that could not be given back, since even that takes room.
+ * Checks that the calling thread has enough stack for a request. An application with unbounded
+ * recursion that calls the store at each level would otherwise overflow in mid-request, holding
+ * locks that it cannot release, since releasing also needs stack.
  */
 public final class StackRoom {
-  /** Take a third of a microsecond, and more room than a request does. */
+  /** This many frames take about 0.3 microseconds and more stack than a request. */
   private static final int FRAMES = 256;
 
   private StackRoom() {}
 
   /**
-   * Does nothing if there is enough.
+   * Returns normally if there is enough stack.
    *
-   * @throws StackOverflowError if not
+   * @throws StackOverflowError otherwise
    */
   public static void check() {
     long unused = descend(FRAMES, 1, 2, 3, 4);

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the users of native memory, or of what holds some. It is freed as soon as the owner has
- * closed it and the last user has released it. This is necessary because an access to freed native
- * memory would crash the process.
+ * A reference count for native memory or an object that holds some. The memory is freed once the
+ * owner has closed it and the last user has released it, because accessing freed native memory
+ * would crash the process.
  */
 public final class UseCount {
   private static final long CLOSED = 1;
@@ -20,7 +20,7 @@ public final class UseCount {
   private final CountDownLatch freed = new CountDownLatch(1);
   private final Runnable free;
 
-  /** One without users, for what {@code free} gives back. */
+  /** Starts with no users; {@code free} releases the resource. */
   public UseCount(Runnable free) {
     this.free = free;
   }
@@ -47,16 +47,14 @@ public final class UseCount {
     }
   }
 
-  /**
-   * Refuses new users, and frees the memory as soon as there is none. Closing twice does nothing.
-   */
+  /** Rejects new users and frees the memory once none is left. Idempotent. */
   public void close() {
     if (state.getAndUpdate(current -> current | CLOSED) == 0) {
       free();
     }
   }
 
-  /** Whether the memory is free after at most {@code patience}. */
+  /** Waits up to {@code patience} and returns whether the memory was freed. */
   public boolean awaitFreed(Duration patience) {
     try {
       return freed.await(patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -66,7 +64,7 @@ public final class UseCount {
     }
   }
 
-  /** Waits until the memory is free. An interrupt does not shorten that, and its flag stays set. */
+  /** Waits uninterruptibly until the memory is freed, preserving the interrupt flag. */
   public void awaitFreed() {
     boolean isInterrupted = false;
     while (freed.getCount() > 0) {

@@ -1,4 +1,4 @@
-/** Small tools that know nothing of the store. */
+/** Small utilities that are independent of the store. */
 @NullMarked
 package io.replistore.core.util;
 

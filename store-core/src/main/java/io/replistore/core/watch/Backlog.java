@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The signals that wait for one watcher, in order. Their number of events and their size are
- * limited. When a limit is reached, the watcher falls behind, and reads the events from the history
- * instead. Guarded by the watcher's lock.
+ * The queue of undelivered signals for one watcher, bounded by event count and bytes. When a limit
+ * is reached, the watcher becomes unsynced and reads the events from the history instead. Guarded
+ * by the watcher's lock.
  */
 final class Backlog {
   static final long BYTES_MAX = 8 << 20;
@@ -25,8 +25,8 @@ final class Backlog {
   private long bytes;
 
   /**
-   * The lowest and the highest revision for which progress was requested. If only the highest was
-   * kept, a watcher with frequent requests might never get an answer.
+   * The lowest and the highest revision for which progress was requested. If only the highest were
+   * kept, a watcher with frequent requests might never get a response.
    */
   private long lowestRequest = NONE;
 
@@ -61,7 +61,9 @@ final class Backlog {
     signals.addLast(new Progress(Revision.of(revision)));
   }
 
-  /** Notes a request to be answered once everything up to {@code revision} was delivered. */
+  /**
+   * Records a progress request, to be served once everything up to {@code revision} is delivered.
+   */
   void requestProgress(long revision) {
     if (lowestRequest == NONE) {
       lowestRequest = revision;
@@ -70,8 +72,8 @@ final class Backlog {
   }
 
   /**
-   * Takes the requests that can be answered when everything up to {@code delivered} was delivered;
-   * true if there are any.
+   * Removes the requests that can be served now that everything up to {@code delivered} is
+   * delivered. Returns true if there were any.
    */
   boolean takeRequests(long delivered) {
     if (lowestRequest == NONE || lowestRequest > delivered) {
@@ -92,12 +94,12 @@ final class Backlog {
     return signal;
   }
 
-  /** How many events wait. */
+  /** The number of queued events. */
   int eventsCount() {
     return eventsCount;
   }
 
-  /** The revision of the first event that waits; {@link Long#MAX_VALUE} if none does. */
+  /** The revision of the first queued event; {@link Long#MAX_VALUE} if there is none. */
   long firstRevision() {
     for (WatchSignal signal : signals) {
       List<Event> events = signal.events();
@@ -108,7 +110,7 @@ final class Backlog {
     return Long.MAX_VALUE;
   }
 
-  /** Drops all events. The progress among them is told when they have been read again. */
+  /** Drops all events. Queued progress signals are sent again once the events have been reread. */
   void giveUp() {
     for (WatchSignal signal : signals) {
       if (signal instanceof Progress progress) {

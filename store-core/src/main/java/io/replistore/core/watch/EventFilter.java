@@ -5,24 +5,24 @@ import io.replistore.api.watch.Event.Previous;
 import io.replistore.api.watch.WatchOptions;
 
 /**
- * Which events of its range a watcher takes, and in which form.
+ * Selects the events that a watcher receives from its range, and their form.
  *
- * @param puts whether it takes puts
- * @param deletes whether it takes deletes
- * @param previous whether it wants the entry before the change
+ * @param puts whether it receives puts
+ * @param deletes whether it receives deletes
+ * @param previous whether events include the previous entry
  */
 public record EventFilter(boolean puts, boolean deletes, boolean previous) {
-  /** How many different filters there are. */
+  /** The number of distinct filters. */
   static final int COUNT = 8;
 
-  /** Everything, without the entries before the changes. */
+  /** All events, without previous entries. */
   static final EventFilter ALL = new EventFilter(true, true, false);
 
   static EventFilter of(WatchOptions options) {
     return new EventFilter(options.puts(), options.deletes(), options.previous());
   }
 
-  /** A number from 0 to {@link #COUNT}, exclusive: equal filters have the same. */
+  /** A number in [0, {@link #COUNT}) that is the same for equal filters. */
   int index() {
     return (puts ? 1 : 0) | (deletes ? 2 : 0) | (previous ? 4 : 0);
   }
@@ -31,7 +31,7 @@ public record EventFilter(boolean puts, boolean deletes, boolean previous) {
     return event.type() == Event.Type.PUT ? puts : deletes;
   }
 
-  /** The event as a watcher sees it that did not ask for previous entries. */
+  /** Strips the previous entry, for a watcher that did not request it. */
   static Event withoutPrevious(Event event) {
     return event.previous() == Previous.NOT_REQUESTED
         ? event

@@ -7,24 +7,24 @@ import io.replistore.api.watch.Event;
 import java.util.List;
 
 /**
- * Reads past changes, for watchers that are behind. This is all that this package needs from the
- * store. Safe for use by many threads.
+ * Reads past changes for watchers that are catching up. This is the package's only dependency on
+ * the store. Thread-safe.
  */
 public interface EventHistory {
   /** The newest revision that can be read. */
   long currentRevision();
 
   /**
-   * Reads changes in {@code range} from revision {@code from} on, in order. It looks at a bounded
-   * number of changes, so a page may be empty though changes follow; it never ends inside a
-   * revision.
+   * Reads the changes in {@code range} from revision {@code from} on, in order. It scans a bounded
+   * number of changes, so a page may be empty although more changes follow. A page never ends
+   * inside a revision.
    *
-   * @param filter which of them, and whether the events carry the entry before the change, or say
-   *     why not; else they say {@link Event.Previous#NOT_REQUESTED}
-   * @param eventsMax how many events are enough; a single revision may have more
+   * @param filter selects the events, and whether they carry the previous entry or the reason it is
+   *     missing; otherwise they have {@link Event.Previous#NOT_REQUESTED}
+   * @param eventsMax a soft limit; a single revision may exceed it
    * @throws CompactedException if {@code from} is below the compact revision
-   * @throws UnavailableException if the past cannot be read just now, as while a snapshot is being
-   *     installed; the watcher asks again a little later
+   * @throws UnavailableException if the history is temporarily unreadable, for example during a
+   *     snapshot install; the watcher retries shortly
    */
   Page read(KeyRange range, long from, EventFilter filter, int eventsMax);
 

@@ -16,21 +16,21 @@ final class FanOut {
   private final WatcherIndex index;
   private final RecentEvents recent;
 
-  /** The groups that match the present commit; empty between commits. */
+  /** The groups that match the current commit; empty between commits. */
   private final List<WatcherGroup> touched = new ArrayList<>();
 
-  /** Notes in {@code recent} what the watchers in {@code index} get. */
+  /** Accounts in {@code recent} for the events delivered to the watchers in {@code index}. */
   FanOut(WatcherIndex index, RecentEvents recent) {
     this.index = index;
     this.recent = recent;
   }
 
   /**
-   * What watchers need to know about a commit in addition to its events.
+   * The metadata of a commit that watchers need besides its events.
    *
-   * @param revision everything up to it is in the commit or before
-   * @param lacksPrevious whether an event lacks its previous entry, because no watcher wanted it
-   *     when the events were collected, or because it was not in memory
+   * @param revision the commit's last revision
+   * @param lacksPrevious whether any event is missing its previous entry, because no watcher wanted
+   *     it when the events were collected or because it was not in memory
    */
   record Commit(Revision revision, boolean lacksPrevious) {}
 
@@ -44,7 +44,7 @@ final class FanOut {
     return false;
   }
 
-  /** The events from revision {@code next} on, for a watcher that has read others before. */
+  /** The events from revision {@code next} on, for a watcher that has already read earlier ones. */
   static Events from(long next, Events matching) {
     List<Event> events = matching.events();
     if (events.get(0).revision().value() >= next) {
@@ -75,8 +75,8 @@ final class FanOut {
   }
 
   /**
-   * Offers {@code event} to the watchers of its key alone; returns those that could not take it and
-   * fell behind.
+   * Offers {@code event} only to the single-key watchers of its key. Returns those that could not
+   * take it and fell behind.
    */
   List<HubWatcher> deliverToWatchersOfKey(Event event) {
     WatcherGroup group = index.ofKey(event.key());

@@ -4,12 +4,12 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The hub's lock, which the store gets before the application. Any number of application threads
- * may open and close watchers without a pause, but only one of them at a time gets past the queue.
- * So the apply thread waits for one short step at most, and not for all that are in line.
+ * The hub's lock, which gives the store priority over the application. Any number of application
+ * threads may open and close watchers continuously, but only one at a time gets past the queue. The
+ * apply thread therefore waits for at most one short critical section, not for every queued thread.
  *
- * <p>A single lock would not do: an unfair one goes to whoever is running already, and with a fair
- * one each commit waits until every thread in line was woken.
+ * <p>A single lock is not enough: an unfair one favors threads that are already running, and with a
+ * fair one each commit waits until every queued thread has been woken.
  */
 final class HubLock {
   private final ReentrantLock queue = new ReentrantLock();
@@ -20,7 +20,7 @@ final class HubLock {
     return lock;
   }
 
-  /** Makes {@code change} for the apply thread, or for closing. */
+  /** Runs {@code change} under the lock, for the apply thread or for closing. */
   void runAsStore(Runnable change) {
     lock.lock();
     try {
@@ -30,7 +30,7 @@ final class HubLock {
     }
   }
 
-  /** Makes {@code change} for anybody else. */
+  /** Runs {@code change} under the lock, for all other threads. */
   void run(Runnable change) {
     lock();
     try {
@@ -40,7 +40,7 @@ final class HubLock {
     }
   }
 
-  /** Takes the lock for anybody else; must not be called with {@link #ofStore} held. */
+  /** Acquires the lock for all other threads. Must not be called while holding {@link #ofStore}. */
   void lock() {
     queue.lock();
     lock.lockInTurn();
@@ -52,9 +52,9 @@ final class HubLock {
   }
 
   /**
-   * A fair lock that the store takes whenever it is free, also past whoever stands in line: a
-   * virtual thread comes to nothing there while others occupy all carriers, perhaps until the store
-   * has made their changes.
+   * A fair lock on which the store may barge ahead of queued threads whenever it is free. A queued
+   * virtual thread cannot run while others occupy all carriers, and those may be waiting for the
+   * store to apply their writes.
    */
   private static final class StoreLock extends ReentrantLock {
     private static final long serialVersionUID = 1L;

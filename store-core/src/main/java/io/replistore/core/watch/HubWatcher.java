@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watcher: whether it is synced, the signals that wait for it, and its turns on the dispatcher.
+ * One watcher: whether it is synced, its queued signals, and its turns on the dispatcher.
  *
  * <p>To change its state, both the hub's lock and its own lock are needed, so either is enough to
  * read it:
@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  * the turn queue until a turn finds nothing left to do.
  */
 final class HubWatcher implements Watcher {
-  /** Where a watcher stands relative to the head. */
+  /** The watcher's position relative to the head. */
   private enum SyncState {
-    /** Its start lies in the future. */
+    /** Its start revision is in the future. */
     PARKED,
-    /** It reads what it missed. */
+    /** It is catching up from the history. */
     UNSYNCED,
-    /** It gets each commit as it is made. */
+    /** It receives each commit directly. */
     SYNCED
   }
 
@@ -43,7 +43,7 @@ final class HubWatcher implements Watcher {
   private final WatcherTurn turn;
   private final TurnQueues.Lane lane;
 
-  /** Not the watcher itself: the application has that, and could lock it. */
+  /** A private monitor, because the application holds the watcher and could synchronize on it. */
   private final Object lock = new Object();
 
   // Guarded by lock, down to "last".
@@ -107,22 +107,22 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** Sends its progress, or remembers that it was asked for while it has not caught up. */
+  /** Sends a progress signal, or defers the request until the watcher has caught up. */
   void tellProgress() {
     synchronized (lock) {
-      // Under the lock: else another answer could come first that tells of a later revision.
+      // Read under the lock, or a signal with a later revision could overtake this one.
       long head = hub.head();
       if (last == null && syncState == SyncState.SYNCED) {
         offerProgress(head);
       } else if (last == null) {
-        // The answer is due when the watcher has caught up. If the watch starts in the future, it
+        // The signal is due when the watcher has caught up. If the watch starts in the future, it
         // is due when the head reaches the revision before the start.
         backlog.requestProgress(head);
       }
     }
   }
 
-  /** Nothing was sent for the progress interval. Sends the progress, if nothing waits. */
+  /** Called after an idle progress interval. Sends a progress signal if the backlog is empty. */
   void onIdle() {
     synchronized (lock) {
       if (last == null && syncState == SyncState.SYNCED && backlog.isEmpty()) {
@@ -142,7 +142,7 @@ final class HubWatcher implements Watcher {
     schedule();
   }
 
-  /** Whether it gets each commit as it is made. Called with the hub's lock held. */
+  /** Whether the watcher receives each commit directly. Called with the hub's lock held. */
   boolean isSynced() {
     return syncState == SyncState.SYNCED && !isEnding();
   }
@@ -190,8 +190,8 @@ final class HubWatcher implements Watcher {
   }
 
   /**
-   * If events up to {@code revision} are waiting, drops all that wait, and makes the watcher read
-   * them from the history. Returns whether it did. Called with the hub's lock held.
+   * If the backlog holds any event up to {@code revision}, drops the whole backlog and makes the
+   * watcher read it from the history. Returns whether it did. Called with the hub's lock held.
    */
   boolean giveUpEvents(long revision) {
     synchronized (lock) {
@@ -205,7 +205,7 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** From now on takes part in commits above {@code head}. Called with the hub's lock held. */
+  /** Starts receiving the commits above {@code head}. Called with the hub's lock held. */
   void becomeSynced(long head) {
     synchronized (lock) {
       syncState = SyncState.SYNCED;
@@ -249,12 +249,12 @@ final class HubWatcher implements Watcher {
     return last == null && (suspended || !waits);
   }
 
-  /** Where its next turn belongs. Guarded by lock. */
+  /** The queue for its next turn. Guarded by lock. */
   private TurnQueue queue() {
     return lane.at(syncState == SyncState.UNSYNCED && last == null ? hub.head() - next : 0);
   }
 
-  /** Has another turn follow the one that it has. */
+  /** Schedules another turn after the current one. */
   void goOn() {
     synchronized (lock) {
       queue().add(this);
@@ -262,21 +262,21 @@ final class HubWatcher implements Watcher {
     hub.dispatch();
   }
 
-  /** How many revisions it has to read from the history; 0 if it gets each commit as it is made. */
+  /** The watcher's lag in revisions; 0 if it is synced. */
   long revisionsBehind() {
     synchronized (lock) {
       return syncState == SyncState.UNSYNCED ? hub.head() + 1 - next : 0;
     }
   }
 
-  /** Whether it reads the history as soon as it has a turn. */
+  /** Whether its next turn will read from the history. */
   boolean needsPage() {
     synchronized (lock) {
       return syncState == SyncState.UNSYNCED && !suspended && last == null;
     }
   }
 
-  /** What waits for its listener, for the log. */
+  /** Describes the undelivered events, for log messages. */
   String waiting() {
     synchronized (lock) {
       return "events="
@@ -334,7 +334,7 @@ final class HubWatcher implements Watcher {
     takeTurn();
   }
 
-  /** Ends a turn although there is something left to do; {@link #takeTurn} begins the next one. */
+  /** Ends a turn with work remaining; {@link #takeTurn} starts the next one. */
   void pause() {
     synchronized (lock) {
       scheduled = false;
@@ -345,7 +345,7 @@ final class HubWatcher implements Watcher {
     hub.dispatch();
   }
 
-  /** Begins a turn, unless there is one or nothing to do. */
+  /** Schedules a turn, unless one is already scheduled or there is nothing to do. */
   void takeTurn() {
     synchronized (lock) {
       schedule();

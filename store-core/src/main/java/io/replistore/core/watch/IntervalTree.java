@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   key "e": [a, c) is tried for the sake of "f", [g, ...) starts too late, [b, f) and [d, k) match
  * </pre>
  *
- * <p>Not safe for use by several threads.
+ * <p>Not thread-safe.
  */
 final class IntervalTree<V> {
   private @Nullable Node<V> root;
@@ -63,7 +63,8 @@ final class IntervalTree<V> {
   }
 
   /**
-   * Gives {@code action} the value of every range that holds {@code key}; it must not change this.
+   * Calls {@code action} with the value of every range that contains {@code key}. The action must
+   * not modify the tree.
    */
   void forEachContaining(Bytes key, Consumer<? super V> action) {
     visit(root, key, action);
@@ -139,7 +140,7 @@ final class IntervalTree<V> {
     return at.updated();
   }
 
-  /** One tree of two, where all of {@code low} sorts before all of {@code high}. */
+  /** Merges two trees, where all of {@code low} sorts before all of {@code high}. */
   private static <V> @Nullable Node<V> merge(@Nullable Node<V> low, @Nullable Node<V> high) {
     if (low == null) {
       return high;
@@ -166,7 +167,7 @@ final class IntervalTree<V> {
     return end == null || end.compareTo(key) > 0;
   }
 
-  /** Orders ends, where null is the end above all others. */
+  /** Compares range ends; null means unbounded and sorts last. */
   private static int compareEnds(@Nullable Bytes a, @Nullable Bytes b) {
     if (a == null) {
       return b == null ? 0 : 1;
@@ -196,7 +197,7 @@ final class IntervalTree<V> {
       return byStart != 0 ? byStart : compareEnds(end, otherEnd);
     }
 
-    /** This node, after its children changed. */
+    /** Recomputes the highest end after a child has changed. */
     Node<V> updated() {
       highestEnd = higher(higher(end, left), right);
       return this;

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Hands a commit to the watchers whose events are too many for the heap. They are read from the
- * history, a part at a time, and the hub's lock is only held while a part is offered. Apply thread
- * only.
+ * Delivers a commit whose events do not fit on the heap. They are read from the history in parts,
+ * and the hub's lock is held only while a part is offered. Apply thread only.
  */
 final class LargeCommit {
   private static final int PART_EVENTS_MAX = 256;
@@ -17,14 +16,14 @@ final class LargeCommit {
   private final Lock lock;
   private final WatcherRegistry registry;
 
-  /** A hand-over to the watchers in {@code registry}, which {@code lock} guards. */
+  /** Delivers to the watchers in {@code registry}, which is guarded by {@code lock}. */
   LargeCommit(EventHistory history, Lock lock, WatcherRegistry registry) {
     this.history = history;
     this.lock = lock;
     this.registry = registry;
   }
 
-  /** Hands over what follows the head, up to {@code revision}. */
+  /** Delivers the events after the head, up to {@code revision}. */
   void deliver(long revision) {
     if (begin(revision)) {
       for (long from = registry.head() + 1; from <= revision; ) {

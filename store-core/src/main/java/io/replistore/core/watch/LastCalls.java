@@ -22,14 +22,14 @@ final class LastCalls {
   private final IntSupplier left;
   private final Condition over;
 
-  /** Asks how many are {@code left} while it holds {@code lock}. */
+  /** {@code left} supplies the number of remaining watchers and is called under {@code lock}. */
   LastCalls(Lock lock, IntSupplier left) {
     this.lock = lock;
     this.left = left;
     this.over = lock.newCondition();
   }
 
-  /** Wakes the closing thread, because all calls are over. */
+  /** Wakes the closing thread after the last call has returned. */
   void signalOver() {
     lock.lock();
     try {
@@ -40,11 +40,11 @@ final class LastCalls {
   }
 
   /**
-   * Waits until all calls are over, at most for {@link #WAIT_MAX}. An interrupt does not end the
-   * wait, and its flag stays set.
+   * Waits until all calls have returned, for at most {@link #WAIT_MAX}. Uninterruptible; the
+   * interrupt flag is preserved.
    *
-   * @param takeTurns makes the calls that no other thread makes
-   * @param endless how many calls cannot end before this returns
+   * @param takeTurns runs the calls that no other thread will run
+   * @param endless the number of calls that cannot return before this method does
    */
   void await(Runnable takeTurns, IntSupplier endless) {
     boolean interrupted = false;
@@ -58,7 +58,7 @@ final class LastCalls {
           break;
         }
         if (nanosLeft <= 0) {
-          log.warn("closing goes on while a watch listener is still running");
+          log.warn("timed out waiting for a watch listener; closing the store while it is still running");
           break;
         }
         // Wait for a limited time only, because a dispatcher that was shut down may have dropped

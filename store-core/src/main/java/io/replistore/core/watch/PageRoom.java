@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Limits the pages of the history that listeners hold while they run. Each watcher reads a page of
- * its own, and a thread that a listener blocks is replaced, so hundreds of slow listeners would
- * otherwise fill the heap. A watcher that finds no room reads later, when another listener has
- * returned.
+ * A memory budget for the history pages that running listeners hold. Each watcher reads its own
+ * page, and a thread blocked by a listener is replaced, so hundreds of slow listeners would
+ * otherwise exhaust the heap. A watcher that finds the budget used up reads later, when another
+ * listener has returned.
  */
 final class PageRoom {
-  /** What a page takes until its size is known: a mebibyte, unless one revision is larger. */
+  /** The reservation for a page of unknown size: 1 MiB, unless a single revision is larger. */
   static final long UNREAD_BYTES = 1 << 20;
 
   private final long bytesMax;
@@ -28,7 +28,7 @@ final class PageRoom {
     this.bytesMax = bytesMax;
   }
 
-  /** Takes room for a page that is to be read, unless there is none. */
+  /** Reserves budget for a page. Returns false if there is not enough. */
   synchronized boolean take() {
     if (!hasRoom()) {
       return false;
@@ -37,12 +37,12 @@ final class PageRoom {
     return true;
   }
 
-  /** The only page always has room. */
+  /** A single page is always allowed. */
   private boolean hasRoom() {
     return taken == 0 || taken + UNREAD_BYTES <= bytesMax;
   }
 
-  /** Has {@code watcher}, whose turn is over, take another one when there is room. */
+  /** Schedules another turn for {@code watcher}, whose turn has ended, once budget is available. */
   void await(HubWatcher watcher) {
     synchronized (this) {
       if (!hasRoom()) {
@@ -53,17 +53,18 @@ final class PageRoom {
     watcher.takeTurn();
   }
 
-  /** A page that had {@code before} bytes has {@code now}; 0 if nobody holds it any more. */
+  /** Changes a page's reservation from {@code before} to {@code now} bytes; 0 releases it. */
   void resize(long before, long now) {
     List<HubWatcher> next = new ArrayList<>();
     synchronized (this) {
       taken += now - before;
-      // All of them if nothing is taken: nobody would call the others if these need no room now.
+      // Wake all if nothing is reserved: if the woken ones need no page, no later release would
+      // wake the rest.
       long free = taken == 0 ? Long.MAX_VALUE : (bytesMax - taken) / UNREAD_BYTES;
       for (Iterator<HubWatcher> all = waiting.iterator(); all.hasNext() && next.size() < free; ) {
         HubWatcher watcher = all.next();
         all.remove();
-        if (watcher.needsPage()) { // else the next in line has its place
+        if (watcher.needsPage()) { // otherwise the next waiter takes its place
           next.add(watcher);
         }
       }
@@ -74,7 +75,7 @@ final class PageRoom {
   /** The size of a page that was read. */
   static long bytes(List<Event> events) {
     return events instanceof StoredList
-        ? UNREAD_BYTES // what it holds at a time
+        ? UNREAD_BYTES // the piece that it caches
         : events.stream().mapToLong(Backlog::bytes).sum();
   }
 }

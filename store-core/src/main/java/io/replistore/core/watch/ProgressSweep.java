@@ -12,12 +12,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends progress signals to watchers that were idle for their progress interval. One timer serves
- * all of these watchers. Sending other signals to a watcher costs nothing extra, because its
- * deadline is not moved then: when it has passed, and the watcher was not idle, it is moved to the
- * right time.
+ * Sends progress signals to watchers that were idle for their progress interval, using one timer
+ * for all. Sending other signals costs nothing extra, because deadlines are updated lazily: when a
+ * deadline passes and the watcher was not idle, it is rescheduled.
  *
- * <p>Safe for any number of threads; calls watchers with no lock held.
+ * <p>Thread-safe. Watchers are called with no lock held.
  */
 final class ProgressSweep {
   /**
@@ -36,14 +35,14 @@ final class ProgressSweep {
   private Ticker.@Nullable Timer timer;
   private long timerNanos;
 
-  /** {@code afterwards} runs after watchers were told. */
+  /** {@code afterwards} runs after the idle watchers were notified. */
   ProgressSweep(Ticker ticker, Runnable afterwards) {
     this.ticker = ticker;
     this.afterwards = afterwards;
   }
 
   private record Deadline(long nanos, long sequence, HubWatcher watcher) {
-    /** By difference, since the ticker's readings may pass the highest long. */
+    /** Compares by difference, because ticker readings may overflow. */
     static int compare(Deadline a, Deadline b) {
       int byTime = Long.signum(a.nanos - b.nanos);
       return byTime != 0 ? byTime : Long.compare(a.sequence, b.sequence);
@@ -61,7 +60,7 @@ final class ProgressSweep {
     }
   }
 
-  /** Forgets {@code watcher}; does nothing if it is not there. */
+  /** Removes {@code watcher} if it is present. */
   void remove(HubWatcher watcher) {
     lock.lock();
     try {

@@ -3,9 +3,9 @@ package io.replistore.core.watch;
 import io.replistore.api.watch.Event;
 
 /**
- * Limits what waits for all watchers together. What waits for each of them cannot be added up,
- * because many may hold the same event. Instead, none may hold an old one: whatever waits is among
- * the newest events, and those have a limited size.
+ * Bounds the total memory of all backlogs. Their sizes cannot be summed, because many may share an
+ * event. Instead, no backlog may hold an old event: everything queued is within a window of the
+ * newest events, and that window has a size limit.
  *
  * <pre>
  *   older half   | newer half   | next event
@@ -21,7 +21,7 @@ final class RecentEvents {
   /** The approximate size of an event on the heap, in addition to its keys and values. */
   private static final int EVENT_OVERHEAD_BYTES = 200;
 
-  /** What it costs that a watcher holds an event which others hold too. */
+  /** The cost of one watcher's reference to a shared event. */
   private static final int SHARE_BYTES = 4;
 
   private final long bytesMax;
@@ -36,19 +36,19 @@ final class RecentEvents {
     this.bytesMax = bytesMax;
   }
 
-  /** Notes an event that some watcher gets. */
+  /** Accounts for an event that at least one watcher receives. */
   void add(Event event) {
     bytes += EVENT_OVERHEAD_BYTES + Backlog.bytes(event);
   }
 
-  /** Notes that {@code watchers} get the same events. */
+  /** Accounts for {@code watchers} that share the same events. */
   void addShares(int watchers) {
     bytes += (long) SHARE_BYTES * watchers;
   }
 
   /**
-   * All events up to {@code revision} were noted. Returns the last revision whose events nobody may
-   * hold from now on; 0 if that has not changed.
+   * Called once all events up to {@code revision} are accounted for. Returns the last revision
+   * whose events may no longer be queued, or 0 if that has not changed.
    */
   long endCommit(long revision) {
     if (bytes < bytesMax / 2) {

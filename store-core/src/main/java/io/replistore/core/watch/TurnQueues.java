@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /** The queues for the turns of all watchers: one for each executor. */
 final class TurnQueues {
   /**
-   * How many revisions a watcher may be behind and still have its turns among those that keep up.
-   * One page covers them, so nobody waits for it longer than for a listener.
+   * The maximum lag at which a watcher still shares a queue with synced ones. One page covers this
+   * many revisions, so it delays them no more than a listener call would.
    */
   private static final long NEAR_REVISIONS = 256;
 
@@ -29,11 +29,11 @@ final class TurnQueues {
   private final boolean callerRuns;
 
   /**
-   * The queues of one kind of watchers.
+   * The queues for one kind of watcher.
    *
-   * @param near for those that keep up
-   * @param far for those that have much to read
-   * @param room for what they read
+   * @param near for watchers that are synced or nearly so
+   * @param far for watchers that are far behind
+   * @param room the budget for their history pages
    */
   record Lane(TurnQueue near, TurnQueue far, PageRoom room) {
     /** The queue for a watcher that is {@code revisions} behind. */
@@ -42,11 +42,11 @@ final class TurnQueues {
     }
   }
 
-  /** Queues in which listeners of the application may hold {@code pageBytesMax} of the history. */
+  /** Creates queues in which application listeners may hold {@code pageBytesMax} of history. */
   TurnQueues(WatchThreads threads, Ticker ticker, long pageBytesMax) {
     IdentityHashMap<Executor, TurnQueue> made = new IdentityHashMap<>();
-    // Handlers of the library do not block, so they are few at a time. They must not wait for
-    // listeners, which may wait for them.
+    // Library handlers do not block, so few run at a time. They must not wait for application
+    // listeners, which may be waiting for them.
     PageRoom unlimited = new PageRoom(Long.MAX_VALUE);
     PageRoom limited = new PageRoom(pageBytesMax);
     own = lane(threads.own(), threads.ownBehind(), unlimited, ticker, made);
@@ -77,7 +77,7 @@ final class TurnQueues {
     return listeners;
   }
 
-  /** Has the turns of all watchers run that are ready. No lock may be held. */
+  /** Dispatches the turns of all ready watchers. The caller must not hold a lock. */
   void dispatch() {
     for (int i = 0; i < queues.size(); i++) { // without an iterator: called for every commit
       queues.get(i).dispatch();
@@ -93,34 +93,31 @@ final class TurnQueues {
     queues.forEach(TurnQueue::beginClosing);
   }
 
-  /** Runs the turns on this thread that no other one runs. */
+  /** Runs, on the calling thread, the turns that no other thread will run. */
   void takeLeftTurns() {
     queues.stream().filter(queue -> callerRuns || queue.isRefused()).forEach(TurnQueue::takeTurns);
   }
 
-  /** How many turns cannot end before the store is closed, because they are ending the JVM. */
+  /** The number of turns that are exiting the JVM and so cannot end before the store is closed. */
   int exitingCount() {
     return queues.stream().mapToInt(TurnQueue::exitingCount).sum();
   }
 
   /**
-   * The watchers that have something to do, and the tasks on the dispatcher that run their turns.
+   * The watchers with pending work, and the tasks on the dispatcher that run their turns.
    *
    * <p>At most one task waits in the dispatcher at a time, even if many watchers are ready, because
    * submitting a task for each of a thousand watchers would be the largest cost of a commit. Before
    * a task begins a turn, it submits another task if more watchers are ready. So a listener that
    * blocks only occupies its own thread.
    *
-   * <p>Holds each watcher at most once, so the number of watchers bounds it. Safe for any number of
-   * threads.
+   * <p>Holds each watcher at most once, so the number of watchers bounds it. Thread-safe.
    */
   static final class TurnQueue {
     /** How many turns a task runs before it lets other tasks of the dispatcher use the thread. */
     private static final int TURNS_PER_TASK_MAX = 64;
 
-    /**
-     * How long to wait when the dispatcher has refused a task, or the history could not be read.
-     */
+    /** The retry delay after the dispatcher rejected a task or the history was unreadable. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private static final Logger log = LoggerFactory.getLogger(TurnQueue.class);
@@ -133,7 +130,7 @@ final class TurnQueues {
     // Written once by the closing thread.
     private volatile boolean closing;
 
-    /** Whether a task was refused while closing, so that no other thread runs the turns. */
+    /** Whether a task was rejected while closing, so no other thread will run the turns. */
     private volatile boolean refused;
 
     TurnQueue(Executor dispatcher, Ticker ticker) {
@@ -160,15 +157,16 @@ final class TurnQueues {
       try {
         dispatcher.execute(this::runTask);
       } catch (RejectedExecutionException | OutOfMemoryError e) {
-        // The latter if the system has no thread left. Otherwise nobody would ever try again.
+        // OutOfMemoryError means that no thread could be created. Without a retry, dispatching
+        // would stall forever.
         taskWaits.set(false);
         retryLater();
       }
     }
 
     /**
-     * The dispatcher has refused a task. Tries again later, unless the hub is being closed, because
-     * then the closing thread runs the turns itself.
+     * Retries after the dispatcher rejected a task. While the hub is closing, the closing thread
+     * runs the turns instead.
      */
     private void retryLater() {
       refused = closing;
@@ -177,12 +175,12 @@ final class TurnQueues {
       }
     }
 
-    /** Runs {@code action} when the history can perhaps be read again. */
+    /** Runs {@code action} after {@link #RETRY_DELAY}. */
     void later(Runnable action) {
       try {
         ticker.schedule(RETRY_DELAY, action);
       } catch (RejectedExecutionException e) {
-        log.debug("the ticker ended before the watchers; closing the hub ends them");
+        log.debug("the ticker stopped before the watchers; they will end when the hub is closed");
       }
     }
 
@@ -213,12 +211,12 @@ final class TurnQueues {
       }
     }
 
-    /** Whether nobody runs its turns any more but the closing thread. */
+    /** Whether only the closing thread still runs this queue's turns. */
     boolean isRefused() {
       return refused;
     }
 
-    /** How many turns are inside a listener that is ending the JVM. */
+    /** The number of turns inside a listener that is exiting the JVM. */
     int exitingCount() {
       return (int) busyThreads.stream().filter(Frames::isExiting).count();
     }
@@ -228,7 +226,7 @@ final class TurnQueues {
       return busyThreads.contains(Thread.currentThread());
     }
 
-    /** From now on refused tasks are not tried again, and whoever takes turns takes all of them. */
+    /** From now on rejected tasks are not retried, and {@link #takeTurns} drains the queue. */
     void beginClosing() {
       closing = true;
     }

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * order and one call at a time.
  *
  * <p>The apply thread never runs a listener and never waits for one. If the backlog of a watcher is
- * full, the watcher stops taking part in commits, and reads the history until it has caught up. So
- * it does if events have waited for it while many others came.
+ * full, the watcher stops taking part in commits, and reads the history until it has caught up. The
+ * same happens if its queued events become too old; see {@link RecentEvents}.
  *
  * <p>The events of a commit may be incomplete. Revisions are missing if there was no watcher when
  * the events were collected, and previous entries are missing if no watcher wanted them. Watchers
@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * hub.onCommit(revision, events);         // always, also without events
  * }</pre>
  *
- * <p>Locks: the hub's before a watcher's or the sweep's; none is held while the dispatcher, the
- * history or a listener is called.
+ * <p>Lock order: the hub's before a watcher's or the sweep's. No lock is held while the dispatcher,
+ * the history or a listener is called.
  */
 public final class WatchHub implements AutoCloseable {
   private final EventHistory history;
@@ -51,7 +51,7 @@ public final class WatchHub implements AutoCloseable {
   private final ProgressSweep sweep;
 
   private final HubLock lock = new HubLock();
-  // Guarded by lock, except for what its methods say.
+  // Guarded by lock, except where its methods document otherwise.
   private final WatcherRegistry registry;
   private final LastCalls lastCalls;
   private final LargeCommit largeCommit;
@@ -59,12 +59,12 @@ public final class WatchHub implements AutoCloseable {
   private volatile @Nullable StoreException ended;
 
   /**
-   * A hub without watchers, at the current revision of {@code history}.
+   * Creates an empty hub at the current revision of {@code history}.
    *
    * @param ticker times the progress signals
-   * @param backlogEventsMax how many events may wait for a watcher before it falls behind; those of
-   *     one commit may always
-   * @param watchersMax how many watchers there may be
+   * @param backlogEventsMax how many events may be queued for a watcher before it falls behind; a
+   *     single commit may always exceed it
+   * @param watchersMax the maximum number of watchers
    */
   public WatchHub(
       EventHistory history,
@@ -76,8 +76,8 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * One in which {@code waitingBytesMax} of events may wait for all watchers together, and
-   * listeners may hold as much of the history.
+   * Creates a hub with a budget of {@code waitingBytesMax} for the queued events of all watchers,
+   * and the same again for the history pages that listeners hold.
    */
   WatchHub(
       EventHistory history,
@@ -107,7 +107,7 @@ public final class WatchHub implements AutoCloseable {
     return registry.revisionsBehind();
   }
 
-  /** The same as {@link #register} for a handler of the library, which never blocks. */
+  /** Like {@link #register}, for a library handler that never blocks. */
   public Watcher registerOwn(KeyRange range, WatchOptions options, WatchListener handler) {
     return register(range, options, handler, lanes.own());
   }
@@ -160,9 +160,9 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Whether there is a watcher, so that events must be collected. Any thread. Ask once for a
-   * commit, before its first change: the answer can change at any time, and events of a part of a
-   * revision would be taken for all of it.
+   * Whether any watcher exists, so that events must be collected. Any thread. Call it once per
+   * commit, before the first change: the result can change at any time, and a partial revision
+   * would be mistaken for a complete one.
    */
   public boolean wantsEvents() {
     return registry.wantsEvents();
@@ -174,7 +174,7 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Hands a commit to the watchers. Apply thread only, for every commit, after {@code revision}
+   * Delivers a commit to the watchers. Apply thread only, for every commit, after {@code revision}
    * became readable.
    *
    * @param revision the newest revision of the commit
@@ -186,7 +186,7 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * The same for a commit whose events are too many for the heap: they are read from the history.
+   * Like {@link #onCommit}, for a commit too large for the heap. Events are read from the history.
    */
   public void onLargeCommit(long revision) {
     largeCommit.deliver(revision);
@@ -194,13 +194,13 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Whether {@code watcher} is asked for its progress by the next commit, because that one can
-   * already be read but has not come here yet.
+   * Defers a progress request to the next commit if that commit is already readable but has not
+   * reached the hub. Returns whether the request was deferred.
    */
   boolean isAskedByNextCommit(HubWatcher watcher) {
     long readable = history.currentRevision();
     if (readable <= registry.head()) {
-      return false; // most often: spares the lock
+      return false; // common case: skip the lock
     }
     lock.lock();
     try {
@@ -210,10 +210,10 @@ public final class WatchHub implements AutoCloseable {
     }
   }
 
-  /** If {@code watcher}, which is behind, has read everything up to the head, it is synced. */
+  /** Marks the unsynced {@code watcher} as synced if it has read everything up to the head. */
   void syncIfCaughtUp(HubWatcher watcher) {
     if (watcher.next() <= registry.head()) {
-      return; // most often: spares the lock
+      return; // common case: skip the lock
     }
     lock.run(() -> registry.syncIfCaughtUp(watcher));
   }
@@ -229,15 +229,17 @@ public final class WatchHub implements AutoCloseable {
     lanes.dispatch();
   }
 
-  /** The store stopped itself: every watcher ends with {@code cause}. Any thread; does not wait. */
+  /**
+   * Ends every watcher with {@code cause} after the store has failed. Any thread; does not block.
+   */
   public void fail(StoreException cause) {
     endAll(cause, () -> new Closed(cause.copy()));
   }
 
   /**
-   * Ends every watcher, and waits until no listener is running any more, at most {@link
-   * LastCalls#WAIT_MAX}; called from inside a listener it does not wait. Any thread. The last calls
-   * come on the closing thread if no other one makes them.
+   * Ends every watcher and waits up to {@link LastCalls#WAIT_MAX} for running listeners, unless it
+   * is called from a listener. Any thread. The closing thread delivers the final signals if no
+   * other thread does.
    */
   @Override
   public void close() {
@@ -271,8 +273,8 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * The last call of {@code watcher} is over. Takes the lock only while closing: a thread that
-   * waits for it here would count as one that a listener blocks, and be replaced by another.
+   * Called after the last call of {@code watcher} has returned. Takes the lock only while closing,
+   * because a thread waiting for it here would be counted as blocked by a listener and replaced.
    */
   void forget(HubWatcher watcher) {
     if (watcher.turn().progressIntervalNanos() > 0) {

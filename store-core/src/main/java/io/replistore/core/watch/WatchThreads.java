@@ -3,18 +3,18 @@ package io.replistore.core.watch;
 import java.util.concurrent.Executor;
 
 /**
- * Where the turns of watchers run. A listener of the application may block the thread that calls
- * it, so what the library itself watches has threads of its own. Who reads the history for long has
- * others than those who keep up.
+ * The executors for watcher turns. An application listener may block its thread, so the library's
+ * own watches have separate threads. Watchers that are far behind are also separated from those
+ * that keep up.
  *
- * <p>An executor never runs a turn inside {@code execute}, but on any thread, and outlives the hub.
- * Several may be the same.
+ * <p>An executor may run a turn on any thread but never inside {@code execute}, and must outlive
+ * the hub. The same executor may be used more than once.
  *
- * @param own calls handlers of the library, which do not block
- * @param ownBehind the same for those that are far behind
- * @param listeners calls listeners of the application
- * @param listenersBehind the same for those that are far behind
- * @param callerRuns whether turns only run when somebody who uses the store has them run
+ * @param own runs library handlers, which do not block
+ * @param ownBehind runs library handlers that are far behind
+ * @param listeners runs application listeners
+ * @param listenersBehind runs application listeners that are far behind
+ * @param callerRuns whether turns run only on threads that call into the store
  */
 public record WatchThreads(
     Executor own,

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 final class WatcherGroup {
   private final Set<HubWatcher> watchers = new LinkedHashSet<>();
 
-  /** What the commit at hand has for the range; empty between commits. */
+  /** The current commit's events in this range; empty between commits. */
   private final List<CommitEvent> matched = new ArrayList<>();
 
   Set<HubWatcher> watchers() {
     return watchers;
   }
 
-  /** Notes an event for the group; true if it is the first one of its commit. */
+  /** Adds an event to the group. Returns true if it is the first of its commit. */
   boolean match(CommitEvent event) {
     matched.add(event);
     event.isMatched = true;
     return matched.size() == 1;
   }
 
-  /** Gives every watcher its part of what was matched, and forgets the matches. */
+  /** Offers each watcher its share of the matched events, then clears them. */
   void offer(FanOut.Commit commit, List<HubWatcher> fellBehind) {
     Signals signals = new Signals(commit.revision());
     for (HubWatcher watcher : watchers) {
@@ -43,7 +43,7 @@ final class WatcherGroup {
     matched.clear();
   }
 
-  /** The signal for each filter, made when first asked for. */
+  /** The signal for each filter, created lazily. */
   private final class Signals {
     private final Events[] signals = new Events[EventFilter.COUNT];
     private final Revision revision;
@@ -88,7 +88,7 @@ final class WatcherGroup {
       this.event = event;
     }
 
-    /** Whether there is a group that it is for. */
+    /** Whether any group matched the event. */
     boolean isMatched() {
       return isMatched;
     }

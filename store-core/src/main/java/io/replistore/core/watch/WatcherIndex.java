@@ -44,7 +44,8 @@ final class WatcherIndex {
   }
 
   /**
-   * Gives {@code action} each group whose range holds {@code key}; it must not change the index.
+   * Calls {@code action} for each group whose range contains {@code key}. The action must not
+   * modify the index.
    */
   void forEachMatch(Bytes key, Consumer<? super WatcherGroup> action) {
     WatcherGroup exact = keys.get(key);
@@ -54,7 +55,7 @@ final class WatcherIndex {
     forEachRange(key, action);
   }
 
-  /** The watchers of {@code key} alone, or null if there are none. */
+  /** The single-key watchers of {@code key}, or null if there are none. */
   @Nullable WatcherGroup ofKey(Bytes key) {
     return keys.get(key);
   }
@@ -81,7 +82,7 @@ final class WatcherIndex {
    * put, because its nodes are spread over the memory. Guarded by the hub's lock.
    */
   private static final class RangeIndex {
-    /** The largest number of hash maps. With more lengths, the remaining ranges share one tree. */
+    /** The maximum number of hash maps. Ranges with further stem lengths share one tree. */
     private static final int LENGTHS_MAX = 16;
 
     private final IntervalTree<WatcherGroup> withoutStem = new IntervalTree<>();
@@ -137,7 +138,7 @@ final class WatcherIndex {
       return lengths.isEmpty() && withoutStem.size() == 0;
     }
 
-    /** Gives {@code action} each group whose range holds {@code key}. */
+    /** Calls {@code action} for each group whose range contains {@code key}. */
     void forEachMatch(Bytes key, Consumer<? super WatcherGroup> action) {
       withoutStem.forEachContaining(key, action);
       for (OneLength one : lengths) {
@@ -159,7 +160,7 @@ final class WatcherIndex {
       return null;
     }
 
-    /** How many bytes both bounds begin with; zero if there is no upper one. */
+    /** The length of the bounds' common prefix; zero if there is no upper bound. */
     private static int stemLength(KeyRange range) {
       Bytes start = range.start();
       Bytes end = range.endExclusive();

@@ -13,8 +13,8 @@ import java.util.stream.LongStream;
 
 /**
  * All watchers, synced or not. Changes the state of a watcher after a commit, after a jump of the
- * history, or when it has caught up. Guarded by the hub's lock, except where it says that any
- * thread may call a method.
+ * history, or when it has caught up. Guarded by the hub's lock, except for methods marked "Any
+ * thread".
  */
 final class WatcherRegistry {
   /**
@@ -30,7 +30,7 @@ final class WatcherRegistry {
   private final RecentEvents recent;
   private final FanOut fanOut;
 
-  /** Those to ask for their progress once the head has moved. */
+  /** The watchers that get a progress signal once the head has moved. */
   private final Set<HubWatcher> toAsk = new LinkedHashSet<>();
 
   private int liveCount;
@@ -44,7 +44,7 @@ final class WatcherRegistry {
   /** The newest revision that is being offered in parts, or was. Guarded by the hub's lock. */
   private long offered;
 
-  /** One for watchers that may hold {@code waitingBytesMax} of events together. */
+  /** A registry whose watchers may queue {@code waitingBytesMax} of events in total. */
   WatcherRegistry(long head, long waitingBytesMax) {
     this.head = head;
     this.recent = new RecentEvents(waitingBytesMax);
@@ -67,8 +67,8 @@ final class WatcherRegistry {
   }
 
   /**
-   * The newest revision that synced watchers have been offered, perhaps only in part. Whoever needs
-   * it and is not among them has to read it from the history.
+   * The newest revision that synced watchers have been offered, possibly only in part. Any other
+   * watcher that needs it must read it from the history.
    */
   long newest() {
     return Math.max(head, offered);
@@ -143,8 +143,8 @@ final class WatcherRegistry {
   }
 
   /**
-   * Has the watchers that hold events which are too old read them again later. So a client that
-   * hangs cannot fill the heap, however many watches it has.
+   * Makes watchers whose queued events are too old reread them from the history later. A stalled
+   * client therefore cannot exhaust the heap, however many watches it has.
    */
   private void giveUpOldEvents(long revision) {
     long old = recent.endCommit(revision);
@@ -220,8 +220,8 @@ final class WatcherRegistry {
   }
 
   /**
-   * If {@code readable} is above the head, the next commit brings it. {@code watcher} is then asked
-   * for its progress. Returns false if it can be asked now.
+   * If {@code readable} is above the head, defers the progress request of {@code watcher} to the
+   * next commit, which delivers that revision. Returns false if it can be served now.
    */
   boolean askWithNextCommit(HubWatcher watcher, long readable) {
     if (readable <= head) {
@@ -243,7 +243,7 @@ final class WatcherRegistry {
     watcher.becomeSynced(head);
   }
 
-  /** Makes one of {@code last} the last signal of each watcher, unless it has one. */
+  /** Ends each watcher with a signal from {@code last}, unless it is already ending. */
   void endAll(Supplier<? extends WatchSignal> last) {
     List.copyOf(watchers).forEach(watcher -> end(watcher, last.get()));
   }
@@ -264,9 +264,9 @@ final class WatcherRegistry {
     wantsPrevious = previousCount > 0;
   }
 
-  /** Forgets {@code watcher}, whose last call is over. Any thread. */
+  /** Removes {@code watcher} after its last call has returned. Any thread. */
   void remove(HubWatcher watcher) {
-    synchronized (watchers) { // who sees that it has ended does not find it counted
+    synchronized (watchers) { // a thread that sees it ended must not find it counted
       watcher.markEnded();
       watchers.remove(watcher);
     }
@@ -291,7 +291,7 @@ final class WatcherRegistry {
       }
     }
 
-    /** Takes out the watchers that start at {@code revision} or before. */
+    /** Removes and returns the watchers that start at or before {@code revision}. */
     List<HubWatcher> takeStartingBy(long revision) {
       if (byStart.isEmpty() || byStart.firstKey() > revision) {
         return List.of();

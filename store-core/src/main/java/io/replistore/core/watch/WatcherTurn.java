@@ -75,18 +75,18 @@ final class WatcherTurn implements Calls.Caller {
     return interval.compareTo(INTERVAL_MAX) > 0 ? INTERVAL_MAX.toNanos() : interval.toNanos();
   }
 
-  /** After how much idle time the watcher wants progress; zero for never. */
+  /** The idle time after which a progress signal is sent; zero for never. */
   long progressIntervalNanos() {
     return progressIntervalNanos;
   }
 
-  /** When something was last sent; kept only for a watcher that wants progress by itself. */
+  /** When the last signal was sent. Tracked only if the watcher has a progress interval. */
   long lastSentNanos() {
     return lastSentNanos;
   }
 
   /**
-   * Delivers some of what waits, or reads one page of what was missed.
+   * Delivers some queued signals, or reads one page of history.
    *
    * @param present the queue that the turn was taken from
    */
@@ -124,8 +124,8 @@ final class WatcherTurn implements Calls.Caller {
     } catch (CompactedException e) {
       hub.end(watcher, isReading(signal, e) ? compacted(e) : failed(e));
     } catch (Throwable e) {
-      // Errors too: one in the code of a listener, such as a failed assertion, must not take the
-      // thread from the other watchers.
+      // Catch errors too: a failed assertion in one listener must not kill the thread that serves
+      // other watchers.
       hub.end(watcher, failed(e));
     }
   }
@@ -142,11 +142,11 @@ final class WatcherTurn implements Calls.Caller {
   }
 
   private static WatchSignal failed(Throwable e) {
-    log.warn("a watch listener failed; its watcher ends", e);
+    log.warn("a watch listener threw an exception; closing its watcher", e);
     return new Closed(e);
   }
 
-  /** What waits for the listener to return. */
+  /** Describes the events that are waiting for the listener to return. */
   @Override
   public String waiting() {
     return watcher.waiting();
@@ -184,7 +184,7 @@ final class WatcherTurn implements Calls.Caller {
 
   private void finishPage(EventHistory.Page page) {
     if (!page.events().isEmpty() && !watcher.isEnding()) {
-      // It covers all revisions below its next one, including events that were filtered out.
+      // The page covers all revisions below page.next(), including filtered events.
       deliver(new Events(page.events(), Revision.of(page.next() - 1)));
     }
     watcher.cameTo(page.next());

@@ -1,6 +1,6 @@
 /**
- * Watchers: who wants which changes, how they reach a listener in order, and how a slow one catches
- * up. Declares the history that it reads; knows no storage.
+ * Watch delivery: matches changes to watchers, calls listeners in order, and lets slow watchers
+ * catch up. Declares its own interface to the history and does not depend on storage.
  */
 @NullMarked
 package io.replistore.core.watch;

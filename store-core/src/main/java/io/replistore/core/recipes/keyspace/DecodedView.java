@@ -18,10 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of a key space on top of a view of bytes.
+ * A typed view of a key space on top of a byte view.
  *
- * @param bytes that view
- * @param coding how they are decoded
+ * @param bytes the underlying view
+ * @param coding decodes its entries
  */
 record DecodedView<K, V>(LiveView bytes, Coding<K, V> coding) implements KeySpaceView<K, V> {
   @Override

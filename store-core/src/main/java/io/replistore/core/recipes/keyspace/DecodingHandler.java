@@ -13,7 +13,7 @@ import io.replistore.api.watch.WatchSignal;
 import java.util.List;
 import java.util.Objects;
 
-/** Passes the signals of a watch on with keys and values of a key space. */
+/** Decodes the signals of a watch into the key and value types of a key space. */
 final class DecodingHandler<K, V> implements WatchHandler {
   private final Coding<K, V> coding;
   private final KeySpaceWatcher<K, V> watcher;

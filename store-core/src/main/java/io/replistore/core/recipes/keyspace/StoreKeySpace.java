@@ -100,7 +100,7 @@ public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
   public Optional<Revision> compareAndDelete(K key, Revision expected) {
     Bytes whole = keyOf(key);
     return expected.equals(Revision.ZERO)
-        ? Optional.empty() // a key that is not there cannot be deleted
+        ? Optional.empty() // an absent key cannot be deleted
         : ifUnchanged(whole, expected, Op.delete(whole));
   }
 

@@ -1,4 +1,4 @@
-/** Key spaces, over the public interfaces alone. */
+/** Typed key spaces, built only on the public interfaces. */
 @NullMarked
 package io.replistore.core.recipes.keyspace;
 

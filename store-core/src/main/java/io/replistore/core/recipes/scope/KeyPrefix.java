@@ -14,14 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the keys of a namespace, which its user sees, to whole keys, which the store has, and
- * back.
+ * Translates between the keys that a namespace's user sees and the whole keys in the store, which
+ * include the prefix.
  *
- * <p>Both have the same order, so every range of keys in the namespace is also a range of whole
- * keys.
+ * <p>Both have the same order, so every range in the namespace is also a range of whole keys.
  */
 final class KeyPrefix {
-  /** That of a scope with all keys, where there is nothing to convert. */
+  /** The identity translation, for a scope that contains all keys. */
   static final KeyPrefix NONE = new KeyPrefix(Bytes.empty(), null);
 
   private final Bytes prefix;
@@ -98,10 +97,10 @@ final class KeyPrefix {
     return whole.length() > prefix.length() && whole.startsWith(prefix);
   }
 
-  /** The key whose whole key is {@code whole}. */
+  /** Strips the prefix from {@code whole}. */
   Bytes own(Bytes whole) {
     if (!isInside(whole)) {
-      throw new IllegalStateException("a key from outside the namespace");
+      throw new IllegalStateException("the key is outside the namespace");
     }
     return whole.slice(prefix.length(), whole.length());
   }

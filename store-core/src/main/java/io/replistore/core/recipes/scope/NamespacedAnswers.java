@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts the whole keys in results and failures to keys of a namespace, if it is for one.
+ * Translates the whole keys in results and failures to the keys of a namespace, if there is one.
  *
- * @param prefix which namespace
+ * @param prefix the namespace
  */
 record NamespacedAnswers(KeyPrefix prefix) {
   /** Runs {@code call}, and converts its result or failure. */
@@ -50,7 +50,7 @@ record NamespacedAnswers(KeyPrefix prefix) {
     return new DeleteResult(result.header(), result.deleted(), prefix.own(result.previous()));
   }
 
-  /** With the keys inside alone. */
+  /** Keeps only the keys inside the namespace. */
   LeaseStatus lease(LeaseStatus status) {
     return new LeaseStatus(
         status.header(),

@@ -30,20 +30,20 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Refuses calls that are not allowed in a scope.
+ * Rejects calls that are not allowed in a scope.
  *
- * @param scope what kind of scope it is, for the error
- * @param isReadOnly whether that are all that change something
+ * @param scope the kind of scope, for the error message
+ * @param isReadOnly whether all writes are rejected
  */
 record Restriction(String scope, boolean isReadOnly) {
-  /** Throws if {@code operation}, which changes something, is not allowed. */
+  /** Throws if the write {@code operation} is not allowed. */
   void checkChange(String operation) {
     if (isReadOnly) {
       throw refusal(operation);
     }
   }
 
-  /** Makes {@code call}, which changes something, if that is allowed. */
+  /** Runs the write {@code call} if it is allowed. */
   <T> CompletableFuture<T> change(String operation, Supplier<CompletableFuture<T>> call) {
     return isReadOnly ? refused(operation) : call.get();
   }
@@ -56,12 +56,12 @@ record Restriction(String scope, boolean isReadOnly) {
     return CompletableFuture.failedFuture(refusal(operation));
   }
 
-  /** The same cluster, but without changes of its leader and its members. */
+  /** A view of the cluster that cannot change its leader or members. */
   Cluster of(Cluster cluster) {
     return new WatchedCluster(cluster, this);
   }
 
-  /** Refuses all maintenance calls, because they concern the whole store. */
+  /** Rejects all maintenance calls, because they concern the whole store. */
   Maintenance noMaintenance() {
     return new NoMaintenance(this);
   }
@@ -161,7 +161,7 @@ record Restriction(String scope, boolean isReadOnly) {
     }
   }
 
-  /** The members of a store, to be looked at only. */
+  /** A read-only view of the membership. */
   private record ListedMembership(Membership membership, Restriction restriction)
       implements Membership {
     @Override

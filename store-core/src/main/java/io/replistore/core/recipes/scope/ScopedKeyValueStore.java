@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The key-value calls with the keys of a scope, as far as it permits them. */
+/** The key-value API of a scope: translates keys and enforces the scope's restriction. */
 record ScopedKeyValueStore(
     KeyValueStore store, KeyPrefix prefix, NamespacedAnswers answers, Restriction restriction)
     implements KeyValueStore {

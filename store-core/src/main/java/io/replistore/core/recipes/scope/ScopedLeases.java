@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** The leases of the whole store, of whose keys only those in the scope are visible. */
+/** Leases belong to the whole store, but only their keys inside the scope are visible. */
 record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restriction)
     implements Leases {
   @Override
@@ -53,7 +53,7 @@ record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restri
         failure -> refusal(failure, within));
   }
 
-  /** The failure with the range that the caller gave. */
+  /** Rewrites the failure to name the range that the caller passed. */
   static StoreException refusal(StoreException failure, KeyRange within) {
     return failure instanceof LeaseKeysOutsideException outside
         ? new LeaseKeysOutsideException(outside.lease(), within)

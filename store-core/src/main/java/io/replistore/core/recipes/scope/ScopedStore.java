@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A store of which only the keys of a namespace are visible, or that can only be read. */
+/** A view of a store that is limited to a namespace or is read-only. */
 public final class ScopedStore implements ReplicatedStore, WithInner, WithReserve {
   private final ReplicatedStore store;
   private final KeyPrefix prefix;
@@ -49,7 +49,7 @@ public final class ScopedStore implements ReplicatedStore, WithInner, WithReserv
   /**
    * The keys of {@code store} that begin with {@code prefix}.
    *
-   * @param recipes makes the recipes that lie among them
+   * @param recipes creates the recipes inside the namespace
    * @throws io.replistore.api.error.InvalidArgumentException if {@code prefix} is empty
    */
   public static ReplicatedStore namespace(ReplicatedStore store, Bytes prefix, Recipes recipes) {
@@ -61,7 +61,7 @@ public final class ScopedStore implements ReplicatedStore, WithInner, WithReserv
     return new ScopedStore(store, prefix, new Restriction("namespace " + prefix, false), recipes);
   }
 
-  /** What can be read of {@code store}, which has {@code recipes}. */
+  /** A read-only view of {@code store}, which uses {@code recipes}. */
   public static ReplicatedStore readOnly(ReplicatedStore store, Recipes recipes) {
     Restriction restriction = new Restriction("read-only view", true);
     return new ScopedStore(
@@ -154,7 +154,7 @@ public final class ScopedStore implements ReplicatedStore, WithInner, WithReserv
   @Override
   public void close() {}
 
-  /** Whether it is the same part of the same store, so that recipes can share what they know. */
+  /** Equal for the same scope of the same store, so that recipes can share state. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ScopedStore that

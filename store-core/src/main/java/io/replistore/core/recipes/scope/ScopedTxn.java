@@ -9,7 +9,7 @@ import io.replistore.api.kv.TxnResult;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A transaction that is being put together with the keys of a scope. */
+/** A transaction builder for the keys of a scope. */
 final class ScopedTxn implements Txn {
   private final Txn txn;
   private final NamespacedRequests requests;

@@ -1,6 +1,6 @@
 /**
- * Scoped views of a store over the public interfaces alone: a namespace, whose keys have a prefix
- * that its users do not see, and a store that can only be read.
+ * Scoped views of a store, built only on the public interfaces: namespaces, which add a hidden key
+ * prefix, and read-only views.
  */
 @NullMarked
 package io.replistore.core.recipes.scope;

@@ -21,7 +21,7 @@ final class IsolatedReader {
   private final boolean atOneRevision;
   private final KnownState known;
 
-  /** Where the newest answer comes from; with one revision for all of them, that of the first. */
+  /** The header of the newest response, or of the first if all reads use one revision. */
   private Optional<Header> newest;
 
   IsolatedReader(KeyValueStore kv, Isolation isolation, KnownState known) {
@@ -56,7 +56,7 @@ final class IsolatedReader {
             base ->
                 o ->
                     o.serializable()
-                        .notOlderThan(base.revision()) // it may be the answer of another member
+                        .notOlderThan(base.revision()) // the revision may come from another member
                         .atRevision(base.revision()))
         .orElse(UnaryOperator.identity());
   }
@@ -65,21 +65,21 @@ final class IsolatedReader {
     return known.filter(k -> k.revision().isAfter(answer.revision())).orElse(answer);
   }
 
-  /** Whether all answers are of one revision, that of {@link #newest}. */
+  /** Whether all reads use one revision, that of {@link #newest}. */
   boolean isAtOneRevision() {
     return atOneRevision;
   }
 
-  /** The revision of the answers, or the latest of them; empty if nothing is known. */
+  /** The header of the reads, or of the latest one; empty if nothing is known. */
   Optional<Header> newest() {
     return newest;
   }
 
   /**
-   * The data that an attempt need not read, because the previous one has already got it.
+   * Data returned by the previous attempt, which the next one need not read again.
    *
-   * @param at the revision to which all of it belongs; empty if nothing is known
-   * @param entries the entries of the keys that were asked for, empty for what does not exist
+   * @param at the revision of all of it; empty if nothing is known
+   * @param entries the requested keys, with an empty value for those that do not exist
    */
   record KnownState(Optional<Header> at, Map<Bytes, Optional<KeyValue>> entries) {
     static final KnownState NOTHING = new KnownState(Optional.empty(), Map.of());

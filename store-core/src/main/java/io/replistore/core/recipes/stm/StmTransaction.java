@@ -25,10 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** One run of a function: what it read and what it is going to write. For one thread. */
+/** One attempt of an STM function: its read set and write set. Not thread-safe. */
 final class StmTransaction implements StmContext {
   /**
-   * The largest amount of data that a refused commit returns, so that the next attempt need not
+   * The largest amount of data that a conflicting commit returns, so that the next attempt need not
    * read it again.
    */
   private static final long BROUGHT_BYTES_MAX = 1 << 20;
@@ -82,8 +82,7 @@ final class StmTransaction implements StmContext {
     try {
       return reader.read(key);
     } catch (CompactedException e) {
-      lost = true; // The revision of this run was compacted. The run must be repeated, whatever it
-      // does now.
+      lost = true; // The attempt's revision was compacted, so it must be retried whatever the function does next.
       throw e;
     }
   }
@@ -122,7 +121,7 @@ final class StmTransaction implements StmContext {
     ended = true;
   }
 
-  /** Whether it could not read all at one revision, and must be run again. */
+  /** Whether the attempt's revision was compacted, so it must be retried. */
   boolean isLost() {
     return lost;
   }
@@ -171,7 +170,7 @@ final class StmTransaction implements StmContext {
     if (isolation == Isolation.SERIALIZABLE_SNAPSHOT && !read.isEmpty()) {
       Revision base = reader.newest().orElseThrow().revision();
       writes.keySet().stream()
-          .filter(key -> !read.containsKey(key)) // of one that was read, more is asked already
+          .filter(key -> !read.containsKey(key)) // keys that were read already have a stricter compare
           .forEach(key -> compares.add(Compare.modRevision(key).isLessThan(base.next())));
     }
     return compares;

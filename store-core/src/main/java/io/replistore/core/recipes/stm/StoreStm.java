@@ -15,16 +15,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
-/** Runs functions on a store, again and again until they take effect. */
+/** Runs functions on a store, retrying on conflict until they commit. */
 public final class StoreStm implements Stm {
   private final ReplicatedStore store;
   private final int keysMax;
   private final LongConsumer parking;
 
   /**
-   * On {@code store}.
+   * Creates an STM on {@code store}.
    *
-   * @param keysMax how many keys a transaction of it can have
+   * @param keysMax the maximum number of keys per transaction
    */
   public StoreStm(ReplicatedStore store, int keysMax) {
     this(store, keysMax, LockSupport::parkNanos);

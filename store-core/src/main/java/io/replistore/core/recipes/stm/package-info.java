@@ -1,4 +1,4 @@
-/** Software transactional memory over the public interfaces alone. */
+/** Software transactional memory, built only on the public interfaces. */
 @NullMarked
 package io.replistore.core.recipes.stm;
 

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  * The immutable state of a view.
  *
  * @param snapshot the entries
- * @param listings how often the whole range was read
- * @param state the state for the application
- * @param failure why reading has failed or the view has ended; null if neither is the case
+ * @param listings how many times the whole range was read
+ * @param state the state reported to the application
+ * @param failure why listing failed or the view ended; otherwise null
  */
 record Contents(
     TreeSnapshot snapshot, long listings, State state, @Nullable StoreException failure) {
   static final Contents NONE = new Contents(TreeSnapshot.EMPTY, 0, State.STARTING, null);
 
-  /** One for the caller alone: whoever catches it may add suppressed exceptions. */
+  /** Returns a copy, because the code that catches it may add suppressed exceptions. */
   @Override
   public @Nullable StoreException failure() {
     return failure == null ? null : failure.copy();
@@ -36,13 +36,15 @@ record Contents(
     return new Contents(next, listings, state, failure);
   }
 
-  /** The range must be read, or be read again, because of {@code why} if that was tried. */
+  /**
+   * The range must be listed or relisted; {@code why} is the failure of the last attempt, if any.
+   */
   Contents listing(@Nullable StoreException why) {
     State next = listings == 0 ? State.STARTING : State.RELISTING;
     return new Contents(snapshot, listings, next, why);
   }
 
-  /** It is over. */
+  /** The view has ended. */
   Contents closed(@Nullable StoreException why) {
     return new Contents(snapshot, listings, State.CLOSED, why);
   }

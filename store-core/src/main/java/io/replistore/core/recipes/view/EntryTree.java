@@ -27,7 +27,7 @@ final class EntryTree extends AvlTree<Bytes, EntryTree> {
     return tree == null ? 0 : tree.size;
   }
 
-  /** The bytes of all keys and values together. */
+  /** The total size of all keys and values. */
   static long bytes(@Nullable EntryTree tree) {
     return tree == null ? 0 : tree.bytes;
   }

@@ -19,13 +19,13 @@ import java.util.function.Supplier;
  * streams the range at that revision from the data of this member.
  */
 final class Listing {
-  /** The key of a read of which only the revision of the answer is needed. */
+  /** The key for a read that is only used to obtain the current revision. */
   static final Bytes ANY_KEY = Bytes.of((byte) 0);
 
-  /** What an entry takes on the heap beside its key and value. */
+  /** The heap overhead per entry, beyond its key and value. */
   private static final long ENTRY_OVERHEAD_BYTES = 250;
 
-  /** A view that takes more would leave too little to the member, which would then have to stop. */
+  /** A larger view would leave the member too little heap and force it to stop. */
   private static final long HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
 
   private final ViewContext context;
@@ -36,8 +36,8 @@ final class Listing {
   /**
    * A reader of {@code range}.
    *
-   * @param known what the view has. Entries that have not changed are taken from it, so that a view
-   *     that is read again does not take its place on the heap twice.
+   * @param known the view's current snapshot. Unchanged entries are reused from it, so relisting
+   *     does not double the view's heap usage.
    */
   Listing(ViewContext context, KeyRange range, ViewOptions options, Supplier<TreeSnapshot> known) {
     this.context = context;
@@ -102,7 +102,7 @@ final class Listing {
     return new TreeSnapshot(EntryTree.of(entries), revision);
   }
 
-  /** Refuses what is larger than {@code options} allow, or the heap, unless somebody chose so. */
+  /** Rejects a view that exceeds {@code options}, or the heap limit unless bytesMax was changed. */
   static void check(long entries, long bytes, ViewOptions options) {
     if (entries > options.entriesMax()) {
       throw new LimitExceededException("entriesMax", entries, options.entriesMax());

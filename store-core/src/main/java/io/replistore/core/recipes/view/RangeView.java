@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A view: reads its range, follows it, and reads it again when it missed something.
+ * A live view: lists its range, watches it, and lists it again if it missed events.
  *
  * <pre>
  *   list ---> follow ---> compacted
@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  *    |_______________________|
  * </pre>
  *
- * <p>Only one of these steps is active at a time, so one thread at a time changes the contents. The
- * exception is the end of the view, which does not change the snapshot. No lock is held while other
- * objects are called.
+ * <p>Only one of these steps is active at a time, so only one thread at a time changes the
+ * contents. The exception is ending the view, which does not change the snapshot. No lock is held
+ * while other objects are called.
  */
 public final class RangeView implements LiveView {
   private static final Logger log = LoggerFactory.getLogger(RangeView.class);
@@ -52,7 +52,7 @@ public final class RangeView implements LiveView {
   private final CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "retry"; the contents are read without.
+  // Guarded by lock, down to "retry"; the contents are read without it.
   private volatile Contents contents = Contents.NONE;
   private final RevisionWaiters waiters;
   private @Nullable Watcher watcher;
@@ -72,7 +72,7 @@ public final class RangeView implements LiveView {
     this.waiters = new RevisionWaiters(context.callbacks());
   }
 
-  /** Begins. Called once; does not block. */
+  /** Starts the view. Called once; does not block. */
   public void start() {
     list();
   }
@@ -126,12 +126,12 @@ public final class RangeView implements LiveView {
     }
   }
 
-  /** The watcher goes on to {@code next}. */
+  /** Advances the view to {@code next}. Called by the watcher. */
   void moveTo(TreeSnapshot next) {
     change(now -> now.moved(next));
   }
 
-  /** The watcher has missed something, and has ended. */
+  /** Relists after the watcher has missed events and ended. */
   void listAgain() {
     change(now -> now.listing(null));
     list();
@@ -202,9 +202,9 @@ public final class RangeView implements LiveView {
       lastRetry.cancel();
     }
     if (failure != null && !Failures.isFinal(failure)) {
-      // Who only reads the snapshot would not notice.
+      // Code that only reads the snapshot would not notice.
       log.warn(
-          "a view has ended, and shows no more changes range={} reason={}",
+          "a live view has ended and no longer receives changes range={} reason={}",
           range,
           StoreException.describe(failure));
     }
@@ -214,9 +214,9 @@ public final class RangeView implements LiveView {
     listeners.forEach(ViewNotifier::notifyNews);
   }
 
-  /** Converts any exception to one that the application can be told. */
+  /** Converts any exception to a StoreException for the application. */
   static StoreException asStoreException(Throwable failure) {
-    return StoreException.unexpected("a live view cannot go on", Futures.cause(failure));
+    return StoreException.unexpected("a live view failed", Futures.cause(failure));
   }
 
   @Override
@@ -241,7 +241,7 @@ public final class RangeView implements LiveView {
 
   @Override
   public CompletableFuture<ViewSnapshot> ready() {
-    // Of those who wait, each is told in a task of its own, and of a failure by its own exception.
+    // Each waiter is completed in its own task, and gets its own copy of a failure.
     CompletableFuture<ViewSnapshot> told =
         ready.isDone()
             ? ready

@@ -12,8 +12,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Those who wait for a view to come to a revision. Guarded by the view's lock. Each is told in a
- * task of its own, because what depends on the answer may block.
+ * The futures waiting for a view to reach a revision. Guarded by the view's lock. Each is completed
+ * in its own task, because dependent stages may block.
  */
 final class RevisionWaiters {
   private final TreeMap<Revision, List<CompletableFuture<ViewSnapshot>>> waiting = new TreeMap<>();
@@ -38,12 +38,15 @@ final class RevisionWaiters {
     return waiting.isEmpty();
   }
 
-  /** Takes out those whose revision has come; the result tells them, without the lock. */
+  /**
+   * Removes the waiters whose revision was reached. Run the result without the lock to complete
+   * them.
+   */
   Runnable reached(ViewSnapshot snapshot) {
     return take(waiting.headMap(snapshot.revision(), true), waiter -> waiter.complete(snapshot));
   }
 
-  /** Takes out all; the result tells them, without the lock. */
+  /** Removes all waiters. Run the result without the lock to fail them. */
   Runnable failed(StoreException failure) {
     return take(waiting, waiter -> waiter.completeExceptionally(failure.copy()));
   }

@@ -23,7 +23,7 @@ final class TreeDifference {
     this.after = new Walk(after);
   }
 
-  /** The changes that make {@code after} of {@code before}, in the order of the keys. */
+  /** The changes from {@code before} to {@code after}, in key order. */
   static List<ViewChange> between(@Nullable EntryTree before, @Nullable EntryTree after) {
     TreeDifference difference = new TreeDifference(before, after);
     difference.run();
@@ -38,7 +38,7 @@ final class TreeDifference {
         before.pass();
         after.pass();
       } else if (left != null && EntryTree.height(left) >= EntryTree.height(right)) {
-        before.open(); // the higher one, until both stand before the same subtree, or an entry
+        before.open(); // expand the taller one until both are at the same subtree, or at an entry
       } else if (right != null) {
         after.open();
       } else {
@@ -60,7 +60,7 @@ final class TreeDifference {
     note(order <= 0 ? old : null, order >= 0 ? now : null);
   }
 
-  /** An end comes after every key. */
+  /** Null marks the end and sorts after every key. */
   private static int order(@Nullable KeyValue old, @Nullable KeyValue now) {
     if (old == null || now == null) {
       return old == null ? 1 : -1;
@@ -80,7 +80,7 @@ final class TreeDifference {
     }
   }
 
-  /** A place in a tree: what lies before it, in order, as subtrees and as single entries. */
+  /** A cursor in a tree: the remaining content in order, as subtrees and single entries. */
   private static final class Walk {
     private final Deque<Step> steps = new ArrayDeque<>();
 
@@ -117,7 +117,7 @@ final class TreeDifference {
       steps.pop();
     }
 
-    /** Puts the parts of the subtree that is next in its place. */
+    /** Replaces the next subtree with its left subtree, root entry and right subtree. */
     void open() {
       EntryTree tree = steps.pop().tree;
       push(tree.right);

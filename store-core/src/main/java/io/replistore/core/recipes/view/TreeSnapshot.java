@@ -105,20 +105,20 @@ record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements View
     return StreamSupport.stream(entries, false);
   }
 
-  /** Says what it is, and not all that it holds. */
+  /** A short description without the entries. */
   @Override
   public String toString() {
     return "snapshot of " + size() + " entries at revision " + revision;
   }
 
-  /** Walks the part of a tree that lies in a range. */
+  /** Iterates over the part of a tree that is in a range. */
   private static final class Entries implements Iterator<KeyValue> {
     static final int TRAITS =
         Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL | Spliterator.IMMUTABLE;
 
     private final KeyRange range;
 
-    /** The entries that come next are the tops of these, each before its right subtree. */
+    /** The roots of these subtrees come next, each followed by its right subtree. */
     private final Deque<EntryTree> path = new ArrayDeque<>();
 
     Entries(@Nullable EntryTree tree, KeyRange range) {

@@ -7,15 +7,15 @@ import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
 
 /**
- * What a view needs of the store that it is over.
+ * The parts of the store that a view uses.
  *
- * @param reads reads the range, without waiting for others
- * @param fresh asks, without blocking, what the newest revision is
- * @param watches follows the range
+ * @param reads reads the range locally
+ * @param fresh obtains the newest revision without blocking
+ * @param watches watches the range
  * @param listeners calls listeners
- * @param callbacks completes the futures that the application gets
- * @param background reads ranges
- * @param ticker times new attempts
+ * @param callbacks completes the futures returned to the application
+ * @param background runs the listings
+ * @param ticker schedules retries
  */
 public record ViewContext(
     KeyValueStore reads,

@@ -19,7 +19,7 @@ final class ViewNotifier extends ListenerTurn implements Subscription {
   private final Supplier<Contents> newest;
   private final Consumer<ViewNotifier> onEnd;
 
-  /** What the listener knows. Written by the turn that runs. */
+  /** The contents last reported to the listener. Written by the running turn. */
   private Contents told = Contents.NONE;
 
   ViewNotifier(

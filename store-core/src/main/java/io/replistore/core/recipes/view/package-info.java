@@ -1,6 +1,6 @@
 /**
- * Live views over the public interfaces alone: an immutable tree of the entries, what reads and
- * follows a range, and those who listen.
+ * Live views, built only on the public interfaces: an immutable tree of entries, list-then-watch,
+ * and listener notification.
  */
 @NullMarked
 package io.replistore.core.recipes.view;

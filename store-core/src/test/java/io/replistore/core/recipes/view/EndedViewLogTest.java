@@ -20,7 +20,7 @@ class EndedViewLogTest {
       assertThat(output.lines().filter(line -> line.contains(" WARN ")))
           .singleElement()
           .asString()
-          .contains("a view has ended", "range=[/c/, /c0)", "is over 16777216");
+          .contains("a live view has ended", "range=[/c/, /c0)", "is over 16777216");
     } finally {
       process.destroyForcibly();
     }
