@@ -105,7 +105,7 @@ class ListenTest {
       for (int attempt = 0; attempt < 2; attempt++) {
         assertThatThrownBy(() -> EtcdGateway.open(view.apply(store), config))
             .isInstanceOf(InvalidArgumentException.class)
-            .hasMessageContaining("one too many");
+            .hasMessageContaining("exceeds the limit of 16 attributes");
       }
     }
   }

@@ -146,7 +146,7 @@ class RaftStoreBackupTest {
       goOn.countDown();
       assertThatThrownBy(backup::join)
           .hasCauseInstanceOf(UnavailableException.class)
-          .hasMessageContaining("replaced by that of the leader");
+          .hasMessageContaining("installed a snapshot from the leader");
     }
   }
 

@@ -8,15 +8,15 @@ import io.replistore.core.command.Command;
 import io.replistore.core.mvcc.MvccWriter;
 
 /**
- * Refuses what would take the store past its quota. The first refusal raises an alarm, which is
- * part of the replicated state; while it is raised, whatever costs anything is refused, so that a
- * store near its quota does not take small requests and refuse large ones by chance. It ends when
- * the store is down to the low-water mark. One for each request.
+ * Rejects writes that would exceed the quota. The first rejection raises an alarm, which is part of
+ * the replicated state. While it is raised, every write that needs space is rejected, so that a
+ * store near its quota does not arbitrarily accept small requests and reject large ones. The alarm
+ * clears when the size drops to the low-water mark. One instance per request.
  */
 final class SpaceGuard {
   private final MvccWriter writer;
 
-  /** Whether the request costs something and there is room for it. */
+  /** Whether the request needs space and fits in the quota. */
   private boolean admitted;
 
   SpaceGuard(MvccWriter writer) {
@@ -27,7 +27,7 @@ final class SpaceGuard {
    * Admits {@code command}, or rejects it and raises the alarm.
    *
    * @param quotaBytes 0 for none
-   * @throws NoSpaceException if it is refused
+   * @throws NoSpaceException if it is rejected
    */
   void admit(Command command, long quotaBytes) {
     long cost = new WriteCost(this::storedValueBytes).of(command);
@@ -45,7 +45,7 @@ final class SpaceGuard {
     admitted = true;
   }
 
-  /** Ends the alarm if the request, which was carried out, has found or made enough room. */
+  /** Clears the alarm if the applied request was admitted or has freed enough space. */
   void lookForRoom() {
     long quotaBytes = writer.alarmQuotaBytes();
     if (quotaBytes != 0

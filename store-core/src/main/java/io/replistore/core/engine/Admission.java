@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Limits how many requests are under way. A request counts from its call until its answer is
- * complete, which includes waiting until this member has applied the change too.
+ * Limits the number of requests in flight. A request counts from its call until its response is
+ * complete, which includes waiting for this member to apply the write.
  */
 public final class Admission {
   private final String limit;
@@ -15,9 +15,9 @@ public final class Admission {
   private final AtomicInteger inside = new AtomicInteger();
 
   /**
-   * Lets {@code maximum} requests in.
+   * Admits up to {@code maximum} requests.
    *
-   * @param limit what the refusal of others calls this
+   * @param limit the limit's name in {@link OverloadedException}
    */
   public Admission(String limit, int maximum) {
     this.limit = limit;
@@ -43,7 +43,7 @@ public final class Admission {
     return answer.whenComplete((done, failure) -> inside.decrementAndGet());
   }
 
-  /** How many requests are under way. */
+  /** The number of requests in flight. */
   public int count() {
     return inside.get();
   }

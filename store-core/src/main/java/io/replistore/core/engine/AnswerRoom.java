@@ -7,13 +7,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Limits what answers to reads take while they are put together: each one, and all of them. So a
- * member does not run out of memory by what is read from it, however small its heap is.
+ * A memory budget for read responses under construction, per response and in total. It keeps reads
+ * from exhausting a member's heap, however small that is.
  */
 final class AnswerRoom {
   /**
-   * Answers take room in such steps, and none as long as they are smaller. Nobody fills the heap by
-   * these, and large ones do not keep them out.
+   * Budget is reserved in steps of this size. Smaller responses reserve nothing: they cannot fill
+   * the heap, and large ones cannot starve them.
    */
   static final int STEP = 16 << 10;
 
@@ -22,10 +22,10 @@ final class AnswerRoom {
   private final AtomicLong taken = new AtomicLong();
 
   /**
-   * Makes room.
+   * Creates a budget.
    *
-   * @param answerBytesMax for each answer, if all together may have that much
-   * @param bytesMax for all together
+   * @param answerBytesMax the limit per response, capped at {@code bytesMax}
+   * @param bytesMax the limit for all responses together
    */
   AnswerRoom(long answerBytesMax, long bytesMax) {
     this.answerBytesMax = Math.min(answerBytesMax, bytesMax);
@@ -33,23 +33,23 @@ final class AnswerRoom {
   }
 
   /**
-   * The largest answer to a change, which is there in up to four copies until its caller has it.
-   * The answers to changes that are applied together may have as much.
+   * The size limit of a write's response, which exists in up to four copies until the caller has
+   * it. The same limit applies to the total for writes that are applied together.
    */
   long changeBytesMax() {
     return Math.min(answerBytesMax, bytesMax / 2);
   }
 
   /**
-   * Gives the answer of {@code read}, which measures it while it grows.
+   * Runs {@code read}, which meters its response as it grows.
    *
-   * @throws OverloadedException if others take the room that it needs
+   * @throws OverloadedException if other responses hold the budget that it needs
    */
   <T> T give(Function<AnswerMeter, T> read) {
     return give(read, answer -> {});
   }
 
-  /** The same, and {@code use}s the answer as long as it has its room. */
+  /** Runs {@code read} and passes its response to {@code use} before releasing the budget. */
   <T> T give(Function<AnswerMeter, T> read, Consumer<? super T> use) {
     Share share = new Share();
     try {
@@ -61,11 +61,11 @@ final class AnswerRoom {
     }
   }
 
-  /** What one answer takes; for one thread. */
+  /** The reservation of one response. Not thread-safe. */
   private final class Share {
     private long bytes;
 
-    /** The only answer always fits: it may be a single entry, however large. */
+    /** A sole response always fits, because it may be a single entry of any size. */
     void grow(long size) {
       long more = size - bytes;
       if (more <= STEP) {
@@ -75,7 +75,7 @@ final class AnswerRoom {
       if (before > bytes && before + more > bytesMax) {
         taken.addAndGet(-more);
         throw new OverloadedException(
-            "bytes of answers that are being built, an eighth of the heap (-Xmx),", bytesMax);
+            "the memory limit for responses being built, 1/8 of the heap (-Xmx),", bytesMax);
       }
       bytes += more;
     }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the history on a schedule. Every member regularly notes its newest revision, but only
- * the leader proposes compactions. When a follower becomes the leader, it can use its own notes: a
- * revision is never younger than the moment at which a follower has noted it.
+ * Compacts the history on a schedule. Every member samples its newest revision regularly, but only
+ * the leader proposes compactions. A follower that becomes leader can use its own samples, because
+ * a revision is at least as old as the follower's sample of it.
  */
 public final class AutoCompactor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AutoCompactor.class);
@@ -31,9 +31,7 @@ public final class AutoCompactor implements AutoCloseable {
   /** The last proposal. Only used by {@link #look}. */
   private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
-  /**
-   * When the last successful compaction was proposed; zero if the policy was already told of it.
-   */
+  /** When the last successful compaction was proposed; zero once the policy has been notified. */
   private final AtomicLong compactedNanos = new AtomicLong();
 
   private volatile Ticker.@Nullable Timer next;
@@ -55,9 +53,9 @@ public final class AutoCompactor implements AutoCloseable {
   }
 
   /**
-   * Begins to compact by {@code rule}; does nothing if that is off.
+   * Starts compacting according to {@code rule}; does nothing if that is off.
    *
-   * @param inCharge whether this member is the one that proposes
+   * @param inCharge whether this member proposes compactions
    */
   public static AutoCompactor start(
       AutoCompaction rule,
@@ -77,7 +75,7 @@ public final class AutoCompactor implements AutoCloseable {
    * except for the first time.
    */
   private void look(CompactionPolicy kept) {
-    // First, because what follows may fail for once, such as for lack of memory.
+    // Schedule first, because the rest may fail transiently, for example on OutOfMemoryError.
     if (!closed) {
       next = state.ticker().schedule(kept.interval(), () -> look(kept));
     }
@@ -104,12 +102,12 @@ public final class AutoCompactor implements AutoCloseable {
             (outcome, failure) -> {
               if (outcome instanceof Outcome.Done) {
                 compactedNanos.set(now);
-                log.debug("compacted by itself revision={}", target);
+                log.debug("auto-compaction completed revision={}", target);
               }
             });
   }
 
-  /** Ends it. A compaction that was already proposed may still be carried out. */
+  /** Stops the schedule. A compaction that was already proposed may still be applied. */
   @Override
   public void close() {
     closed = true;

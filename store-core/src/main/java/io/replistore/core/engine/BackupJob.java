@@ -27,18 +27,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes backups on a schedule, while this member leads. A new leader finds out from the target when
- * the last one was made, so nothing has to be replicated.
+ * Takes backups on a schedule while this member is the leader. A new leader reads the time of the
+ * last backup from the target, so no state needs to be replicated.
  */
 final class BackupJob implements ScheduledBackups {
   private static final Logger log = LoggerFactory.getLogger(BackupJob.class);
 
-  /** How often it looks whether a backup is due, and whether this member leads. */
+  /** The longest interval between checks of whether a backup is due and this member leads. */
   private static final Duration LOOK_MAX = Duration.ofMinutes(1);
 
   private static final int LOOKS_PER_BACKUP = 10;
 
-  /** How long it waits after a failure. */
+  /** The longest retry delay after a failure. */
   private static final Duration RETRY_MAX = Duration.ofMinutes(15);
 
   private static final int RETRIES_PER_BACKUP = 4;
@@ -53,14 +53,14 @@ final class BackupJob implements ScheduledBackups {
   private final Runnable whenClosed;
   private final AtomicBoolean isRunning = new AtomicBoolean();
 
-  /** Written by the task that runs. */
+  /** Written by the running task. */
   private volatile BackupProgress progress = BackupProgress.NONE;
 
-  // For the task that runs, down to "lastTime".
+  // Confined to the running task, down to "lastTime".
   private final ChangesJob changes;
   private final OwnFiles ownFiles;
 
-  /** Whether the last attempt at a whole backup has failed. */
+  /** Whether the last attempt at a full backup failed. */
   private boolean hasFailed;
 
   private Instant lastTime = Instant.MIN;
@@ -68,10 +68,10 @@ final class BackupJob implements ScheduledBackups {
   private volatile boolean isClosed;
 
   /**
-   * Makes a job, which has to be started.
+   * Creates an unstarted job.
    *
-   * @param executor runs what may block
-   * @param whenClosed ends the executor
+   * @param executor runs the blocking work
+   * @param whenClosed shuts the executor down
    */
   BackupJob(
       BackupMaker maker,
@@ -99,7 +99,7 @@ final class BackupJob implements ScheduledBackups {
             .orElseThrow();
   }
 
-  /** Begins to look whether a backup is due. */
+  /** Starts the periodic check. */
   void start() {
     scheduleLook(Duration.ZERO);
   }
@@ -118,10 +118,10 @@ final class BackupJob implements ScheduledBackups {
     }
   }
 
-  /** Runs on the thread of the ticker, so it must not wait for anything. */
+  /** Runs on the ticker thread, so it must not block. */
   private void look() {
     if (isRunning.compareAndSet(false, true)) {
-      Tasks.executeOrRetry(executor, ticker, this::run, () -> {}); // refused only after close()
+      Tasks.executeOrRetry(executor, ticker, this::run, () -> {}); // rejected only after close()
     }
     scheduleLook(interval);
   }
@@ -148,15 +148,15 @@ final class BackupJob implements ScheduledBackups {
   }
 
   /**
-   * Keeps the changes; returns whether a whole backup is needed for that. If it fails, that puts
-   * off no backup, and calls for none.
+   * Takes an incremental backup if one is due, and returns whether a full backup is needed instead.
+   * A failure neither postpones nor triggers a full backup.
    */
   private boolean keepChanges() {
     try {
       boolean isNews = changes.isDue() && !hasFailed;
       boolean isNeeded = changes.run();
       if (isNews) {
-        progress = progress.recovered(); // if something has failed, it was this
+        progress = progress.recovered(); // any recorded failure was an incremental backup's
       }
       return isNeeded;
     } catch (IOException | RuntimeException | Error e) {
@@ -182,7 +182,7 @@ final class BackupJob implements ScheduledBackups {
     progress = progress.inCharge(now, newest, age, schedule.every());
   }
 
-  /** The newest whole backup of this cluster, and the changes since then, the newest first. */
+  /** This cluster's newest full backup and the incremental backups since, newest first. */
   private List<BackupName> sinceWhole(List<BackupName> files) {
     List<BackupName> recent = new ArrayList<>();
     for (BackupName file : files) {
@@ -196,7 +196,7 @@ final class BackupJob implements ScheduledBackups {
     return recent;
   }
 
-  /** How old a backup is. The clock of who made it may be another one, and wrong. */
+  /** The age of a backup, clamped because the clock of the member that took it may be wrong. */
   private Duration age(Instant begun, Duration longest) {
     Duration age = Duration.between(begun, time());
     return age.isNegative() ? Duration.ZERO : age.compareTo(longest) < 0 ? age : longest;
@@ -206,7 +206,7 @@ final class BackupJob implements ScheduledBackups {
     return Instant.ofEpochMilli(ticker.epochMillis());
   }
 
-  /** What the target has, the newest first. New files get later times than these. */
+  /** Lists the target's files, newest first. New files get later timestamps than all of these. */
   private List<BackupName> files() throws IOException {
     List<BackupName> files = BackupName.of(cluster.name(), target.list());
     lastTime = files.stream().findFirst().map(BackupName::time).orElse(Instant.MIN);
@@ -214,8 +214,8 @@ final class BackupJob implements ScheduledBackups {
   }
 
   /**
-   * A name with a later time than all others, even if another member's clock was ahead. Otherwise
-   * the newest backup would count as an old one, and be deleted.
+   * A name with a later timestamp than all others, even if another member's clock was ahead.
+   * Otherwise the newest backup would look old and be deleted.
    */
   private BackupName newName(boolean isWhole) {
     Instant now = time();
@@ -225,18 +225,18 @@ final class BackupJob implements ScheduledBackups {
 
   private void makeOne() throws IOException {
     long begun = ticker.nanos();
-    files(); // It may have failed when this member took charge.
+    files(); // Listing may have failed when this member became leader.
     BackupName name = newName(true);
     BackupSummary made =
         CheckedFiles.write(
             target, name.text(), out -> maker.write(out, schedule.options()).summary());
     progress = progress.succeeded(begun, name.time(), schedule.every());
     changes.onBackup(made.revision());
-    log.info("made a backup name={} revision={}", name.text(), made.revision());
+    log.info("backup completed name={} revision={}", name.text(), made.revision());
     deleteOld();
   }
 
-  /** If this fails, the new backup is good all the same, and the next one tries again. */
+  /** A failure here does not affect the new backup; deletion is retried after the next one. */
   private void deleteOld() {
     try {
       for (BackupName old : Retention.toDelete(ownFiles.among(files()), schedule)) {
@@ -244,12 +244,12 @@ final class BackupJob implements ScheduledBackups {
       }
     } catch (IOException | RuntimeException e) {
       if (!isClosed) {
-        log.warn("old backups cannot be deleted cluster={}", cluster.name(), e);
+        log.warn("cannot delete old backups cluster={}", cluster.name(), e);
       }
     }
   }
 
-  /** The next attempt comes after a while, even if the changes cannot go on without it. */
+  /** Delays the next attempt, even if incremental backups are blocked until it succeeds. */
   private void onFailure(Throwable cause) {
     hasFailed = true;
     Duration retry = schedule.every().dividedBy(RETRIES_PER_BACKUP);
@@ -260,8 +260,7 @@ final class BackupJob implements ScheduledBackups {
   private void note(Throwable cause, long dueNanos) {
     if (!isClosed) {
       progress = progress.failed(StoreException.describe(cause), dueNanos);
-      log.warn(
-          "a scheduled backup has failed, and is tried again cluster={}", cluster.name(), cause);
+      log.warn("scheduled backup failed; will retry cluster={}", cluster.name(), cause);
     }
   }
 
@@ -274,7 +273,7 @@ final class BackupJob implements ScheduledBackups {
     return isClosed;
   }
 
-  /** Whether somebody should look after it. */
+  /** Whether the job needs an operator's attention. */
   boolean needsAttention() {
     BackupStatus status = status();
     return status.isLate() || (status.isInCharge() && status.lastFailure().isPresent());

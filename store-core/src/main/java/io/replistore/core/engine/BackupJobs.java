@@ -38,7 +38,7 @@ final class BackupJobs implements AutoCloseable {
     return job;
   }
 
-  /** A target may block for as long as it likes, so each has a thread of its own. */
+  /** A target may block indefinitely, so each job has its own thread. */
   private BackupJob withThread(BackupTarget target, BackupSchedule schedule) {
     ExecutorService pool = DaemonThreads.pool("replistore-scheduled-backup", 1);
     return new BackupJob(
@@ -66,12 +66,12 @@ final class BackupJobs implements AutoCloseable {
         () -> jobs.removeIf(BackupJob::isClosed));
   }
 
-  /** How all of them are going. */
+  /** The status of each job. */
   List<BackupStatus> status() {
     return jobs.stream().map(BackupJob::status).toList();
   }
 
-  /** Ends all of them. */
+  /** Stops all jobs. */
   @Override
   public void close() {
     isClosed = true;

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Makes backups of the store, as this member has it. */
+/** Takes backups of this member's copy of the store. */
 final class BackupMaker {
   private final LocalState state;
   private final LocalReader reader;
@@ -55,7 +55,7 @@ final class BackupMaker {
     }
   }
 
-  /** Waits until this member has every change that was acknowledged before. */
+  /** Waits until this member has applied every previously acknowledged write. */
   private void awaitReady(BackupOptions options) {
     Duration timeout = options.timeout().orElse(defaultTimeout);
     Waiting.forRead(reader.whenReady(ReadConsistency.LINEARIZABLE, timeout), timeout);
@@ -72,9 +72,10 @@ final class BackupMaker {
   }
 
   /**
-   * Writes changes after {@code after}, as many as one file should have.
+   * Writes one incremental backup with the changes after {@code after}, up to the size limit of a
+   * file.
    *
-   * @throws io.replistore.api.error.CompactedException if some of them are not there any more
+   * @throws io.replistore.api.error.CompactedException if some of the changes were compacted
    */
   BackupSummary writeChanges(OutputStream out, Revision after, BackupOptions options)
       throws IOException {
@@ -91,7 +92,7 @@ final class BackupMaker {
     return Revision.of(state.store().revision());
   }
 
-  /** The founding of the cluster, as backups have it. */
+  /** The cluster ID in the format of backup headers. */
   Optional<String> founding() {
     return BackupHeaders.founding(state.members().table().founding());
   }

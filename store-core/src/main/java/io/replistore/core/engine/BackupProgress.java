@@ -6,16 +6,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far a {@link BackupJob} is. Times are those of the ticker, which never goes back, because the
- * time of day may.
+ * The state of a {@link BackupJob}. Times come from the ticker, which is monotonic, unlike the wall
+ * clock.
  *
- * @param isInCharge whether this member makes the backups
- * @param sinceNanos when the newest backup was begun; without one, when this member took charge
+ * @param isInCharge whether this member takes the backups
+ * @param sinceNanos when the newest backup started; if there is none, when this member took over
  * @param dueNanos when the next attempt is due
- * @param newest when the newest backup was begun, by the time of day
- * @param made how many were made
- * @param failed how many attempts have failed
- * @param lastFailure why the last one has
+ * @param newest the wall-clock start time of the newest backup
+ * @param made the number of completed backups
+ * @param failed the number of failed attempts
+ * @param lastFailure the cause of the last failure
  */
 record BackupProgress(
     boolean isInCharge,
@@ -28,7 +28,7 @@ record BackupProgress(
   static final BackupProgress NONE =
       new BackupProgress(false, 0, 0, Optional.empty(), 0, 0, Optional.empty());
 
-  /** The member leads no longer. */
+  /** The member is no longer the leader. */
   BackupProgress notInCharge() {
     return isInCharge
         ? new BackupProgress(false, 0, 0, newest, made, failed, Optional.empty())
@@ -36,9 +36,9 @@ record BackupProgress(
   }
 
   /**
-   * The member makes the backups from {@code now} on.
+   * The member takes the backups from {@code now} on.
    *
-   * @param found when the newest one was begun
+   * @param found when the newest backup started
    * @param age how long ago that was
    */
   BackupProgress inCharge(long now, Optional<Instant> found, Duration age, Duration every) {
@@ -64,7 +64,7 @@ record BackupProgress(
         isInCharge, sinceNanos, due, newest, made, failed + 1, Optional.of(why));
   }
 
-  /** What had failed last has succeeded. */
+  /** Clears the last failure after a successful retry. */
   BackupProgress recovered() {
     return new BackupProgress(
         isInCharge, sinceNanos, dueNanos, newest, made, failed, Optional.empty());

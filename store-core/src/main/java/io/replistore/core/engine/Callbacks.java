@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Completes futures, so that what depends on them runs on certain threads. If the application's do
- * not get on with it, its further requests are refused.
+ * Completes futures on designated threads, so that their dependent stages run there. If the
+ * application's callbacks fall too far behind, its further requests are rejected.
  */
 final class Callbacks implements Executor {
-  /** How many completed futures may wait for a thread before requests are refused. */
+  /** How many completed futures may wait for a thread before requests are rejected. */
   static final int WAITING_MAX = 50_000;
 
   private final Executor threads;
@@ -32,10 +32,7 @@ final class Callbacks implements Executor {
     return new Callbacks(threads, WAITING_MAX);
   }
 
-  /**
-   * The same with {@code threads} that the application has chosen, and may have no room for a task;
-   * then it runs on {@code own}.
-   */
+  /** Uses the application's {@code threads}, falling back to {@code own} if they reject a task. */
   static Callbacks ofApplication(Executor threads, Executor own) {
     return ofApplication(
         task -> {
@@ -47,15 +44,17 @@ final class Callbacks implements Executor {
         });
   }
 
-  /** Never refuses: renewals are among the requests, and there are only as many as sessions. */
+  /**
+   * Never rejects: the requests include lease renewals, and are bounded by the number of sessions.
+   */
   static Callbacks ofLibrary(Executor threads) {
     return new Callbacks(threads, Integer.MAX_VALUE);
   }
 
   /**
-   * Makes {@code request}, and applies {@code function} to its answer. The function and all
-   * dependent actions of the returned future run here, even after a failure, and never on the
-   * applying thread.
+   * Sends {@code request} and applies {@code function} to its response. The function and all
+   * dependent stages of the returned future run on these threads, even after a failure, and never
+   * on the apply thread.
    */
   <T, R> CompletableFuture<R> after(
       Supplier<CompletableFuture<T>> request, Function<? super T, R> function) {
@@ -65,8 +64,8 @@ final class Callbacks implements Executor {
   }
 
   /**
-   * The same for an answer that is used while {@code function} runs: it hands it to its second
-   * argument, which runs all dependent actions that there are.
+   * Like {@link #after}, for a response that must be consumed while {@code function} runs. The
+   * function passes it to its second argument, which runs all dependent stages registered so far.
    */
   <T, R> CompletableFuture<R> afterUsing(
       Supplier<CompletableFuture<T>> request, BiConsumer<? super T, Consumer<R>> function) {
@@ -89,7 +88,9 @@ final class Callbacks implements Executor {
     return answer;
   }
 
-  /** Runs {@code task} on one of the threads, or here if they have ended with the store. */
+  /**
+   * Runs {@code task} on one of the threads, or on the caller's if the store has shut them down.
+   */
   @Override
   public void execute(Runnable task) {
     waiting.incrementAndGet();

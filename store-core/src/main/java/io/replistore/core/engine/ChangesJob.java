@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the changes between the backups of a {@link BackupJob}. Each file goes on where the one
- * before it ends. Used by one thread at a time.
+ * Takes the incremental backups between the full backups of a {@link BackupJob}. Each file starts
+ * where the previous one ends. Not thread-safe.
  */
 final class ChangesJob {
   private static final Logger log = LoggerFactory.getLogger(ChangesJob.class);
 
-  /** After so many files a whole backup is made, because all of them are read at once later. */
+  /** After this many files a full backup is taken, because merging opens all of them at once. */
   private static final int FILES_MAX = 500;
 
   private final BackupMaker maker;
@@ -35,16 +35,16 @@ final class ChangesJob {
   private final BackupSchedule schedule;
   private final Supplier<BackupName> names;
 
-  /** Up to where everything is kept; empty if the next backup has to be a whole one. */
+  /** The revision up to which everything is backed up; empty if the next backup must be full. */
   private Optional<Revision> kept = Optional.empty();
 
   private int files;
   private long dueNanos;
 
   /**
-   * Makes it.
+   * Creates a job.
    *
-   * @param names makes the names of new files
+   * @param names generates the names of new files
    */
   ChangesJob(
       BackupMaker maker,
@@ -59,7 +59,7 @@ final class ChangesJob {
     this.names = names;
   }
 
-  /** Goes on after {@code found}, the newest first, which another member may have written. */
+  /** Resumes after {@code found}, sorted newest first, which another member may have written. */
   void goOnAfter(List<BackupName> found) {
     kept = found.stream().filter(name -> isWanted()).findFirst().flatMap(this::endOf);
     files = (int) found.stream().takeWhile(name -> !name.isWhole()).count();
@@ -71,7 +71,8 @@ final class ChangesJob {
   }
 
   /**
-   * Where {@code name} ends; empty if it is of another founding, which counts its own revisions.
+   * The last revision in {@code name}; empty if it has another cluster ID and so unrelated
+   * revisions.
    */
   private Optional<Revision> endOf(BackupName name) {
     BackupHeader header =
@@ -81,7 +82,7 @@ final class ChangesJob {
         .map(BackupHeader::revision);
   }
 
-  /** A whole backup was made at {@code revision}. */
+  /** A full backup was taken at {@code revision}. */
   void onBackup(Revision revision) {
     files = 0;
     if (kept.isEmpty()) {
@@ -96,9 +97,9 @@ final class ChangesJob {
   }
 
   /**
-   * Writes what is new, if that is due.
+   * Writes the new changes if an incremental backup is due.
    *
-   * @return whether a whole backup has to be made instead
+   * @return whether a full backup is needed instead
    */
   boolean run() throws IOException {
     if (!isDue()) {
@@ -112,10 +113,10 @@ final class ChangesJob {
         files++;
       }
     } catch (CompactedException e) {
-      log.warn("changes were compacted before they could be kept; a whole backup is made", e);
+      log.warn("changes were compacted before the incremental backup; taking a full backup", e);
       kept = Optional.empty();
     } catch (StoredChanges.TooLargeException e) {
-      log.info("a whole backup is made instead of keeping changes: {}", e.getMessage());
+      log.info("taking a full backup instead of an incremental one: {}", e.getMessage());
       kept = Optional.empty();
     }
     return kept.isEmpty() || files >= FILES_MAX;

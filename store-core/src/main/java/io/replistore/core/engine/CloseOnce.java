@@ -19,9 +19,9 @@ final class CloseOnce {
   private Thread closer = Thread.currentThread();
 
   /**
-   * Makes it.
+   * Wraps a close action.
    *
-   * @param action closes; called once
+   * @param action called once
    * @param isWaitedFor whether the calling thread is one that {@code action} may wait for
    */
   CloseOnce(Runnable action, BooleanSupplier isWaitedFor) {
@@ -29,7 +29,7 @@ final class CloseOnce {
     this.isWaitedFor = isWaitedFor;
   }
 
-  /** Whether somebody has begun to close. */
+  /** Whether closing has started. */
   synchronized boolean hasBegun() {
     return begun;
   }

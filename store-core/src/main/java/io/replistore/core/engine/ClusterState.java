@@ -19,7 +19,7 @@ public interface ClusterState extends Cluster {
   /** The term that this member is in. */
   Term term();
 
-  /** Who votes and what is done about it, if this member leads. */
+  /** The autopilot status, if this member is the leader. */
   default Optional<Arrangement> arrangement() {
     return Optional.empty();
   }

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Decides which part of the history to keep. It is asked at regular intervals. Not thread-safe. */
+/**
+ * Decides which part of the history to keep. It is polled at regular intervals. Not thread-safe.
+ */
 interface CompactionPolicy {
-  /** What {@link #look} answers when everything is to be kept. */
+  /** The result of {@link #look} when nothing is to be compacted. */
   long NOTHING = -1;
 
   /** How often to call {@link #look}. */
@@ -29,7 +31,7 @@ interface CompactionPolicy {
    */
   void onCompacted(long nowNanos);
 
-  /** The policy that {@code rule} asks for, which is not off. */
+  /** The policy for {@code rule}, which must not be off. */
   static CompactionPolicy of(AutoCompaction rule, RevisionAges ages) {
     if (rule instanceof AutoCompaction.KeepRevisions keep) {
       return new ByRevision(keep.revisions());
@@ -37,10 +39,10 @@ interface CompactionPolicy {
     if (rule instanceof AutoCompaction.KeepFor keep) {
       return new Periodic(keep.duration(), ages);
     }
-    throw new IllegalArgumentException("nothing to do");
+    throw new IllegalArgumentException("the auto-compaction rule has no schedule");
   }
 
-  /** Keeps as many revisions. */
+  /** Retains a fixed number of revisions. */
   final class ByRevision implements CompactionPolicy {
     private static final Duration INTERVAL = Duration.ofMinutes(5);
 
@@ -65,7 +67,7 @@ interface CompactionPolicy {
   }
 
   /**
-   * Keeps the revisions of a time. For this it notes the newest revision at each call of {@link
+   * Retains the revisions of a time window, by sampling the newest revision at each call of {@link
    * #look}. {@link RevisionAges} is coarser, but also covers the time before this member started.
    */
   final class Periodic implements CompactionPolicy {
@@ -77,7 +79,7 @@ interface CompactionPolicy {
     private final RevisionAges ages;
     private final Duration period;
 
-    /** The noted revisions, the oldest first. All but the first are too young to be compacted. */
+    /** The sampled revisions, oldest first. All but the first are too recent to be compacted. */
     private final Deque<Seen> seen = new ArrayDeque<>();
 
     private long nextNanos = Long.MIN_VALUE;

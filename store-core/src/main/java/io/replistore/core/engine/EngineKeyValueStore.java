@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 
 /** The key-value calls, blocking on the caller's thread. */
 final class EngineKeyValueStore implements KeyValueStore {
-  // Internally, a put without a value keeps the present one. An application may only ask for that
-  // by touch.
-  private static final String NO_VALUE = "value; touch keeps the one that is there";
+  // Internally, a put without a value keeps the current one. Applications must use touch for that.
+  private static final String NO_VALUE =
+      "value must not be null; use touch to keep the current value";
 
   private final LocalReader reader;
   private final RequestProposer requests;

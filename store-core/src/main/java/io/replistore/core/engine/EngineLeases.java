@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 /** The lease calls, blocking on the caller's thread. */
 final class EngineLeases implements Leases {
-  /** How long a renewal that was confirmed waits until this member has applied what came before. */
+  /** How long a confirmed renewal waits for this member to apply the preceding writes. */
   private static final Duration RENEWAL_PATIENCE = Duration.ofMillis(200);
 
   private final LocalState state;
@@ -36,7 +36,7 @@ final class EngineLeases implements Leases {
   private final Duration timeout;
   private final Admissions admissions;
 
-  /** Renewals have a bound of their own, so that too many other questions hinder none. */
+  /** Renewals have their own limit, so that other lease queries cannot starve them. */
   private record Admissions(Admission questions, Admission renewals) {
     static Admissions of(int max) {
       return new Admissions(
@@ -112,7 +112,7 @@ final class EngineLeases implements Leases {
         : CompletableFuture.failedFuture(refusal);
   }
 
-  /** Asks the authority, unless the store has stopped serving. */
+  /** Queries the lease authority, unless the store has stopped serving. */
   private <T extends Result> CompletableFuture<T> ask(Supplier<CompletableFuture<T>> question) {
     StoreException refusal = state.serving().refusal();
     return refusal == null
@@ -134,7 +134,7 @@ final class EngineLeases implements Leases {
     return Waiting.forRead(ask(() -> authority.timeToLive(id, timeout)), timeout);
   }
 
-  /** Each member has the keys of all leases, so none has to be asked for them. */
+  /** Every member has the keys of all leases, so this needs no request to the leader. */
   @Override
   public boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
     Objects.requireNonNull(id, "id");

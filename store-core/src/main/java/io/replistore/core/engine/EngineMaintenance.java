@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Looks after this member. */
+/** The maintenance operations of this member. */
 final class EngineMaintenance implements Maintenance {
   private final LocalState state;
   private final LocalReader reader;

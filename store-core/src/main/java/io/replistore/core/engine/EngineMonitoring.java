@@ -9,7 +9,7 @@ import io.replistore.api.cluster.TimingListener;
 import java.util.List;
 import java.util.Optional;
 
-/** The figures that the local state knows. */
+/** The metrics derived from the local state. */
 record EngineMonitoring(
     LocalState state, BackupJobs backups, ClusterState cluster, StoreEngine.Metrics metrics)
     implements Monitoring {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-/** A transaction that is being put together, and how it is committed. */
+/** The transaction builder and its commit path. */
 final class EngineTxn implements Txn {
   private final Committer committer;
   private final List<Compare> compares = new ArrayList<>();
@@ -48,7 +48,7 @@ final class EngineTxn implements Txn {
         new TxnRequest(compares, success, failure), options.apply(TxnOptions.DEFAULT));
   }
 
-  /** Commits transactions: those that only read from the local state, the others by proposing. */
+  /** Commits transactions: read-only ones against the local state, all others through the log. */
   static final class Committer {
     private final LocalReader reader;
     private final RequestProposer requests;

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/** Registers watchers with the hub of this member, and keeps the views over them. */
+/** Registers watchers with this member's hub, and tracks the live views. */
 final class EngineWatches implements Watches, AutoCloseable {
   private final LocalState state;
   private final EngineKeyValueStore keyValues;
@@ -38,7 +38,7 @@ final class EngineWatches implements Watches, AutoCloseable {
    * Creates the watches of {@code state}.
    *
    * @param callbacks completes the futures of views
-   * @param ownCallbacks goes on with a view when a read has been answered
+   * @param ownCallbacks resumes a view when a read has completed
    */
   EngineWatches(
       LocalState state,
@@ -70,7 +70,7 @@ final class EngineWatches implements Watches, AutoCloseable {
     return new SettlingWatcher(registered, state.threads().dispatcher());
   }
 
-  /** The same watches with handlers of the library. */
+  /** The variant for the library's own handlers. */
   Watches own() {
     return new Own();
   }
@@ -171,7 +171,7 @@ final class EngineWatches implements Watches, AutoCloseable {
     return view;
   }
 
-  /** Ends the views, and refuses new ones. */
+  /** Ends the views and rejects new ones. */
   @Override
   public void close() {
     closed = true;

@@ -20,9 +20,9 @@ import java.util.concurrent.Executor;
  * A store as the library itself uses it; see {@link
  * io.replistore.core.recipes.coordination.WithInner#inner}.
  *
- * @param store the same for the application
+ * @param store the store as the application uses it
  * @param watch watches on threads of the library
- * @param async completes futures there
+ * @param async completes futures on those threads
  * @param committer commits transactions, with or without the reserve
  * @param leases grants leases, with or without the reserve
  */

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Renews leases and tells their remaining time, which only the member that counts their time can
- * do.
+ * Renews leases and reports their remaining TTL. Only the member that tracks the deadlines can do
+ * this.
  */
 public interface LeaseAuthority {
-  /** Gives the lease its full time again; fails as {@code Leases.keepAlive} throws. */
+  /** Resets the lease to its full TTL; fails with the exceptions of {@code Leases.keepAlive}. */
   CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout);
 
-  /** How the lease stands; fails as {@code Leases.timeToLive} throws. */
+  /** The status of the lease; fails with the exceptions of {@code Leases.timeToLive}. */
   CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout);
 }

@@ -17,15 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Answers from the clock of leases on this member. The caller must have made sure that this is the
- * member that counts the time.
+ * Serves lease requests from this member's {@link Lessor}. The caller must have confirmed that this
+ * member is the one that tracks the deadlines.
  */
 public final class LessorAuthority implements LeaseAuthority {
   private final LocalState state;
   private final Lessor lessor;
   private final Supplier<Term> term;
 
-  /** An authority over {@code lessor}; {@code term} tells the term that answers are given in. */
+  /** An authority backed by {@code lessor}; {@code term} supplies the term for response headers. */
   public LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> term) {
     this.state = state;
     this.lessor = lessor;
@@ -38,8 +38,8 @@ public final class LessorAuthority implements LeaseAuthority {
   }
 
   /**
-   * The end of a lease can be read a moment before the clock hears of it. The table of leases knows
-   * of it before that. The revision comes first, so that the lease existed then.
+   * The end of a lease becomes readable just before the lessor is notified, but the lease table is
+   * updated even earlier. The revision is read first, so the lease existed at that revision.
    */
   private Lease renewed(LeaseId id, long ttlMillis) {
     long revision = state.store().revision();

@@ -8,12 +8,12 @@ import io.replistore.core.lease.Lessor;
 import java.util.List;
 
 /**
- * Tells the clock of leases which changes were applied, and what there is when it begins.
+ * Forwards applied lease changes to the lessor, and supplies its initial state.
  *
- * @param lessor whom to tell
+ * @param lessor the lessor to notify
  */
 public record LessorListener(Lessor lessor) implements LeaseListener {
-  /** The leases in {@code state}, in the form that the clock needs to begin counting. */
+  /** The leases in {@code state}, in the form that {@link Lessor#promote} needs. */
   public static List<LeaseState> leaseStates(LocalState state) {
     return state.leases().all().entrySet().stream()
         .map(

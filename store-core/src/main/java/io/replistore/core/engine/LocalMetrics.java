@@ -4,15 +4,15 @@ import io.replistore.api.cluster.StoreMetrics;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/** The figures about a member that replicates nothing. */
+/** The metrics of a member without replication. */
 public final class LocalMetrics implements StoreEngine.Metrics {
   private final LocalState state;
   private final IntSupplier pending;
 
   /**
-   * Makes it.
+   * Creates the metrics of {@code state}.
    *
-   * @param pending how many changes wait for their outcome
+   * @param pending the number of writes waiting for their outcome
    */
   public LocalMetrics(LocalState state, IntSupplier pending) {
     this.state = state;

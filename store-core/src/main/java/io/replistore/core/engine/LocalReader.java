@@ -26,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Carries out reads in two steps. First, {@link #whenReady} completes when this member may answer,
- * without blocking a thread. Then the caller runs the read itself on a thread of its choice, on one
- * immutable state.
+ * Executes reads in two steps. First, {@link #whenReady} completes when this member may serve the
+ * read, without blocking a thread. Then the caller runs the read on a thread of its choice, against
+ * one immutable state.
  */
 final class LocalReader {
   private static final CompletableFuture<Void> READY = CompletableFuture.completedFuture(null);
@@ -48,7 +48,7 @@ final class LocalReader {
     this.defaultTimeout = defaultTimeout;
   }
 
-  /** Who is told how long reads take. */
+  /** Records the latency of reads. */
   Timings timings() {
     return state.timings();
   }
@@ -57,7 +57,7 @@ final class LocalReader {
     return options.timeout().orElse(defaultTimeout);
   }
 
-  /** Completes when this member may answer a read with {@code options}. */
+  /** Completes when this member may serve a read with {@code options}. */
   CompletableFuture<Void> whenReady(GetOptions options) {
     Duration timeout = timeout(options);
     if (options.notOlderThan().isEmpty()) {
@@ -73,7 +73,7 @@ final class LocalReader {
                     : state.gate().awaitRead(revision, timeout, begin));
   }
 
-  /** Completes when this member may answer a read of {@code consistency}. */
+  /** Completes when this member may serve a read of {@code consistency}. */
   CompletableFuture<Void> whenReady(ReadConsistency consistency, Duration timeout) {
     StoreException refusal = state.serving().refusal();
     if (refusal != null) {
@@ -111,7 +111,7 @@ final class LocalReader {
     return range(range, options, answer -> {});
   }
 
-  /** Reads, and has the answer {@code use}d before another one may take its room on the heap. */
+  /** Reads the range and passes the response to {@code use} before releasing its memory budget. */
   RangeResult range(KeyRange range, RangeOptions options, Consumer<RangeResult> use) {
     return state
         .answers()
@@ -141,12 +141,12 @@ final class LocalReader {
     }
   }
 
-  /** Carries out a transaction that only reads. */
+  /** Executes a read-only transaction. */
   TxnResult txn(TxnRequest request) {
     return txn(request, answer -> {});
   }
 
-  /** The same, and has the answer {@code use}d as that of a range. */
+  /** Also passes the response to {@code use} before releasing its memory budget. */
   TxnResult txn(TxnRequest request, Consumer<TxnResult> use) {
     return state
         .answers()

@@ -49,8 +49,8 @@ public final class LocalState implements AutoCloseable {
       Math.max(2L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 32));
 
   /**
-   * What answers to reads may take together: an eighth of the heap. Values of a mebibyte need up to
-   * twice their size in a small one.
+   * The total budget for read responses: 1/8 of the heap. In a small heap, 1 MiB values take up to
+   * twice their size.
    */
   private static final long ANSWER_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
 
@@ -135,7 +135,7 @@ public final class LocalState implements AutoCloseable {
     }
   }
 
-  /** Tells the watchers, and the reads that wait for a revision, of each commit. */
+  /** Notifies the watchers, and the reads that wait for a revision, of each commit. */
   private final class Commits implements CommitListener {
     /** Whether the watchers exist: they come after the store, but before the first commit. */
     private boolean ready;
@@ -190,7 +190,6 @@ public final class LocalState implements AutoCloseable {
     return self;
   }
 
-  /** The bounds of the store. */
   public StoreLimits limits() {
     return limits;
   }
@@ -215,7 +214,7 @@ public final class LocalState implements AutoCloseable {
     observer.run();
   }
 
-  /** Where answers are put together. */
+  /** The memory budget for responses. */
   AnswerRoom answers() {
     return answers;
   }
@@ -230,7 +229,7 @@ public final class LocalState implements AutoCloseable {
     return leases;
   }
 
-  /** Who belongs to the cluster. */
+  /** The cluster's members. */
   public MemberBook members() {
     return machine.members();
   }
@@ -261,7 +260,7 @@ public final class LocalState implements AutoCloseable {
     if (quota.isFull(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
-    // Members of 0.1.0 do not know this one, and could not read the report.
+    // Members of 0.1.0 do not know this alarm and could not decode the report.
     MemberTable table = members().table();
     if ((table.isEmpty() || table.founding() != 0) && lacksBackup.getAsBoolean()) {
       alarms.add(Alarm.NO_BACKUP);
@@ -269,12 +268,12 @@ public final class LocalState implements AutoCloseable {
     return alarms;
   }
 
-  /** Has {@link Alarm#NO_BACKUP} raised while {@code lacking} is true. */
+  /** Raises {@link Alarm#NO_BACKUP} while {@code lacking} is true. */
   void raiseNoBackupWhen(BooleanSupplier lacking) {
     lacksBackup = lacking;
   }
 
-  /** How many bytes the data has, about; empty if the storage has failed or is being closed. */
+  /** The approximate storage size in bytes; empty if the storage has failed or is being closed. */
   OptionalLong storageBytes() {
     try {
       return OptionalLong.of(store.storageBytes());
@@ -283,12 +282,10 @@ public final class LocalState implements AutoCloseable {
     }
   }
 
-  /** What removes compacted versions. */
   Compactor compactor() {
     return compactor;
   }
 
-  /** What changes the data. */
   public StateMachine machine() {
     return machine;
   }
@@ -303,17 +300,15 @@ public final class LocalState implements AutoCloseable {
     return gate;
   }
 
-  /** Where the time comes from. */
   Ticker ticker() {
     return ticker;
   }
 
-  /** Who is told how long things take. */
+  /** Records request latencies. */
   public Timings timings() {
     return timings;
   }
 
-  /** What runs the work that it causes. */
   public StateThreads threads() {
     return threads;
   }
@@ -323,12 +318,12 @@ public final class LocalState implements AutoCloseable {
     return serving;
   }
 
-  /** Throws if whoever reads {@code copy} has to stop, as its data goes away. */
+  /** Throws if the reader of {@code copy} must stop because its data is going away. */
   void checkReadable(StateCopy copy) {
     serving.check();
     if (copy.isRecalled().getAsBoolean()) {
       throw new UnavailableException(
-          "the data of this member was replaced by that of the leader meanwhile");
+          "the read was aborted because this member installed a snapshot from the leader; retry");
     }
   }
 
@@ -345,8 +340,8 @@ public final class LocalState implements AutoCloseable {
   }
 
   /**
-   * Has {@code listener} told why this has stopped serving, once, on the thread that noticed it,
-   * which may be any. It is not told of what has happened already.
+   * Calls {@code listener} once with the failure that stops this member, on whichever thread
+   * detects it. An earlier failure is not reported.
    */
   public void whenFailed(Consumer<StoreException> listener) {
     whenFailed = listener;

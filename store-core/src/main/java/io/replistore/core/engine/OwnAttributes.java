@@ -4,7 +4,10 @@ import io.replistore.api.error.InvalidArgumentException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What a member tells of itself; see {@link io.replistore.api.cluster.Cluster#setAttribute}. */
+/**
+ * The attributes that a member publishes; see {@link
+ * io.replistore.api.cluster.Cluster#setAttribute}.
+ */
 public final class OwnAttributes {
   private static final int CHARS_MAX = 4096;
   private static final int COUNT_MAX = 16;
@@ -17,18 +20,20 @@ public final class OwnAttributes {
   }
 
   /**
-   * Adds one, or changes it.
+   * Adds or replaces an attribute.
    *
-   * @throws InvalidArgumentException if it is too long, or one too many
+   * @throws InvalidArgumentException if it is too long, or there would be too many
    */
   public void set(String name, String value) {
     if (name.length() + value.length() > CHARS_MAX) {
       throw new InvalidArgumentException(
-          "attribute", name, "must have at most " + CHARS_MAX + " characters with its value");
+          "attribute",
+          name,
+          "name and value must have at most " + CHARS_MAX + " characters in total");
     }
     if (attributes.size() >= COUNT_MAX && !attributes.containsKey(name)) {
       throw new InvalidArgumentException(
-          "attribute", name, "is one too many; there can be " + COUNT_MAX);
+          "attribute", name, "exceeds the limit of " + COUNT_MAX + " attributes");
     }
     attributes.put(name, value);
   }

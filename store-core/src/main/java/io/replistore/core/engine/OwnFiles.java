@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the files of this cluster from those of others with the same name: of one that was lost, or
- * that runs for a trial. Their backups may be the only ones there are. Used by one thread at a
- * time.
+ * Distinguishes this cluster's backup files from those of other clusters with the same name, such
+ * as a lost cluster or a trial one. Their backups may be the only copies. Not thread-safe.
  */
 final class OwnFiles {
   private static final Logger log = LoggerFactory.getLogger(OwnFiles.class);
@@ -26,16 +25,16 @@ final class OwnFiles {
   private final BackupTarget target;
   private final Supplier<Optional<String>> founding;
 
-  /** What was found out before: to read each file again and again could take long. */
+  /** Cached results, because rereading every file could be slow. */
   private final Map<BackupName, Boolean> known = new HashMap<>();
 
-  /** Those of {@code founding} in {@code target}. */
+  /** Selects the files in {@code target} that have the cluster ID {@code founding}. */
   OwnFiles(BackupTarget target, Supplier<Optional<String>> founding) {
     this.target = target;
     this.founding = founding;
   }
 
-  /** Those among {@code files}, which are all that there are. */
+  /** This cluster's files among {@code files}, which must be the complete listing. */
   List<BackupName> among(List<BackupName> files) {
     known.keySet().retainAll(files);
     return files.stream().filter(this::contains).toList();
@@ -45,15 +44,15 @@ final class OwnFiles {
     return Boolean.TRUE.equals(known.computeIfAbsent(file, this::isOwn));
   }
 
-  /** Null if that cannot be found out now. */
+  /** Null if the file cannot be read at the moment. */
   private @Nullable Boolean isOwn(BackupName file) {
     BackupSource source = BackupSource.of(file.text(), () -> target.read(file.text()));
     try {
       return BackupReader.headerOf(source).founding().equals(founding.get());
     } catch (InvalidBackupException e) {
-      return false; // Nobody can tell whose it is.
+      return false; // The owner is unknown.
     } catch (StorageException e) {
-      log.debug("a file in the target of backups cannot be read", e);
+      log.debug("cannot read a file in the backup target", e);
       return null;
     }
   }

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has a command replicated and applied. Every change of the store goes through this interface,
- * which replication implements.
+ * Replicates and applies a command. Every write goes through this interface, which the replication
+ * layer implements.
  */
 @FunctionalInterface
 public interface Proposer {

@@ -42,7 +42,7 @@ final class RangeStream implements Iterator<KeyValue> {
   static void checkOptions(RangeOptions options) {
     if (!options.sort().equals(Sort.BY_KEY)) {
       throw new InvalidArgumentException(
-          "sort", options.sort().toString(), "must be the order of the keys for a stream");
+          "sort", options.sort().toString(), "must be ascending key order for a stream");
     }
     if (options.projection() == Projection.COUNT_ONLY) {
       throw new InvalidArgumentException(

@@ -16,14 +16,14 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Delays answers that another member has given until this member has reached their revision. So
- * after an answer, the caller sees at least its revision in every later read on this member, even
- * in serializable ones, and the revisions in the answers of a member never decrease. What this
- * member has answered itself can be read here already.
+ * Delays responses from another member until this member has reached their revision. After a
+ * response, every later read on this member, even a serializable one, sees at least that revision,
+ * and the revisions in a member's responses never decrease. Responses from this member are already
+ * readable here.
  *
  * <p>If this member does not reach the revision before the timeout, the request fails instead. If
- * the member stops meanwhile, the answer is returned after all, because no later answer of this
- * member can contradict it.
+ * the member stops in the meantime, the response is returned anyway, because no later response from
+ * this member can contradict it.
  */
 public final class ReadYourWrites {
   private static final long NO_REVISION = 0;
@@ -32,7 +32,7 @@ public final class ReadYourWrites {
   private final RevisionGate gate;
   private final Ticker ticker;
 
-  /** Waits at {@code gate}, the one of the member {@code self}, by the time of {@code ticker}. */
+  /** Waits at {@code gate}, which belongs to the member {@code self}. */
   public ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
     this.self = self;
     this.gate = gate;
@@ -40,8 +40,8 @@ public final class ReadYourWrites {
   }
 
   /**
-   * Returns {@code given}, the outcome of a change, when this member has reached its revision;
-   * fails with an {@link IndeterminateException} if that takes longer than {@code timeout}.
+   * Returns {@code given}, the outcome of a write, when this member has reached its revision; fails
+   * with an {@link IndeterminateException} if that takes longer than {@code timeout}.
    */
   public CompletableFuture<Outcome> outcome(Outcome.Done given, Duration timeout) {
     return hold(
@@ -50,7 +50,7 @@ public final class ReadYourWrites {
         outcome -> needed(given.result()),
         late ->
             new IndeterminateException(
-                "carried out elsewhere, but not seen here in time",
+                "the write was committed, but this member did not apply it before the timeout",
                 given.result().header().revision(),
                 late));
   }
@@ -64,9 +64,9 @@ public final class ReadYourWrites {
   }
 
   /**
-   * Returns the renewed lease when this member has reached the revision of the answer. If that
-   * takes longer than {@code patience}, the answer tells the revision that this member has: whoever
-   * renews a lease must know in time that it lives on.
+   * Returns the renewed lease once this member has reached the response's revision. If that takes
+   * longer than {@code patience}, the response carries this member's current revision instead,
+   * because the caller must learn in time that its lease is still alive.
    */
   CompletableFuture<Lease> renewal(CompletableFuture<Lease> renewed, Duration patience) {
     return renewed.thenCompose(

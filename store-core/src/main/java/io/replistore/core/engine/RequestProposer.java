@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/** Validates the changes that applications request, and proposes them as commands. */
+/** Validates the writes that applications request, and proposes them as commands. */
 final class RequestProposer {
   private final LocalState state;
   private final Proposer proposer;
@@ -78,7 +78,7 @@ final class RequestProposer {
         options.timeout());
   }
 
-  /** Proposes a transaction that {@link TxnRequest#onlyReads} says could change something. */
+  /** Proposes a transaction that may write, according to {@link TxnRequest#onlyReads}. */
   CompletableFuture<Outcome> txn(TxnRequest request, TxnOptions options) {
     return propose(
         Operation.TXN,
@@ -87,8 +87,8 @@ final class RequestProposer {
   }
 
   /**
-   * Proposes a compaction, and waits until this member has made it too; with the option, also for
-   * the removal here.
+   * Proposes a compaction and waits until this member has applied it; with the physical option,
+   * also until this member has removed the old versions.
    */
   CompletableFuture<Outcome> compact(Revision revision, CompactOptions options) {
     long begin = state.ticker().nanos();
@@ -112,7 +112,7 @@ final class RequestProposer {
     return removed.whenComplete((none, failure) -> timer.cancel());
   }
 
-  /** A compaction makes no revision by which this member could tell how far it has come. */
+  /** A compaction creates no revision that this member could wait for. */
   private CompletableFuture<Void> whenCompacted(Outcome.Done done, Duration timeout) {
     return done.result().header().member().equals(state.self())
         ? CompletableFuture.completedFuture(null)
@@ -122,7 +122,7 @@ final class RequestProposer {
   private static Outcome answer(Outcome.Done done, @Nullable Throwable failure) {
     if (failure != null) {
       throw new IndeterminateException(
-          "compacted, but old versions may be there",
+          "the compaction was committed, but this member may still have old versions",
           done.result().header().revision(),
           Futures.cause(failure));
     }
@@ -131,7 +131,7 @@ final class RequestProposer {
 
   CompletableFuture<Outcome> grant(LeaseId id, Duration ttl, Duration timeout) {
     if (id.isNone()) {
-      throw new InvalidArgumentException("lease", id.toString(), "must have an id");
+      throw new InvalidArgumentException("lease", id.toString(), "must not be LeaseId.NONE");
     }
     long ttlMillis = validator.leaseTtlMillis(ttl);
     return propose(

@@ -120,7 +120,7 @@ final class RequestValidator {
     return value.length();
   }
 
-  /** The time to live that is granted for {@code asked}, in milliseconds. */
+  /** The TTL that is granted for {@code asked}, in milliseconds. */
   long leaseTtlMillis(Duration asked) {
     if (asked.isNegative() || asked.isZero() || asked.compareTo(limits.leaseTtlMax()) > 0) {
       throw new InvalidDurationException("ttl", asked, limits.leaseTtlMax());

@@ -26,8 +26,8 @@ public final class RevisionGate {
 
   /**
    * All waiters, ordered by revision. Guarded by {@link #lock}. A tree, so that a waiter whose
-   * timeout has passed is removed quickly: if thousands of them time out at once, the applying
-   * thread must not be blocked by that for long.
+   * timeout has passed is removed quickly: if thousands of them time out at once, the apply thread
+   * must not be blocked by that for long.
    */
   private final TreeSet<Waiter> waiters =
       new TreeSet<>(
@@ -37,10 +37,10 @@ public final class RevisionGate {
   /** Distinguishes waiters for the same revision. Guarded by {@link #lock}. */
   private long lastNumber;
 
-  /** Written by the applying thread. */
+  /** Written by the apply thread. */
   private volatile long current;
 
-  /** Why no read can wait any more, or null. Guarded by {@link #lock}. */
+  /** The failure that ends all waiting, or null. Guarded by {@link #lock}. */
   private @Nullable StoreException failure;
 
   private volatile boolean anyWaits;
@@ -88,7 +88,7 @@ public final class RevisionGate {
     this.readsMax = readsMax;
   }
 
-  /** What this member has reached. */
+  /** The revision that this member has reached. */
   long current() {
     return current;
   }
@@ -103,7 +103,7 @@ public final class RevisionGate {
     return await(revision, timeout, ticker.nanos());
   }
 
-  /** The same for a request whose time began to run at {@code beginNanos}. */
+  /** Like {@link #await(long, Duration)}, with the timeout counted from {@code beginNanos}. */
   CompletableFuture<Void> await(long revision, Duration timeout, long beginNanos) {
     if (current >= revision) {
       return CompletableFuture.completedFuture(null);
@@ -127,7 +127,7 @@ public final class RevisionGate {
     return waiter.passed.whenComplete((done, failure) -> open.remove(waiter));
   }
 
-  /** The same for a read, which fails at once if too many reads wait. */
+  /** Waits on behalf of a read; fails immediately if too many reads are waiting. */
   CompletableFuture<Void> awaitRead(long revision, Duration timeout, long beginNanos) {
     if (current >= revision) {
       return CompletableFuture.completedFuture(null);
@@ -140,7 +140,7 @@ public final class RevisionGate {
         .whenComplete((done, failure) -> reads.decrementAndGet());
   }
 
-  /** This member has reached {@code revision}. Called by the applying thread. */
+  /** This member has reached {@code revision}. Called by the apply thread. */
   public void reached(long revision) {
     current = revision;
     if (anyWaits) {

@@ -25,13 +25,13 @@ public final class Serving {
     gate.run();
   }
 
-  /** Why it has stopped, as an exception of the caller's own; or null. */
+  /** A copy, for the caller, of the failure that stopped the member; null if it is serving. */
   public @Nullable StoreException failure() {
     StoreException cause = failure.get();
     return cause == null ? null : Rethrown.here(cause);
   }
 
-  /** Refuses every later request with {@code cause}; false if it has stopped before. */
+  /** Rejects all later requests with {@code cause}. Returns false if already stopped. */
   public boolean stop(StoreException cause) {
     return failure.compareAndSet(null, cause);
   }

@@ -9,22 +9,24 @@ import io.replistore.core.recipes.session.HeldKeys;
 import io.replistore.core.storage.OrderedStorage;
 
 /**
- * Fills an empty storage with a backup, as the first state of a new cluster.
+ * Restores a backup into an empty storage as the initial state of a new cluster.
  *
- * @param options what comes back
- * @param limits what the store will allow
+ * @param options what to restore
+ * @param limits the limits of the new store
  */
 public record StateRestorer(RestoreOptions options, StoreLimits limits) {
   /**
-   * Loads {@code backup}, as the state after the log entry {@code index} of {@code term}. All that
-   * do this with the same backup, options and entry get the same state. If it throws, the storage
-   * must be thrown away.
+   * Loads {@code backup} as the state after log entry {@code index} of {@code term}. The same
+   * backup, options and entry produce the same state on every member. If this throws, the storage
+   * must be discarded.
    *
-   * @return what is in the backup
-   * @throws io.replistore.api.error.InvalidBackupException if the backup cannot be used
-   * @throws io.replistore.api.error.LimitExceededException if the limits are too small for it
-   * @throws io.replistore.api.error.CompactedException if the wanted revision is not in it any more
-   * @throws io.replistore.api.error.FutureRevisionException if the wanted revision is not in it yet
+   * @return the summary of the backup
+   * @throws io.replistore.api.error.InvalidBackupException if the backup is unusable
+   * @throws io.replistore.api.error.LimitExceededException if it exceeds the limits
+   * @throws io.replistore.api.error.CompactedException if the requested revision is older than its
+   *     history
+   * @throws io.replistore.api.error.FutureRevisionException if the requested revision is newer than
+   *     the backup
    * @throws io.replistore.api.error.InvalidArgumentException if {@code storage} is not empty
    */
   public BackupSummary load(BackupSource backup, OrderedStorage storage, long index, long term) {

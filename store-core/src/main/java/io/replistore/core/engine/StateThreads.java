@@ -5,11 +5,12 @@ import io.replistore.core.watch.WatchThreads;
 import java.util.concurrent.Executor;
 
 /**
- * The threads that a member lends to its state. Code of the application only runs on {@code
+ * The executors that a member provides to its state. Application code runs only on {@code
  * listeners} and {@code listenersBehind}, which it may block.
  *
- * @param dispatcher delivers to watchers of the library itself
- * @param background reads what views hold, and the history for those that are far behind
+ * @param dispatcher delivers to the library's own watchers
+ * @param background lists the ranges of views, and reads the history for the library's watchers
+ *     that are far behind
  * @param compaction removes compacted versions, which may take very long
  * @param listeners calls listeners
  * @param listenersBehind reads the history for watchers that are far behind, and calls them
@@ -20,7 +21,7 @@ public record StateThreads(
     Executor compaction,
     Executor listeners,
     Executor listenersBehind) {
-  /** One dispatcher for all that is delivered, and one executor for all that takes long. */
+  /** Uses one dispatcher for all delivery and one executor for all long-running work. */
   public StateThreads(Dispatcher dispatcher, Executor background) {
     this(dispatcher, background, background, dispatcher, dispatcher);
   }

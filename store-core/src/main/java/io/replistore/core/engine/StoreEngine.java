@@ -61,14 +61,14 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
   /**
    * The parts that are provided from outside.
    *
-   * @param proposer replicates changes
+   * @param proposer replicates writes
    * @param barrier makes reads linearizable
-   * @param leases asks the member that counts the time of leases
-   * @param cluster who the members are
-   * @param metrics completes the figures about this member
+   * @param leases queries the member that tracks lease deadlines
+   * @param cluster the cluster state
+   * @param metrics supplies this member's metrics
    * @param callbacks runs dependent actions of the futures that the application gets, which may
    *     block
-   * @param ownCallbacks runs those of the library itself; must not be the applying thread
+   * @param ownCallbacks runs those of the library itself; must not be the apply thread
    * @param requestTimeout how long a request without its own timeout may take
    * @param onClose closes all these parts and the local state; called once
    * @param isWaitedFor whether the calling thread is one that {@code onClose} may wait for
@@ -85,23 +85,23 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
       Runnable onClose,
       BooleanSupplier isWaitedFor) {}
 
-  /** Collects the figures about a member. */
+  /** Collects a member's metrics. */
   @FunctionalInterface
   public interface Metrics {
-    /** All figures, including those that the engine passes in {@code load}. */
+    /** All metrics, including those that the engine passes in {@code load}. */
     StoreMetrics with(Load load);
 
-    /** What it has exchanged with the other members. */
+    /** The member's traffic with its peers. */
     default PeerTraffic peerTraffic() {
       return PeerTraffic.NONE;
     }
   }
 
   /**
-   * What waits at a member.
+   * The current load of a member.
    *
-   * @param readsForRevision reads that wait until it has come to a revision
-   * @param watchers watchers at it
+   * @param readsForRevision the reads waiting for it to reach a revision
+   * @param watchers the number of watchers
    */
   public record Load(int readsForRevision, int watchers) {}
 
@@ -215,7 +215,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
     ClusterState cluster = seams.cluster();
     return new StoreStatus(
         state.self(),
-        // Whoever has stopped may take a moment to notice that it does not lead any more.
+        // After a failure, the cluster state may briefly still report this member as leader.
         state.serving().failure() == null ? cluster.role() : Role.STOPPED,
         cluster.leader(),
         cluster.term(),
@@ -260,11 +260,11 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
   }
 
   private void end() {
-    Closer closer = new Closer(); // begins with what was added last
+    Closer closer = new Closer(); // runs in reverse order
     closer.add(seams.onClose());
     closer.add(watches::close);
     closer.add(backups::close);
-    // Before backups, of which one may hang: other members wait for what is held here.
+    // Runs before the backups, which may hang: other members wait for what these sessions hold.
     closer.add(sessions::close);
     closer.run();
   }

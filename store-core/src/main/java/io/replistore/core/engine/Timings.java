@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures requests, and tells all listeners how long they took. Without a listener that costs one
- * look at an empty list.
+ * Measures request latencies and reports them to all listeners. Without listeners, the cost is one
+ * check of an empty list.
  */
 public final class Timings implements TimingListener {
   private static final Logger log = LoggerFactory.getLogger(Timings.class);
@@ -32,13 +32,13 @@ public final class Timings implements TimingListener {
   }
 
   Subscription add(TimingListener listener) {
-    // Of its own, so that a listener that was added twice can be removed once.
+    // Wrapped, so that a listener that was added twice can be removed once.
     TimingListener added = new Added(listener);
     listeners.add(added);
     return () -> listeners.remove(added);
   }
 
-  /** Makes a request that blocks until it is answered. */
+  /** Measures a blocking request. */
   <T> T measure(Operation operation, Supplier<T> request) {
     if (listeners.isEmpty()) {
       return request.get();
@@ -54,7 +54,7 @@ public final class Timings implements TimingListener {
     }
   }
 
-  /** Makes a request that is answered by a future. */
+  /** Measures an asynchronous request. */
   <T> CompletableFuture<T> measureLater(
       Operation operation, Supplier<CompletableFuture<T>> request) {
     if (listeners.isEmpty()) {
@@ -72,7 +72,7 @@ public final class Timings implements TimingListener {
     return answer;
   }
 
-  /** What has failed, also if the state machine has refused it. */
+  /** The failure of a request, including a rejection by the state machine. */
   private static @Nullable Throwable reasonOf(Object value, @Nullable Throwable failure) {
     if (value instanceof Outcome.Refused refused) {
       return refused.reason();
@@ -90,7 +90,7 @@ public final class Timings implements TimingListener {
     listeners.forEach(listener -> listener.onRoundTrip(other, answered, nanos));
   }
 
-  /** One request, and those who want to know how it ends. */
+  /** One request and the listeners to notify when it ends. */
   private final class Measurement {
     private final Operation operation;
     private final List<TimingListener> told = new ArrayList<>(listeners);
@@ -109,8 +109,8 @@ public final class Timings implements TimingListener {
   }
 
   /**
-   * A listener of the application. What it throws harms nobody: it is also called by the thread
-   * that applies the log, which would stop every member at the same entry.
+   * Wraps an application listener and contains its exceptions. It is also called on the apply
+   * thread, where an exception would stop every member at the same entry.
    */
   private static final class Added implements TimingListener {
     private static final String NAME = "a timing listener";
@@ -126,7 +126,7 @@ public final class Timings implements TimingListener {
       try {
         TimingListener told = listener.onRequestBegun(operation);
         return told == listener ? this : new Added(told);
-      } catch (Throwable e) { // Errors too, as in every call of a listener
+      } catch (Throwable e) { // errors too, as for every listener call
         log.warn("{} failed", NAME, e);
         return this;
       }

@@ -18,8 +18,8 @@ import java.util.TreeSet;
  * deletes, in either order and at any depth: then no key changes twice in one revision. The two
  * branches of a transaction exclude each other, so they may touch the same keys.
  *
- * <p>Where two of these come together, the larger one takes in the smaller. So a key moves only a
- * few times, however deep it lies.
+ * <p>When two footprints are combined, the smaller is merged into the larger, so a key is copied
+ * only a few times however deeply it is nested.
  */
 final class TxnFootprint {
   private final NavigableSet<Bytes> puts = new TreeSet<>();
@@ -77,7 +77,7 @@ final class TxnFootprint {
     }
   }
 
-  /** What both could change, one after the other. */
+  /** The footprint of running both, which must not conflict. */
   private TxnFootprint and(TxnFootprint other) {
     if (size < other.size) {
       return other.and(this);
@@ -91,7 +91,7 @@ final class TxnFootprint {
     return or(other);
   }
 
-  /** What either could change. */
+  /** The footprint of running either one. */
   private TxnFootprint or(TxnFootprint other) {
     if (size < other.size) {
       return other.or(this);

@@ -28,7 +28,7 @@ final class Waiting {
 
   private Waiting() {}
 
-  /** Waits for the result of a read, or until a read is allowed. */
+  /** Waits for the result of a read, or until a read may be served. */
   static <T> T forRead(CompletableFuture<T> future, Duration timeout) {
     try {
       return future.get(timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
@@ -42,7 +42,7 @@ final class Waiting {
     }
   }
 
-  /** Waits for the outcome of a change. */
+  /** Waits for the outcome of a write. */
   static Outcome forOutcome(CompletableFuture<Outcome> future) {
     try {
       return future.get();
@@ -54,7 +54,7 @@ final class Waiting {
     }
   }
 
-  /** The result of a change, or the refusal thrown. */
+  /** Returns the result of a write, or throws its rejection. */
   static <T extends Result> T result(Outcome outcome, Class<T> type) {
     if (outcome instanceof Outcome.Done done) {
       return type.cast(done.result());
@@ -68,7 +68,7 @@ final class Waiting {
   /**
    * Applies {@code function} to the result of {@code future}. The function and all dependent
    * actions of the returned future run on {@code callbacks}, even after a failure, and never on the
-   * applying thread.
+   * apply thread.
    */
   static <T, R> CompletableFuture<R> later(
       CompletableFuture<T> future, Function<? super T, R> function, Executor callbacks) {

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases whose remaining time has to be recorded in the replicated table (a checkpoint). Only
- * one checkpoint is proposed at a time, so that two for the same lease cannot be applied in the
- * wrong order. Not thread-safe.
+ * The leases whose remaining TTL must be checkpointed in the replicated table. Only one checkpoint
+ * is in flight at a time, so two for the same lease cannot be applied out of order. Not
+ * thread-safe.
  */
 final class CheckpointQueue {
   private final int entriesMax;
@@ -22,7 +22,7 @@ final class CheckpointQueue {
     this.entriesMax = entriesMax;
   }
 
-  /** Adds a lease that must get its full time back in the table. Its renewals wait for that. */
+  /** Adds a lease whose stored TTL must be reset to the full TTL. Its renewals wait for that. */
   void addReset(LeaseEntry entry) {
     if (!entry.resetPending) {
       entry.resetPending = true;
@@ -38,10 +38,7 @@ final class CheckpointQueue {
     }
   }
 
-  /**
-   * The next checkpoint to propose, resets first; null if there is nothing to do, or one is under
-   * way.
-   */
+  /** The next checkpoint to propose, resets first; null if none is needed or one is in flight. */
   @Nullable Checkpoint next(long nowNanos) {
     if (underWay) {
       return null;
@@ -57,14 +54,14 @@ final class CheckpointQueue {
     return underWay ? checkpoint : null;
   }
 
-  /** The checkpoint that was under way is over, so the next one can be proposed. */
+  /** The checkpoint in flight has finished, so the next one can be proposed. */
   void settle() {
     underWay = false;
   }
 
-  /** The remaining times of some leases. */
+  /** The remaining TTLs of some leases. */
   static final class Checkpoint extends Proposal {
-    /** Those that get their full time back. */
+    /** The leases that are reset to their full TTL. */
     final List<LeaseEntry> resets = new ArrayList<>();
 
     private final List<Remaining> entries = new ArrayList<>();

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The expired leases whose end has to be proposed. They are proposed in batches, of which only a
- * few are under way at a time, so that the cluster can do other work even if very many leases
+ * The expired leases whose expiry must be proposed. They are proposed in batches, of which only a
+ * few are in flight at a time, so that the cluster can do other work even if very many leases
  * expire at once.
  *
  * <p>A leader change gives all leases of the same TTL the same deadline. The expirations of such
@@ -74,12 +74,12 @@ final class ExpiryQueue {
     return entries;
   }
 
-  /** One batch that was under way is over, so another one can be proposed. */
+  /** A batch in flight has finished, so another can be proposed. */
   void settle() {
     inFlight--;
   }
 
-  /** The ends of some leases. */
+  /** A proposal to expire some leases. */
   static final class Expiry extends Proposal {
     final List<LeaseEntry> entries;
 

@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deadlines of all leases while this member is in charge; each time in charge has its own
- * object. It decides what to propose and which renewals to answer, but only returns this, so that
- * the caller can act without a lock. Not thread-safe; guarded by {@link Lessor}.
+ * The deadlines of all leases during one period of this member's leadership. It decides what to
+ * propose and which renewals to complete, but only returns these actions, so that the caller can
+ * run them without a lock. Not thread-safe; guarded by {@link Lessor}.
  */
 final class LeaseClock {
   private final LessorOptions options;
@@ -44,21 +44,20 @@ final class LeaseClock {
     checkpoints = new CheckpointQueue(options.checkpointEntriesMax());
   }
 
-  /** Where the returned proposals have to be made. */
+  /** The destination of the returned proposals. */
   LeaseProposals proposals() {
     return proposals;
   }
 
-  /** Updates the present time. */
+  /** Advances the current time. */
   void observe(long nanos) {
     nowNanos = Math.max(nowNanos, nanos);
   }
 
-  /** Begins to count the existing leases, each with its remaining time plus {@code extension}. */
+  /** Starts tracking the existing leases, each with its remaining TTL plus {@code extension}. */
   void start(Collection<LeaseState> states, Duration extension) {
     for (LeaseState state : states) {
-      // Record the remaining time soon, so that even a short time in charge is not lost for the
-      // leases.
+      // Checkpoint soon, so that even a short leadership counts against the TTL.
       add(entry(state, Nanos.of(extension)), 0);
     }
   }
@@ -94,7 +93,7 @@ final class LeaseClock {
     schedule(entry);
   }
 
-  /** Half of the time to live. A lease that is kept alive properly is renewed before that. */
+  /** Half the TTL. A lease that is kept alive properly is renewed before then. */
   private static long halfNanos(LeaseEntry entry) {
     return Nanos.ofMillis(entry.ttlMillis) / 2;
   }
@@ -110,7 +109,7 @@ final class LeaseClock {
     return entry.takeWaiting();
   }
 
-  /** The remaining time of a lease was recorded in the table. */
+  /** A checkpoint of the lease was applied. */
   void checkpointed(LeaseId id, long remainingMillis) {
     LeaseEntry entry = leases.get(id);
     if (entry != null && remainingMillis > 0) {
@@ -141,14 +140,14 @@ final class LeaseClock {
     return entry == null ? OptionalLong.empty() : OptionalLong.of(entry.remainingMillis(nowNanos));
   }
 
-  /** When to call {@link #wake} next; {@link TimerWheel#NEVER} if nothing is to come. */
+  /** When to call {@link #wake} next; {@link TimerWheel#NEVER} if nothing is scheduled. */
   long wakeNanos() {
     long tick = wheel.nextTick();
     long wheelNanos = tick > TimerWheel.NEVER / tickNanos ? TimerWheel.NEVER : tick * tickNanos;
     return Math.min(wheelNanos, expiries.wakeNanos());
   }
 
-  /** Handles everything that is due. Returns the answers to give. */
+  /** Handles everything that is due. Returns the actions that complete waiting renewals. */
   List<Runnable> wake() {
     List<Runnable> answers = new ArrayList<>();
     long tick = nowNanos / tickNanos;
@@ -156,7 +155,11 @@ final class LeaseClock {
       if (node instanceof LeaseEntry entry) {
         wake(entry);
       } else if (node instanceof Proposal proposal) {
-        answers.addAll(settle(proposal, new IndeterminateException("no outcome in time")));
+        answers.addAll(
+            settle(
+                proposal,
+                new IndeterminateException(
+                    "the lease proposal timed out; its outcome is unknown")));
       }
     }
     return answers;
@@ -176,7 +179,7 @@ final class LeaseClock {
     schedule(entry);
   }
 
-  /** The next proposal; null if there is none, or if enough are under way. */
+  /** The next proposal; null if there is none or too many are in flight. */
   @Nullable Proposal nextProposal() {
     Proposal next = checkpoints.next(nowNanos);
     if (next == null) {
@@ -188,7 +191,7 @@ final class LeaseClock {
     return next;
   }
 
-  /** The outcome of a proposal is known. Returns the answers to give. */
+  /** Records the outcome of a proposal. Returns the actions that complete waiting renewals. */
   List<Runnable> settle(Proposal proposal, @Nullable Throwable failure) {
     if (proposal.settled) {
       return List.of();
@@ -206,7 +209,7 @@ final class LeaseClock {
     return List.of();
   }
 
-  /** Proposes the end of leases again that still exist although their end was proposed. */
+  /** Schedules a retry for leases that still exist although their expiry was proposed. */
   private void proposeAgain(List<LeaseEntry> entries) {
     for (LeaseEntry entry : entries) {
       if (!entry.ended) {
@@ -225,7 +228,7 @@ final class LeaseClock {
       }
       entry.shortened = false;
       if (!entry.ended && !entry.isOver(nowNanos)) {
-        // The full time to live begins with the answer, not with the request.
+        // The full TTL starts with the response, not with the request.
         refresh(entry);
         entry.takeWaiting().forEach(r -> answers.add(() -> r.complete(entry.ttlMillis)));
       }
@@ -233,7 +236,7 @@ final class LeaseClock {
     return answers;
   }
 
-  /** Returns all renewals that wait, because this member is no longer in charge. */
+  /** Returns all waiting renewals, because this member is no longer the leader. */
   List<CompletableFuture<Long>> abandon() {
     List<CompletableFuture<Long>> waiting = new ArrayList<>();
     leases.values().forEach(entry -> waiting.addAll(entry.takeWaiting()));

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lease whose time is counted. A renewal only changes the deadline, and does not move the lease
- * in the wheel. The wheel then wakes it too early once, which is cheaper than moving it with each
- * renewal. Not thread-safe.
+ * A lease whose deadline is tracked. A renewal only changes the deadline, and does not move the
+ * lease in the wheel. The wheel then wakes it too early once, which is cheaper than moving it with
+ * each renewal. Not thread-safe.
  */
 final class LeaseEntry extends TimerWheel.Node {
   final GrantedLease lease;
@@ -21,31 +21,28 @@ final class LeaseEntry extends TimerWheel.Node {
   /** When it expires. */
   long deadlineNanos;
 
-  /**
-   * The part of the remaining time that was added by a change of leader and does not belong to its
-   * time to live.
-   */
+  /** The part of the remaining time that a leader change added on top of the TTL. */
   long putOffNanos;
 
   /** Whether its deadline was set by a leader change, and no renewal has moved it since. */
   boolean inherited;
 
-  /** When it was last renewed or granted, or when this member was put in charge. */
+  /** When it was last renewed or granted, or when this member became leader. */
   long quietSinceNanos;
 
-  /** When its remaining time has to be recorded next; {@link TimerWheel#NEVER} for not at all. */
+  /** When its next checkpoint is due; {@link TimerWheel#NEVER} if there is none. */
   long checkpointNanos = TimerWheel.NEVER;
 
-  /** Whether its remaining time is waiting to be recorded. A renewal cancels that. */
+  /** Whether a checkpoint is queued. A renewal cancels it. */
   boolean checkpointDue;
 
   /**
-   * Whether the replicated table contains, or may soon contain, less than its full time. Then a
-   * renewal must first correct the table, otherwise the next leader would end the lease too early.
+   * Whether the replicated table holds, or may soon hold, less than the full TTL. A renewal must
+   * then reset the table first, or the next leader would expire the lease early.
    */
   boolean shortened;
 
-  /** Whether this correction is under way. */
+  /** Whether that reset is in progress. */
   boolean resetPending;
 
   /** Whether its end was applied. */
@@ -65,7 +62,7 @@ final class LeaseEntry extends TimerWheel.Node {
     return nowNanos >= deadlineNanos;
   }
 
-  /** Gives it its full time from now. */
+  /** Restarts the full TTL from now. */
   void refresh(long nowNanos) {
     deadlineNanos = Nanos.plus(nowNanos, Nanos.ofMillis(ttlMillis));
     putOffNanos = 0;
@@ -79,8 +76,8 @@ final class LeaseEntry extends TimerWheel.Node {
   }
 
   /**
-   * The remaining part of its own time to live. At least 1 ms, because zero means the full time in
-   * the table.
+   * The remaining TTL without the leader-change extension. At least 1 ms, because zero means the
+   * full TTL in the table.
    */
   long ownRemainingMillis(long nowNanos) {
     return Math.max(1, remainingMillis(Nanos.plus(nowNanos, putOffNanos)));
@@ -91,7 +88,7 @@ final class LeaseEntry extends TimerWheel.Node {
     return Math.min(deadlineNanos, checkpointNanos);
   }
 
-  /** Adds a renewal that waits until it is known whether the lease ends. */
+  /** Adds a renewal that waits until the lease's end or reset is applied. */
   CompletableFuture<Long> await(int waitingMax) {
     if (waiting.size() >= waitingMax) {
       // Remove renewals that their callers have already completed, because they gave up.

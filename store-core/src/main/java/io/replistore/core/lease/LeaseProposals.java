@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Replicates the decisions of the clock of leases. Calls do not block. A future completes when the
- * command was applied on this member and the {@link Lessor} was told of it. It fails if the command
- * was not applied, or if that is not known. Called from any thread, without a lock; the command may
- * be applied before the call returns.
+ * Replicates the lessor's decisions. Calls do not block. A future completes when this member has
+ * applied the command and notified the {@link Lessor}. It fails if the command was not applied or
+ * its outcome is unknown. Called from any thread, without a lock; the command may be applied before
+ * the call returns.
  *
- * <p>Two checkpoints must never be applied in the wrong order. The lessor proposes the next one
- * only when the outcome of the previous one is known, or was not known for too long.
+ * <p>Two checkpoints must never be applied out of order. The lessor proposes the next one only when
+ * the outcome of the previous one is known or has timed out.
  */
 public interface LeaseProposals {
-  /** Proposes the end of expired leases. */
+  /** Proposes the expiry of leases. */
   CompletableFuture<?> expire(List<GrantedLease> leases);
 
-  /** Proposes to record the remaining time of leases. */
+  /** Proposes a checkpoint of the remaining TTL of leases. */
   CompletableFuture<?> checkpoint(List<Command.Remaining> entries);
 }

@@ -3,10 +3,10 @@ package io.replistore.core.lease;
 import io.replistore.core.command.Command.GrantedLease;
 
 /**
- * A lease as the replicated table knows it.
+ * A lease as stored in the replicated table.
  *
- * @param lease which one
- * @param ttlMillis its full time to live
- * @param remainingMillis what the last checkpoint said that is left; zero for its full time
+ * @param lease the lease
+ * @param ttlMillis its full TTL
+ * @param remainingMillis the remaining TTL at the last checkpoint; zero means the full TTL
  */
 public record LeaseState(GrantedLease lease, long ttlMillis, long remainingMillis) {}

@@ -16,16 +16,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the time of leases while this member is in charge, and proposes their ends. All its data
- * is in memory. The end of a lease is never proposed before it has expired, and normally at most
- * {@link LessorOptions#tick} after that; it can take longer if very many leases expire at once. The
- * lease ends when the proposal is applied.
+ * Tracks lease deadlines while this member is the leader, and proposes their expiry. All its state
+ * is in memory. Expiry is never proposed before the deadline, and normally at most {@link
+ * LessorOptions#tick} after it; it can take longer if very many leases expire at once. The lease
+ * ends when the proposal is applied.
  *
- * <p>A lease has expired when a renewal or a tick finds that the clock has reached its deadline.
- * From then on it cannot be renewed, whether its end was already proposed or not.
+ * <p>A lease is expired once a renewal or a tick finds that the clock has reached its deadline.
+ * From then on it cannot be renewed, whether or not its expiry has been proposed.
  *
- * <p>Thread-safe. Nothing blocks. Futures complete on the thread that learns of the outcome, often
- * the applying thread, so dependent actions must be short or use another thread.
+ * <p>Thread-safe and non-blocking. Futures complete on the thread that learns the outcome, often
+ * the apply thread, so dependent stages must be short or use another thread.
  *
  * <pre>{@code
  * lessor.promote(table.leases(), electionTimeout); // on the apply thread, with all before it applied
@@ -39,13 +39,13 @@ public final class Lessor implements AutoCloseable {
   private final LessorTimer timer;
   private final ProposalPump pump;
 
-  // A new one for each time in charge, so that late results of an earlier time are recognized.
+  // A new one per promotion, so that late results from an earlier one are recognized.
   // @GuardedBy("lock")
   private @Nullable LeaseClock clock;
   // @GuardedBy("lock")
   private boolean closed;
 
-  /** Makes a lessor that is not in charge. */
+  /** Creates an inactive lessor. */
   public Lessor(Ticker ticker, LeaseProposals proposals, LessorOptions options) {
     this.proposals = proposals;
     this.options = options;
@@ -53,36 +53,36 @@ public final class Lessor implements AutoCloseable {
     this.pump = new ProposalPump(lock, this::nextProposal);
   }
 
-  /** The same with the proposals that were given to the constructor. */
+  /** Promotes with the proposals that were passed to the constructor. */
   public void promote(Collection<LeaseState> leases, Duration extension) {
     promote(leases, extension, proposals);
   }
 
   /**
-   * Puts this member in charge: begins to count, or begins again if it already does. Each lease
-   * gets its remaining time in the table plus {@code extension}. Those that expire without a
-   * renewal are proposed at {@link LessorOptions#inheritedPerSecondMax} at most. Does nothing after
-   * {@link #close}.
+   * Starts or restarts tracking deadlines on this member. Each lease gets its remaining TTL from
+   * the table plus {@code extension}. Leases that expire without a renewal are proposed at no more
+   * than {@link LessorOptions#inheritedPerSecondMax}. Does nothing after {@link #close}.
    *
-   * <p>Must be called by the applying thread between two commands, so that each grant or end is
-   * either already in {@code leases} or is reported to this lessor afterwards.
+   * <p>Must be called on the apply thread between two commands, so that each grant or end is either
+   * already in {@code leases} or is reported to this lessor afterwards.
    *
-   * @param extension the time in which clients may have been unable to renew
-   * @param proposals used until the next promotion. They should refuse proposals after the term of
-   *     this member is over, so that a delayed thread cannot end a lease that was renewed at the
-   *     next leader
-   * @throws IllegalArgumentException if {@code extension} is negative: it would end leases early
+   * @param extension the time during which clients may have been unable to renew
+   * @param proposals used until the next promotion. It should reject proposals once this member's
+   *     term is over, so that a delayed thread cannot expire a lease that the next leader has
+   *     renewed
+   * @throws IllegalArgumentException if {@code extension} is negative, which would expire leases
+   *     early
    */
   public void promote(Collection<LeaseState> leases, Duration extension, LeaseProposals proposals) {
     if (extension.isNegative()) {
-      throw new IllegalArgumentException("a negative extension");
+      throw new IllegalArgumentException("extension must not be negative");
     }
     LeaseClock promoted = new LeaseClock(options, proposals, timer.nanos());
     promoted.start(leases, extension);
     replaceClock(promoted);
   }
 
-  /** This member is no longer in charge: drops all deadlines, and fails the renewals that wait. */
+  /** Drops all deadlines and fails the waiting renewals, because this member no longer leads. */
   public void demote() {
     replaceClock(null);
   }
@@ -108,10 +108,11 @@ public final class Lessor implements AutoCloseable {
   private StoreException notInCharge() {
     return closed
         ? new StoreClosedException()
-        : new UnavailableException("this member does not count the time of leases");
+        : new UnavailableException(
+            "this member is not the leader and does not track lease deadlines");
   }
 
-  /** Whether this member counts the time of leases. */
+  /** Whether this member tracks lease deadlines. */
   public boolean isInCharge() {
     lock.lock();
     try {
@@ -172,16 +173,16 @@ public final class Lessor implements AutoCloseable {
   }
 
   /**
-   * Gives a lease its full time to live again, from now. After it has received the request, the
-   * caller must make sure that this member is still in charge.
+   * Restarts the full TTL of a lease from now. After receiving the request, the caller must confirm
+   * that this member is still the leader.
    *
-   * <p>If less than the full time is recorded in the table, this is corrected first, so that the
-   * next leader does not end the lease too early. If the lease has expired, the future waits until
-   * its end was applied.
+   * <p>If the table holds less than the full TTL, it is reset first, so that the next leader does
+   * not expire the lease early. If the lease has expired, the future waits until the expiry is
+   * applied.
    *
-   * @return its full time to live in milliseconds; fails with {@link LeaseNotFoundException} if it
-   *     is unknown or has ended, with {@link UnavailableException} if this member is not or no
-   *     longer in charge, and with the failure of the proposal if the correction has failed
+   * @return the full TTL in milliseconds; fails with {@link LeaseNotFoundException} if the lease is
+   *     unknown or has ended, with {@link UnavailableException} if this member is not or no longer
+   *     the leader, and with the proposal's failure if the reset failed
    */
   public CompletableFuture<Long> renew(LeaseId id) {
     long now = timer.nanos();

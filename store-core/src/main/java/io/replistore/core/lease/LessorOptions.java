@@ -6,24 +6,24 @@ import java.time.Duration;
 /**
  * The limits and intervals of a {@link Lessor}.
  *
- * @param tick the resolution of time: the end of a lease is proposed at most this long after it has
- *     expired
- * @param expireIdsMax the leases in one proposal to expire; more make more proposals
- * @param expireInFlightMax such proposals that wait for their outcome at once; leases beyond them
- *     wait for their turn, and live on meanwhile
- * @param retryDelay how long after a proposal to expire failed its leases are proposed again
- * @param proposalTimeout after which a proposal that had no outcome counts as failed
- * @param checkpointIntervalMin the shortest interval between two checkpoints of a lease. Its
- *     remaining time is first recorded when half of its time has passed without a renewal, or this
- *     long after a change of leader, and then each time the period without a renewal has doubled
+ * @param tick the timer resolution: expiry is proposed at most this long after the deadline
+ * @param expireIdsMax the maximum number of leases per expiry proposal
+ * @param expireInFlightMax the maximum number of expiry proposals in flight; further leases wait
+ *     and stay alive meanwhile
+ * @param retryDelay the delay before the leases of a failed expiry proposal are proposed again
+ * @param proposalTimeout the time after which a proposal without an outcome counts as failed
+ * @param checkpointIntervalMin the shortest interval between two checkpoints of a lease. The first
+ *     checkpoint is taken after half the TTL without a renewal, or this long after a leader change,
+ *     and further ones each time the period without a renewal has doubled
  * @param checkpointIntervalMax the longest interval between two checkpoints of a lease that is not
  *     renewed
- * @param checkpointEntriesMax the leases in one checkpoint; one is under way at a time, the rest
- *     wait
+ * @param checkpointEntriesMax the maximum number of leases per checkpoint; one checkpoint is in
+ *     flight at a time
  * @param inheritedPerSecondMax the rate limit for expirations of leases that were not renewed since
  *     the last leader change. It only delays leases that are already due
- * @param waitingRenewalsMax the renewals of one lease that may wait, for its end or for a
- *     checkpoint; the next is refused with {@link io.replistore.api.error.OverloadedException}
+ * @param waitingRenewalsMax how many renewals of one lease may wait for its end or for a
+ *     checkpoint; further ones are rejected with {@link
+ *     io.replistore.api.error.OverloadedException}
  */
 public record LessorOptions(
     Duration tick,
@@ -52,7 +52,7 @@ public record LessorOptions(
           100);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidConfigException if one is not positive, or the tick is below a millisecond
    */

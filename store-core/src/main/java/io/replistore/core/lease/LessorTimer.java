@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of a lessor, and its single scheduled task, which runs when the lessor next has
- * something to do. When that is, is decided under the lessor's lock. The ticker is called without
- * the lock, because it may be foreign code.
+ * The clock of a lessor and its single scheduled task, which runs when the lessor next has work.
+ * The wake-up time is decided under the lessor's lock. The ticker is called without the lock,
+ * because it may be application code.
  */
 final class LessorTimer {
   private final Ticker ticker;
@@ -27,11 +27,11 @@ final class LessorTimer {
   private Ticker.@Nullable Timer timer;
 
   /**
-   * Makes a timer that is not set.
+   * Creates an unarmed timer.
    *
-   * @param wanted when it has to ring, by {@link #nanos}, or {@link TimerWheel#NEVER}; called with
+   * @param wanted when it must fire, by {@link #nanos}, or {@link TimerWheel#NEVER}; called with
    *     {@code lock} held
-   * @param ring what it does then, called without the lock
+   * @param ring the action to run then, called without the lock
    */
   LessorTimer(Ticker ticker, ReentrantLock lock, LongSupplier wanted, Runnable ring) {
     this.ticker = ticker;
@@ -52,7 +52,7 @@ final class LessorTimer {
   /** Whether {@link #set} has something to do. The lock must be held. */
   boolean isToBeSet() {
     long wakeNanos = wanted.getAsLong();
-    // If it is set too early, it rings once in vain. That is cheaper than setting it again.
+    // A timer that is set too early fires once spuriously, which is cheaper than resetting it.
     return wakeNanos < setForNanos
         || (wakeNanos == TimerWheel.NEVER && setForNanos != TimerWheel.NEVER);
   }

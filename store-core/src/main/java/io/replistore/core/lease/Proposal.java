@@ -7,10 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A proposal of the lessor. While it is under way, it is in the timer wheel, which ends it if its
- * outcome stays unknown.
- */
+/** A proposal of the lessor. While in flight it is in the timer wheel, which times it out. */
 abstract class Proposal extends TimerWheel.Node {
   private static final Logger log = LoggerFactory.getLogger(Proposal.class);
 
@@ -20,7 +17,9 @@ abstract class Proposal extends TimerWheel.Node {
   /** Receives an outcome. */
   @FunctionalInterface
   interface Outcome {
-    /** It was applied, or {@code failure} says why that is not known. Called on any thread. */
+    /**
+     * The proposal was applied, or {@code failure} is why that is unknown. Called on any thread.
+     */
     void settled(@Nullable Throwable failure);
   }
 
@@ -44,8 +43,8 @@ abstract class Proposal extends TimerWheel.Node {
   private static @Nullable Throwable unwrapped(@Nullable Throwable failure) {
     Throwable cause = failure == null ? null : Futures.cause(failure);
     if (cause != null && !(cause instanceof StoreException)) {
-      // The store's own say no more than that it is busy or changing its leader.
-      log.warn("a proposal about leases failed", cause);
+      // A StoreException only means overload or a leader change, so it is not logged.
+      log.warn("a lease expiry or checkpoint proposal failed", cause);
     }
     return cause;
   }

@@ -67,7 +67,7 @@ final class ProposalPump {
     lock.lock();
     try {
       Runnable send = source.next();
-      // Both under the same lock, so that a later call sees that nobody is sending.
+      // Both under the same lock, so that a later call sees that no thread is sending.
       running = send != null;
       return send;
     } finally {

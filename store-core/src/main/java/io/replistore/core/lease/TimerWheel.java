@@ -41,10 +41,7 @@ final class TimerWheel {
     }
   }
 
-  /**
-   * Makes {@code node} due at {@code tick}, and not when it was before; never if that is {@link
-   * #NEVER}.
-   */
+  /** Schedules or reschedules {@code node} for {@code tick}; {@link #NEVER} cancels it. */
   void schedule(Node node, long tick) {
     cancel(node);
     node.tick = tick;
@@ -53,7 +50,7 @@ final class TimerWheel {
     }
   }
 
-  /** Takes {@code node} out, if it is in. */
+  /** Removes {@code node} if it is scheduled. */
   void cancel(Node node) {
     if (!node.isScheduled()) {
       return;
@@ -77,7 +74,7 @@ final class TimerWheel {
     return wheel == WHEELS ? NEVER : startOfFirstSlot(wheel);
   }
 
-  /** Takes out a node that is due at {@code tick} or before; null when there is none left. */
+  /** Removes and returns a node that is due at or before {@code tick}; null if there is none. */
   @Nullable Node poll(long tick) {
     while (!due.isLinked()) {
       int wheel = lowestWheelInUse();
@@ -133,7 +130,7 @@ final class TimerWheel {
     node.linkBefore(slots[node.place]);
   }
 
-  /** What is scheduled: a member of at most one wheel, linked into the ring of its slot. */
+  /** A schedulable entry. It is in at most one wheel, linked into the circular list of its slot. */
   abstract static class Node {
     private static final int NOWHERE = -1;
     private static final int DUE = -2;
@@ -171,6 +168,6 @@ final class TimerWheel {
     }
   }
 
-  /** The fixed point of a ring. */
+  /** The sentinel of a circular list. */
   private static final class Head extends Node {}
 }

@@ -1,6 +1,6 @@
 /**
- * The clock of leases: counts time while this member is in charge, and proposes the ends. Never
- * changes the store itself.
+ * Tracks lease deadlines while this member is the leader, and proposes expiry. Never changes the
+ * store directly.
  */
 @NullMarked
 package io.replistore.core.lease;

@@ -1,10 +1,9 @@
 /**
- * What is built on the data: views, namespaces, and the recipes, from locks to topics. All of it
- * knows a store through the public interfaces alone, as an application does, and so runs on every
- * one.
+ * Features built on the key-value API: views, namespaces, and the recipes from locks to topics.
+ * They use a store only through its public interfaces, as an application does, so they work with
+ * every implementation.
  *
- * <p>Each package has one job. None of them knows the engine, and they know each other without
- * cycles.
+ * <p>Each package has one job. None depends on the engine, and there are no cycles among them.
  */
 @NullMarked
 package io.replistore.core.recipes;

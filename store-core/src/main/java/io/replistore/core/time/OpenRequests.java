@@ -7,29 +7,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Requests that wait for their answers, each until its deadline. Most are answered long before, so
- * there is one timer, for the first deadline, instead of one for each.
+ * Tracks the deadlines of pending requests. Most complete long before their deadline, so there is a
+ * single timer for the earliest deadline instead of one per request.
  */
 public final class OpenRequests<T extends OpenRequests.Request> {
-  /** Those whose deadlines are closer to each other than this may end together with the last. */
+  /** Requests whose deadlines are closer than this may time out together with the last of them. */
   static final Duration PAUSE = Duration.ofMillis(1);
 
   /**
-   * Each look scans all requests, so the pause grows with their number. Otherwise thousands that
+   * Each check scans all requests, so the pause grows with their number. Otherwise thousands that
    * time out one after the other would keep the ticker's thread busy just when it is needed.
    */
   static final long PAUSE_NANOS_PER_REQUEST = 5_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** Something that waits. */
+  /** A pending request. */
   public interface Request {
-    /** When nobody waits for it any more, by the ticker; always the same. */
+    /** The deadline in ticker time. Must not change. */
     long deadlineNanos();
 
     /**
-     * Is called when the deadline has passed, on the ticker's thread, perhaps after the request has
-     * ended. Must be quick.
+     * Called on the ticker thread after the deadline, possibly after the request has completed.
+     * Must return quickly.
      */
     void expire();
   }
@@ -38,14 +38,14 @@ public final class OpenRequests<T extends OpenRequests.Request> {
   private final long graceNanos;
   private final Set<T> open = ConcurrentHashMap.newKeySet();
 
-  /** When the timer is due that counts; others are left over from requests that came before. */
+  /** When the current timer is due. Other timers are left over from earlier requests. */
   private final AtomicLong due = new AtomicLong(NEVER);
 
   /**
-   * Makes it.
+   * Creates an empty set.
    *
-   * @param grace how long after its deadline a request ends, so that it still gets an answer that
-   *     is given just then
+   * @param grace how long after its deadline a request times out, so that it still gets a response
+   *     that arrives at that moment
    */
   public OpenRequests(Ticker ticker, Duration grace) {
     this.ticker = ticker;
@@ -65,7 +65,7 @@ public final class OpenRequests<T extends OpenRequests.Request> {
     open.remove(request);
   }
 
-  /** Calls {@code action} for each that waits. It may remove them. */
+  /** Calls {@code action} for each pending request. The action may remove requests. */
   public void forEach(Consumer<? super T> action) {
     open.forEach(action);
   }
@@ -80,7 +80,7 @@ public final class OpenRequests<T extends OpenRequests.Request> {
         Duration left = Duration.ofNanos(Math.max(0, nanos - ticker.nanos()));
         ticker.schedule(left, () -> look(nanos));
       } catch (RuntimeException | Error e) {
-        // No memory, or a full stack. Later requests must not rely on this timer.
+        // Out of memory or stack. Later requests must not rely on this timer.
         due.compareAndSet(nanos, NEVER);
         throw e;
       }
@@ -88,8 +88,8 @@ public final class OpenRequests<T extends OpenRequests.Request> {
   }
 
   private void look(long planned) {
-    // Reset before looking, so that whatever is added after that sets a timer itself. One that is
-    // left over looks as well if no other could be set.
+    // Reset before scanning, so that a request added later sets its own timer. A leftover timer
+    // also scans if no other could be set.
     if (!due.compareAndSet(planned, NEVER) && due.get() != NEVER) {
       return;
     }

@@ -13,7 +13,6 @@ public final class RetryDelay {
 
   private volatile Duration next = MIN;
 
-  /** Creates one that begins with the shortest delay. */
   public RetryDelay() {}
 
   /**

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks everything that waits at a fixed interval, as long as something does. That is cheaper than
- * a timer for each, and may be late by one interval.
+ * Checks all waiters at a fixed interval for as long as there are any. This is cheaper than a timer
+ * per waiter, and may be late by one interval.
  */
 public final class Sweep {
   private final Ticker ticker;
@@ -16,10 +16,10 @@ public final class Sweep {
   private final AtomicBoolean isScheduled = new AtomicBoolean();
 
   /**
-   * Calls both on the thread of {@code ticker}.
+   * Calls both functions on the thread of {@code ticker}.
    *
-   * @param check looks at everything that waits
-   * @param isNeeded whether anything does
+   * @param check examines all waiters
+   * @param isNeeded whether there are any
    */
   public Sweep(Ticker ticker, Duration interval, Runnable check, BooleanSupplier isNeeded) {
     this.ticker = ticker;
@@ -28,13 +28,13 @@ public final class Sweep {
     this.isNeeded = isNeeded;
   }
 
-  /** Something waits from now on. Must be called after {@code isNeeded} can see it. */
+  /** Starts sweeping for a new waiter. Must be called after {@code isNeeded} can see the waiter. */
   public void start() {
     if (!isScheduled.get() && isScheduled.compareAndSet(false, true)) {
       try {
         ticker.schedule(interval, this::run);
       } catch (RuntimeException | Error e) {
-        // No memory, or a full stack. The next one that waits has to try again.
+        // Out of memory or stack. The next waiter must try again.
         isScheduled.set(false);
         throw e;
       }
@@ -45,7 +45,7 @@ public final class Sweep {
     try {
       check.run();
     } finally {
-      // Cleared before looking, so that whatever is added after that starts the next one.
+      // Clear before checking, so that a waiter added later starts the next sweep.
       isScheduled.set(false);
       if (isNeeded.getAsBoolean()) {
         start();

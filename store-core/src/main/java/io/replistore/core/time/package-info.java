@@ -1,5 +1,6 @@
 /**
- * The clock of a store: that of the system, or one that a test moves by hand, and what waits by it.
+ * The clock of a store, either the system clock or a manual one for tests, and the timers built on
+ * it.
  */
 @NullMarked
 package io.replistore.core.time;

@@ -58,7 +58,8 @@ final class LastCalls {
           break;
         }
         if (nanosLeft <= 0) {
-          log.warn("timed out waiting for a watch listener; closing the store while it is still running");
+          log.warn(
+              "timed out waiting for a watch listener; closing the store while it is still running");
           break;
         }
         // Wait for a limited time only, because a dispatcher that was shut down may have dropped

@@ -9,7 +9,7 @@ import io.replistore.api.watch.Event;
  *
  * <pre>
  *   older half   | newer half   | next event
- *                ^ middle       when the newer half is full, the older one is given up
+ *                ^ middle       when the newer half is full, the older one is dropped
  * </pre>
  *
  * <p>Guarded by the hub's lock.

@@ -50,8 +50,8 @@ final class BarrierRounds {
   /**
    * A participant that has entered.
    *
-   * @param since the revision that made its key
-   * @param isLast whether all were there then
+   * @param since the revision that created its key
+   * @param isLast whether it completed the set of participants
    */
   record Member(BoundSession session, Bytes key, Revision since, boolean isLast) {
     private Compare isThere() {
@@ -60,10 +60,10 @@ final class BarrierRounds {
   }
 
   /**
-   * How a round stands.
+   * The state of a round.
    *
-   * @param begun the revision in which it began; empty if it has not begun
-   * @param seen when this was so
+   * @param begun the revision at which it began; empty if it has not
+   * @param seen the revision at which this was read
    */
   record Progress(Optional<Revision> begun, Revision seen) {}
 
@@ -78,17 +78,17 @@ final class BarrierRounds {
   }
 
   /**
-   * Those who have not left a round yet.
+   * The participants that have not left a round yet.
    *
-   * @param count how many they are
-   * @param seen when this was so
+   * @param count their number
+   * @param seen the revision at which this was read
    */
   record Others(long count, Revision seen) {}
 
   /**
-   * Those of the barrier {@code name}.
+   * The rounds of the barrier {@code name}.
    *
-   * @param comparesMax how many conditions a transaction may have
+   * @param comparesMax the maximum number of compares per transaction
    */
   BarrierRounds(ReplicatedStore store, String name, int participants, int comparesMax) {
     this.comparesMax = comparesMax;
@@ -119,13 +119,13 @@ final class BarrierRounds {
   }
 
   /**
-   * Adds a participant, if no round is under way. The last one has to {@link #beginIfLast begin}
+   * Adds a participant, if no round is in progress. The last one has to {@link #beginIfLast begin}
    * it.
    *
    * <p>The request depends on the gate of the session (see {@link Gate}). So if the outcome is
    * unknown, the key can be removed for certain.
    *
-   * @throws TooManyParticipantsException if a round is under way, or there are already enough
+   * @throws TooManyParticipantsException if a round is in progress, or there are already enough
    * @throws SessionLostException if the session has ended
    */
   Member join(BoundSession session, Bytes key, Deadline deadline) {
@@ -183,9 +183,9 @@ final class BarrierRounds {
   }
 
   /**
-   * Begins the round if {@code member} was the last one to come, unless one of the others has just
-   * given up. Then it waits like them, for whoever comes instead. More than a transaction has
-   * conditions for are taken to be there still.
+   * Begins the round if {@code member} arrived last, unless another participant has just given up,
+   * in which case it waits with the rest for a replacement. If there are more participants than a
+   * transaction has compares, the others are assumed to be still present.
    */
   void beginIfLast(Member member, Deadline deadline) {
     if (!member.isLast()) {
@@ -213,7 +213,7 @@ final class BarrierRounds {
     }
   }
 
-  /** Those who were there at {@code revision}, and still are. */
+  /** The participants that existed at {@code revision} and still do. */
   private List<KeyValue> presentAt(Revision revision, Deadline deadline) {
     return store
         .kv()
@@ -228,7 +228,7 @@ final class BarrierRounds {
     return BoundSession.failure(session.lossReason().orElse(LossReason.DELETED));
   }
 
-  /** How the round of {@code member} stands. Throws if the member's key no longer exists. */
+  /** The state of the round of {@code member}. Throws if the member's key no longer exists. */
   Progress progress(Member member, Deadline deadline) {
     TxnResult now =
         store
@@ -282,8 +282,8 @@ final class BarrierRounds {
   }
 
   /**
-   * Those who have not left the round that began at {@code begun}. As long as there are any, nobody
-   * comes for the next one.
+   * Counts the participants still in the round that began at {@code begun}. While there are any,
+   * the next round cannot be entered.
    */
   Others others(Revision begun, Deadline deadline) {
     TxnResult now =

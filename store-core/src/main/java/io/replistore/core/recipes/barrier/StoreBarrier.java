@@ -41,7 +41,7 @@ public final class StoreBarrier implements SharedBarrier {
     }
   }
 
-  /** Whether the key bears {@code mark}. That it does not says nothing: it may still come. */
+  /** Whether the key has {@code mark}. False is inconclusive: the write may still be in flight. */
   private boolean isHeldAs(Bytes mark, IndeterminateException lost) {
     try {
       return store.kv().get(key).find().filter(entry -> entry.value().equals(mark)).isPresent();

@@ -39,7 +39,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     final Member member;
     final Revision begun;
 
-    /** Whether it may have left: the outcome of an attempt was lost. */
+    /** Whether it may have left, because the outcome of an attempt is unknown. */
     boolean mayHaveLeft;
 
     boolean hasLeft;
@@ -76,7 +76,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     sessions.checkPermitted("enter");
     Deadline deadline = deadline(timeout);
     if (own != null) {
-      throw new IllegalStateException("this participant has entered, and not left since");
+      throw new IllegalStateException("this participant has already entered and has not left");
     }
     BoundSession session = sessions.now(deadline);
     Bytes key = rounds.newKey(session);
@@ -101,11 +101,12 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     } catch (HoldLostException e) {
       throw e;
     } catch (UnavailableException e) {
-      throw new IndeterminateException("the others may have counted this participant", e);
+      throw new IndeterminateException(
+          "entering the barrier failed, but other participants may have counted this one", e);
     }
   }
 
-  /** Waits until the round begins; empty if the time was over before. */
+  /** Waits until the round begins; empty on timeout. */
   private Optional<Revision> awaitAll(Member member, Deadline deadline) {
     Progress now = rounds.progress(member, deadline);
     while (now.begun().isEmpty()) {
@@ -159,7 +160,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     return isOver;
   }
 
-  /** Whatever comes of the request, the participant leaves, so that nobody waits for it. */
+  /** The participant leaves whatever the request's outcome, so that others do not wait for it. */
   private Departure depart(Own leaving, Deadline deadline) {
     BoundSession session = leaving.member.session();
     Departure departure;
@@ -177,7 +178,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     return departure;
   }
 
-  /** Waits until nobody is left in the round that began at {@code begun}. */
+  /** Waits until all participants have left the round that began at {@code begun}. */
   private boolean awaitOthers(Revision begun, Deadline deadline) {
     while (true) {
       Others others = rounds.others(begun, deadline);

@@ -1,4 +1,7 @@
-/** Barriers that hold everybody up, and double barriers, at which all enter and leave together. */
+/**
+ * Barriers, which block all callers until released, and double barriers, which participants enter
+ * and leave together.
+ */
 @NullMarked
 package io.replistore.core.recipes.barrier;
 

@@ -23,7 +23,7 @@ import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.function.UnaryOperator;
 
-/** Makes the recipes that need a session, with the one that {@code sessions} gives. */
+/** Creates the recipes that need a session, using the one from {@code sessions}. */
 abstract class NamedRecipes implements SessionRecipes {
   final SessionSource sessions;
 
@@ -86,7 +86,7 @@ abstract class NamedRecipes implements SessionRecipes {
     return new QueueStorage(sessions, order, name, options.apply(QueueOptions.DEFAULT));
   }
 
-  /** Two sides of one queue: a reader's predecessors are those who write, a writer's are all. */
+  /** Two sides of one queue: a reader waits for earlier writers, a writer for all earlier keys. */
   private record QueueReadWriteLock(String name, FencedLock readLock, FencedLock writeLock)
       implements FencedReadWriteLock {}
 }

@@ -11,13 +11,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the recipes of a store and of its parts, which share its sessions.
+ * Creates the recipes of a store and its scopes, which share its sessions.
  *
  * @param home the sessions
- * @param refusal what to throw at a call, by its name, because it changes something; null if it may
+ * @param refusal creates the exception for a write, given the operation's name; null if writes are
+ *     allowed
  */
 public record Recipes(SessionHome home, @Nullable Function<String, NotPermittedException> refusal) {
-  /** Those that may change something, with the sessions of {@code home}. */
+  /** Recipes that may write, with the sessions of {@code home}. */
   public Recipes(SessionHome home) {
     this(home, null);
   }
@@ -27,12 +28,12 @@ public record Recipes(SessionHome home, @Nullable Function<String, NotPermittedE
     return new StoreCoordination(part, this);
   }
 
-  /** The same, but what changes something is refused with what {@code refusal} gives. */
+  /** A variant that rejects writes with the exception from {@code refusal}. */
   public Recipes refusing(Function<String, NotPermittedException> refusal) {
     return new Recipes(home, refusal);
   }
 
-  /** Throws, if calls that change something are refused, what {@code operation} is answered. */
+  /** Throws the rejection for {@code operation} if writes are not allowed. */
   void checkPermitted(String operation) {
     if (refusal != null) {
       throw refusal.apply(operation);

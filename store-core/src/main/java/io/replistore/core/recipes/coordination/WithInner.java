@@ -2,16 +2,15 @@ package io.replistore.core.recipes.coordination;
 
 import io.replistore.api.ReplicatedStore;
 
-/** A store, or a part of one, that the library uses in another way than the application. */
+/** A store or scope that has a separate variant for the library's own use. */
 public interface WithInner {
   /**
-   * The same store for the library. What it watches, and what depends on its futures, runs on
-   * threads that the application cannot block. So it must not block there, nor call code of the
-   * application.
+   * The library's variant of this store. Its watch handlers and dependent stages run on threads
+   * that the application cannot block, so they must not block or call application code.
    */
   ReplicatedStore inner();
 
-  /** That of {@code store}, if there is one; otherwise {@code store} itself. */
+  /** The inner variant of {@code store} if it has one; otherwise {@code store} itself. */
   static ReplicatedStore of(ReplicatedStore store) {
     return store instanceof WithInner both ? both.inner() : store;
   }

@@ -1,4 +1,4 @@
-/** Where an application gets all recipes: by their names, for a store or a part of it. */
+/** The application's entry point to all recipes, by name, for a store or a scope of it. */
 @NullMarked
 package io.replistore.core.recipes.coordination;
 

@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A candidate in an election. It takes a place in the queue, and a new one whenever it has lost the
- * last. It only does so after its listener was told that it no longer leads, so at most two calls
- * of the listener can be waiting.
+ * A candidate in an election. It takes a place in the queue, and a new one whenever it loses the
+ * last. It rejoins only after its listener was notified of the lost leadership, so at most two
+ * listener calls can be pending.
  *
  * <p>No lock is held while anything else is called.
  */
@@ -56,7 +56,7 @@ final class Candidate implements Candidacy {
   private volatile boolean closed;
   private volatile @Nullable QueueLeadership office;
 
-  /** Whether the listener believes that it leads. Only for the tasks, which run one at a time. */
+  /** Whether the listener was last notified of an election. Confined to the serial tasks. */
   private boolean isToldElected;
 
   /** The type of the last rejection that was reported, so that retries do not repeat it. */
@@ -79,7 +79,7 @@ final class Candidate implements Candidacy {
     this.tasks = new SerialTasks(sessions.context().listeners());
   }
 
-  /** Stands for election, unless it was closed. Does not block. */
+  /** Joins the election, unless closed. Does not block. */
   void stand() {
     if (closed) {
       return;
@@ -192,7 +192,7 @@ final class Candidate implements Candidacy {
     won.onLost((LossListener & NeverBlocks) reason -> onOfficeGone(won, reason));
   }
 
-  /** An election that was won just before the end is not told: the work would only begin to end. */
+  /** A win just before close is not reported, because the work would start only to be stopped. */
   private void tellElected(QueueLeadership won) {
     if (!closed) {
       isToldElected = true;
@@ -206,7 +206,7 @@ final class Candidate implements Candidacy {
     caller = null;
   }
 
-  /** Tells the listener once that {@code lost} is over, and then takes part again. */
+  /** Notifies the listener once that {@code lost} has ended, then rejoins the election. */
   private void onOfficeGone(QueueLeadership lost, LossReason reason) {
     lock.lock();
     try {
@@ -284,7 +284,7 @@ final class Candidate implements Candidacy {
       turn = new CoalescingTask(executor, this::runAll);
     }
 
-    /** Adds a task, which throws nothing. {@link #run} must follow; locks may be held here. */
+    /** Adds a task, which must not throw. {@link #run} must follow; locks may be held here. */
     void add(Runnable task) {
       tasks.add(task);
     }

@@ -25,11 +25,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of keys, whose first one leads.
+ * An election as a queue of keys, in which the oldest key leads.
  *
- * @param name as it was given
- * @param sessions what keys live on
- * @param keys where they lie
+ * @param name the election's name
+ * @param sessions supplies the session that keys are attached to
+ * @param keys the directory of the keys
  */
 public record QueueElection(String name, SessionSource sessions, RecipeKeys keys)
     implements Election {
@@ -68,8 +68,8 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
   }
 
   /**
-   * Tells who is first among the candidates in a view. Those that come later have larger create
-   * revisions, so who is first never goes back. Called serially, as every listener of a view.
+   * Reports the oldest candidate in a view. Later candidates have higher create revisions, so the
+   * leader never moves backwards. Called serially, like every view listener.
    */
   private static final class LeaderObserver implements ViewListener {
     private final LeaderListener listener;
@@ -82,7 +82,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
 
     @Override
     public void onChanged(ViewUpdate update) {
-      // Without its leader among them, the changes are about those who come later.
+      // Changes that do not involve the leader concern only later candidates.
       boolean isSame =
           told.isPresent()
               && update.changes().stream().noneMatch(change -> isAboutLeader(told.get(), change));

@@ -9,7 +9,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.lock.Acquisition;
 import io.replistore.core.recipes.lock.Ownership;
 
-/** The leadership of the first one in the queue of candidates. */
+/** The leadership held by the oldest candidate in the queue. */
 final class QueueLeadership extends Ownership implements Leadership {
   private final Candidate candidate;
 

@@ -1,4 +1,4 @@
-/** Elections: candidates in a queue, whose first one leads. */
+/** Leader election, built as a FIFO queue of candidates. */
 @NullMarked
 package io.replistore.core.recipes.election;
 

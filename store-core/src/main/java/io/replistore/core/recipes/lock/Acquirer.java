@@ -19,15 +19,18 @@ import java.util.concurrent.ExecutionException;
 
 /** Blocks the caller until it holds a place in a queue. */
 final class Acquirer {
-  /** In a longer queue nobody looks: all who give up at the same time would read all of it. */
+  /**
+   * The holder is not looked up in a longer queue, because all callers that time out together would
+   * each read all of it.
+   */
   private static final int LOOKED_AT_MAX = 100;
 
   private Acquirer() {}
 
   /**
-   * Takes {@code acquisition}, and waits for it until {@code deadline}.
+   * Enqueues {@code acquisition} and waits for it until {@code deadline}.
    *
-   * @param what names it to the caller, such as {@code lock jobs/nightly}
+   * @param what its name in error messages, such as {@code lock jobs/nightly}
    */
   static void acquire(Acquisition acquisition, Deadline deadline, String what) {
     Ticker.Timer timer = deadline.whenOver(acquisition::stopWaiting);
@@ -42,7 +45,7 @@ final class Acquirer {
     }
   }
 
-  /** Takes {@code acquisition} if it is free. */
+  /** Acquires if that is possible without waiting. */
   static boolean tryAcquire(Acquisition acquisition) {
     acquisition.enterAndWait(Timing.DEFAULT);
     return await(acquisition);
@@ -70,8 +73,8 @@ final class Acquirer {
   }
 
   /**
-   * The lease of the first one that came before {@code acquisition}, as far as this member knows;
-   * empty if there is none, or if the queue is too long.
+   * The lease of the oldest key ahead of {@code acquisition}, as seen by this member; empty if
+   * there is none or the queue is too long.
    */
   private static Optional<LeaseId> holder(Acquisition acquisition) {
     KeyRange range = acquisition.predecessors().range();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The acquisition of a lock, of permits or of leadership: a place in a queue of keys, from its
- * creation to its end. It reacts to answers of the store and to watchers, so no thread waits here.
+ * creation to its end. It is driven by responses and watch events, so no thread blocks here.
  *
  * <pre>
  *   ENTERING ---> WAITING ---> HELD
@@ -47,8 +47,8 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   private volatile boolean waits;
 
   /**
-   * Whether it has to wait, as far as that is known without reading the queue; written before
-   * {@link #waits} is read, and read after that is written. So is {@link #queue}.
+   * Whether it must wait, as far as is known without reading the queue. Written before {@link
+   * #waits} is read, and read after that is written. The same holds for {@link #queue}.
    */
   private volatile boolean isBehind;
 
@@ -57,10 +57,10 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
   private final AtomicReference<State> state = new AtomicReference<>(State.ENTERING);
 
-  /** Where it waits, or has waited. */
+  /** The queue that it waits or waited in. */
   private volatile @Nullable WaitQueue queue;
 
-  /** Whether it need not wait for anybody any more. */
+  /** Whether it no longer needs to wait for any predecessor. */
   private volatile boolean isFirst;
 
   /** Written before the state is WAITING. */
@@ -80,7 +80,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     enter(session::send);
   }
 
-  /** The same, but waits until it is known whether the place is taken. */
+  /** Like {@link #enter()}, but blocks until it is known whether the place was taken. */
   void enterAndWait(Timing timing) {
     enter((request, then) -> session.sendAndWait(request, timing, then));
   }
@@ -98,9 +98,9 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   }
 
   /**
-   * Completes with true when the place is held, and with false if others are before it and it was
-   * not to wait, or not any longer. If it fails, nothing is held, and the failure is the one for
-   * the application.
+   * Completes with true when the place is held, and with false if others are ahead and it may not
+   * wait, or may no longer. If it fails, nothing is held, and the failure is meant for the
+   * application.
    */
   public CompletableFuture<Boolean> outcome() {
     return outcome;
@@ -120,7 +120,9 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     return queued.predecessors();
   }
 
-  /** Its key is not there, and nothing that changes it is on its way: another place may use it. */
+  /**
+   * Frees the key for reuse. It must not exist, and no request that changes it may be in flight.
+   */
   public void giveTicketBack() {
     session.sessionLease().tickets().giveBack(key());
   }
@@ -145,7 +147,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
         && state.get() == State.HELD;
   }
 
-  /** The place is taken, at {@code revision}; {@code isAlone} if no other key was there. */
+  /** The place is taken, at {@code revision}; {@code isAlone} if no other key existed. */
   void onEntered(Revision revision, boolean isAlone) {
     token = revision;
     if (state.compareAndSet(State.ENTERING, State.WAITING)) {
@@ -162,7 +164,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     outcome.complete(false);
   }
 
-  /** Holds the place, which is there, or waits for those before it. */
+  /** Marks the existing place as held, or waits for its predecessors. */
   private void goOn() {
     if (isFirst) {
       hold();
@@ -211,11 +213,11 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     if (isBehind) {
       retreat();
     } else if (joined != null) {
-      joined.hurry(this); // there may be room for it beside the others
+      joined.hurry(this); // it may fit beside the current holders
     }
   }
 
-  /** Gives the place up again, unless it is held, or somebody has just abandoned it. */
+  /** Gives up the place, unless it is held or was just abandoned. */
   private void retreat() {
     if (giveUp()) {
       outcome.complete(false);
@@ -251,7 +253,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     return giveUp() && outcome.completeExceptionally(failure);
   }
 
-  /** Ends it, unless it is held: then false. */
+  /** Ends it and returns true, unless it is held. */
   private boolean giveUp() {
     State before = state.getAndUpdate(now -> now == State.HELD ? now : State.ENDED);
     if (before == State.HELD) {
@@ -280,9 +282,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
       outcome.completeExceptionally(BoundSession.failure(reason));
     }
     if (reason == LossReason.DELETED && before != State.ENDED) {
-      session
-          .sessionLease()
-          .renew(); // Perhaps the whole lease has ended, which a renewal finds out.
+      session.sessionLease().renew(); // The whole lease may have ended, which a renewal detects.
     }
   }
 

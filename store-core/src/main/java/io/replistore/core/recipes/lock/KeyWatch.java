@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells once when a key is gone, as soon as this member has applied that. */
+/** Reports once that a key was deleted, as soon as this member has applied the deletion. */
 final class KeyWatch implements WatchHandler {
   private final BoundSession session;
   private final Bytes key;
@@ -27,7 +27,7 @@ final class KeyWatch implements WatchHandler {
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile @Nullable Watcher watcher;
 
-  /** A watch of {@code key}, as it was made at the revision {@code created}. */
+  /** A watch of the {@code key} that was created at revision {@code created}. */
   KeyWatch(BoundSession session, Bytes key, Revision created, Consumer<LossReason> onGone) {
     this.session = session;
     this.key = key;
@@ -35,7 +35,7 @@ final class KeyWatch implements WatchHandler {
     this.onGone = onGone;
   }
 
-  /** Begins to watch. If the key is gone already, this tells before it returns. */
+  /** Starts watching. If the key is already gone, that is reported before this returns. */
   void start() {
     if (ended.get()) {
       return;
@@ -45,7 +45,7 @@ final class KeyWatch implements WatchHandler {
           session.part().watch().watch(KeyRange.single(key), WatchOptions::withoutPuts, this);
       watcher = started;
       if (ended.get()) {
-        started.close(); // it was over before this one was known
+        started.close(); // it ended before this watcher was stored
       }
     } catch (StoreException e) {
       onFailure(e, this::start);
@@ -54,7 +54,7 @@ final class KeyWatch implements WatchHandler {
     look();
   }
 
-  /** Finds out what has happened before the watcher began. */
+  /** Detects a deletion that happened before the watcher started. */
   private void look() {
     if (ended.get()) {
       return;
@@ -91,7 +91,7 @@ final class KeyWatch implements WatchHandler {
 
   @Override
   public void onClosed(WatchSignal.Closed signal) {
-    start(); // which ends this, if the store is closed
+    start(); // ends this watch if the store is closed
   }
 
   private void end(LossReason reason) {

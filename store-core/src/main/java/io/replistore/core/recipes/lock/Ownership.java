@@ -15,12 +15,14 @@ import io.replistore.core.recipes.session.PendingDeletion;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** What an acquisition has brought, as the application sees it. */
+/** The application's handle on a successful acquisition. */
 public abstract class Ownership implements Fenced {
   private final String name;
   private final Acquisition acquisition;
 
-  /** Tells of the deletion of the key; null before anybody asks whether it is held. */
+  /**
+   * Watches for the key's deletion; null until the application first checks or listens for loss.
+   */
   private final AtomicReference<@Nullable KeyWatch> watch = new AtomicReference<>();
 
   public Ownership(String name, Acquisition acquisition) {
@@ -58,8 +60,8 @@ public abstract class Ownership implements Fenced {
   }
 
   /**
-   * Learns of the deletion of the key from here on, if it is held. Most locks are given back before
-   * anybody asks, and a watcher would cost each of them a good part of its time.
+   * Starts watching for the key's deletion, if it is held. This is lazy because most locks are
+   * released before anything checks them, and a watcher would add much to their latency.
    */
   private void watchKey() {
     if (watch.get() == null && acquisition.isHeld()) {
@@ -80,7 +82,7 @@ public abstract class Ownership implements Fenced {
   }
 
   /**
-   * Gives it back, if it is held, on the caller's thread: it may be one that futures of the store
+   * Releases it if it is held, on the caller's thread, which may be one that the store's futures
    * depend on.
    */
   public void close() {
@@ -98,12 +100,12 @@ public abstract class Ownership implements Fenced {
       acquisition.giveTicketBack();
     } catch (StoreException e) {
       session.gracePeriod().onNoAnswer();
-      // Not deleted, or not known: what cleans up goes on until it is.
+      // The delete failed or its outcome is unknown; keep retrying in the background.
       PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.OTHER);
     }
   }
 
-  /** Gives it back, if it is held, without blocking. */
+  /** Releases it if it is held, without blocking. */
   public final void giveUp() {
     if (acquisition.release()) {
       PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.NONE);

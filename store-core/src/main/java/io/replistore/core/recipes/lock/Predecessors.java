@@ -9,10 +9,9 @@ import io.replistore.core.recipes.session.RecipeKeys;
 import java.util.List;
 
 /**
- * Decides which of the earlier keys in a queue a place has to wait for: as long as those that are
- * there take more than there is room for. What they take can only become less, so once there is
- * enough room, there always will be. Of the places that wait, none can be held before an earlier
- * one.
+ * Decides which earlier keys in a queue a place must wait for: it waits while their total share
+ * exceeds {@link #room}. That total can only decrease, so once there is enough capacity there
+ * always will be. No waiting place can be held before an earlier one.
  */
 public interface Predecessors {
   /**
@@ -20,13 +19,13 @@ public interface Predecessors {
    */
   KeyRange range();
 
-  /** Reads as much of them as {@link #share} needs. */
+  /** Adjusts {@code options} to read only what {@link #share} needs. */
   RangeOptions read(RangeOptions options);
 
-  /** How much an earlier key with {@code value} takes. */
+  /** The capacity that an earlier key with {@code value} uses. */
   long share(Bytes value);
 
-  /** How much all earlier keys may take together while the place is held. */
+  /** The total capacity that earlier keys may use while the place is held. */
   long room();
 
   /** The parts of {@link #range} that must be empty for a place to be taken. */
@@ -59,14 +58,14 @@ public interface Predecessors {
 
   /**
    * Makes a place wait until the keys before it leave enough permits. A later key also has to count
-   * the permits of this one, so nobody is overtaken.
+   * the permits of this one, so the order is FIFO.
    *
    * <p>Each key is in a directory {@code of-TOTAL/}, so the number of permits is stored exactly as
    * long as the semaphore is in use. Keys of 0.2.0 and earlier are directly in the range.
    *
-   * @param range the keys of all who hold permits or wait for them; the values say how many
-   * @param wanted how many permits are asked for
-   * @param total how many there are
+   * @param range the keys of all holders and waiters; each value is a number of permits
+   * @param wanted the requested permits
+   * @param total the semaphore's permits
    */
   record Permits(KeyRange range, int wanted, int total) implements Predecessors {
     private static final String OF = "of-";
@@ -96,7 +95,7 @@ public interface Predecessors {
       return options;
     }
 
-    /** How many permits a key stands for; what cannot be read stands for all. */
+    /** The permits of a key. An unparsable value counts as all permits. */
     @Override
     public long share(Bytes value) {
       try {

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A queue of keys, whose first one holds the lock.
+ * A lock as a queue of keys, in which the oldest key holds the lock.
  *
- * @param name as it was given
- * @param sessions what keys live on
- * @param keys where the own keys lie
- * @param predecessors whom they wait for
+ * @param name the lock's name
+ * @param sessions supplies the session that keys are attached to
+ * @param keys the directory for its own keys
+ * @param predecessors the keys that they wait for
  */
 public record QueueLock(
     String name, SessionSource sessions, RecipeKeys keys, Predecessors predecessors)

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A queue of keys, of which as many hold permits, from the first on, as there are permits for. */
+/** A semaphore as a queue of keys. The oldest keys hold permits, as far as the permits suffice. */
 public final class QueueSemaphore implements FencedSemaphore {
   private final String name;
   private final int permits;
@@ -68,7 +68,9 @@ public final class QueueSemaphore implements FencedSemaphore {
   private void prepare(String operation, int wanted, Optional<Deadline> deadline) {
     if (wanted < 1 || wanted > permits) {
       throw new InvalidArgumentException(
-          "permits", Integer.toString(wanted), "must be at least 1, and no more than there are");
+          "permits",
+          Integer.toString(wanted),
+          "must be between 1 and the semaphore's number of permits");
     }
     sessions.checkPermitted(operation);
     // Older releases store the number in a key of its own. The local read is cheap, but may be
@@ -92,7 +94,7 @@ public final class QueueSemaphore implements FencedSemaphore {
         .filter(stored -> !stored.equals(Integer.toString(permits)));
   }
 
-  /** Whether there is a wait already, so that nothing needs to be written to find out. */
+  /** Whether the caller would have to wait, determined without a write. */
   private boolean isTaken(int wanted) {
     Predecessors.Permits predecessors = predecessors(wanted);
     List<KeyRange> conflicts = predecessors.conflicts();

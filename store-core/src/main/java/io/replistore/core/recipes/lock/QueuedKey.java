@@ -42,7 +42,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   }
 
   /**
-   * Creates the key if there is no other; refused with what {@link Gate#of} reads.
+   * Creates the key if there is no other. The failure branch reads the gate for {@link Gate#of}.
    *
    * @param gate the expected revision of the gate
    */
@@ -51,8 +51,8 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   }
 
   /**
-   * Creates the key, and finds out whether there are others. It does not read them: that would cost
-   * every member the more, the longer the queue is.
+   * Creates the key and detects whether there are others. It does not read them, because the cost
+   * on every member would grow with the queue.
    */
   TxnRequest enter(Revision gate) {
     List<Compare> compares = new ArrayList<>(List.of(session.gate().unmoved(gate), isAbsent()));
@@ -66,7 +66,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
         .orElse(Op.nested(new TxnRequest(compares, List.of(put()), reads)));
   }
 
-  /** Most often nobody is there, and then each further look would cost every member its time. */
+  /** The queue is usually empty, and then every additional compare wastes time on every member. */
   private Compare[] isFree(Revision gate) {
     Compare isEmpty = Compare.notExists(predecessors.range());
     Compare unmoved = session.gate().unmoved(gate);
@@ -112,7 +112,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     private int attempts;
     private Revision gate = Revision.ZERO;
 
-    /** Has a transaction committed, and gives its answer or its failure to somebody. */
+    /** Commits a transaction and passes its response or failure to a callback. */
     interface Sender {
       void send(TxnRequest request, BiConsumer<@Nullable TxnResult, @Nullable StoreException> then);
     }
@@ -170,7 +170,8 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       } else if (failure instanceof IndeterminateException) {
         PendingDeletion.remove(session, queued.key(), PendingDeletion.Doubt.CREATION);
         acquisition.abandon(
-            new UnavailableException("not acquired; the attempt is undone", failure));
+            new UnavailableException(
+                "acquisition failed; the attempt is being rolled back; safe to retry", failure));
       } else if (failure != null) {
         acquisition.giveTicketBack();
         acquisition.abandon(failure);
@@ -184,14 +185,15 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
         send();
         return;
       }
-      if (hasMoved || onlyIfFree) { // otherwise somebody has written that very key
+      if (hasMoved || onlyIfFree) { // otherwise another writer has created this exact key
         acquisition.giveTicketBack();
       }
       if (onlyIfFree && !hasMoved) {
         acquisition.onNotFree();
       } else {
         acquisition.abandon(
-            new UnavailableException("not acquired; other attempts are being undone"));
+            new UnavailableException(
+                "acquisition failed while other attempts of this session were being rolled back; safe to retry"));
       }
     }
   }

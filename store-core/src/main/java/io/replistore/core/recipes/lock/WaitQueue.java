@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the waiters of this process when their turn comes. The keys that they wait for are read
- * once and then followed by one watcher, however many wait, and a change only concerns those whose
- * turn it is. The queue ends when nobody waits any more.
+ * Notifies this process's waiters when their turn comes. However many wait, the keys are read once
+ * and then followed by one watcher, and a change wakes only the waiters whose turn it is. The queue
+ * ends when it has no waiters.
  *
  * <p>No lock is held while anything else is called.
  */
@@ -41,9 +41,7 @@ final class WaitQueue implements WatchHandler {
   private @Nullable Watcher watcher;
   private boolean ended;
 
-  /**
-   * Those of a store, one for each range of keys. Parts of the store with the same keys are equal.
-   */
+  /** The queues of a store, one per key range. Scopes with the same keys are equal. */
   private static final class All {
     private final Map<Key, WaitQueue> queues = new ConcurrentHashMap<>();
 
@@ -58,10 +56,10 @@ final class WaitQueue implements WatchHandler {
   }
 
   /**
-   * Has {@code waiter} wait for its predecessors in {@code part}. It may be called before this
-   * returns. Returns what it has to {@link #leave} if it gives up.
+   * Makes {@code waiter} wait for its predecessors in {@code part}. The waiter may be called before
+   * this returns. Returns the queue to {@link #leave} if it gives up.
    *
-   * @param isImpatient whether it wants to be told if it has to wait
+   * @param isImpatient whether to notify it if it has to wait
    */
   static WaitQueue join(
       SessionHome home, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
@@ -102,7 +100,7 @@ final class WaitQueue implements WatchHandler {
     return true;
   }
 
-  /** From now on {@code waiter} wants to be told if it has to wait. */
+  /** From now on, notifies {@code waiter} if it has to wait. */
   void hurry(Waiter waiter) {
     lock.lock();
     try {
@@ -113,7 +111,7 @@ final class WaitQueue implements WatchHandler {
     goOn();
   }
 
-  /** Does nothing if it does not wait any more. */
+  /** Does nothing if {@code waiter} is no longer waiting. */
   void leave(Waiter waiter) {
     boolean isLast;
     lock.lock();
@@ -127,7 +125,7 @@ final class WaitQueue implements WatchHandler {
     }
   }
 
-  /** Reads the keys as this member has them, which is at least as they were for the waiters. */
+  /** Reads the keys locally. This member's state is at least as new as what the waiters saw. */
   private void read() {
     KeyRange range = predecessors.range();
     CompletableFuture<?> unused =
@@ -150,7 +148,7 @@ final class WaitQueue implements WatchHandler {
     } finally {
       lock.unlock();
     }
-    goOn(); // before the watcher, which may be refused: some only want to know how it stands
+    goOn(); // before the watch, which may be rejected: some waiters only need the current state
     if (hasEnded()) {
       return;
     }
@@ -215,7 +213,7 @@ final class WaitQueue implements WatchHandler {
     end(cause == null ? null : Failures.asStoreException(cause));
   }
 
-  /** Tells those for whom there is news, and ends the queue if nobody waits. */
+  /** Notifies the affected waiters, and ends the queue if none is left. */
   private void goOn() {
     List<Runnable> news;
     Watcher silent;

@@ -13,14 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Those of this process who wait for the same keys, and what is known of these keys. Not safe for
- * use by several threads.
- */
+/** This process's waiters for one key range, and the known state of its keys. Not thread-safe. */
 final class Waiters {
   private final TreeMap<Revision, Waiter> waiting = new TreeMap<>();
 
-  /** Those who want to know soon whether they have to wait. */
+  /** The waiters that want to be notified promptly if they have to wait. */
   private final List<Waiter> impatient = new ArrayList<>();
 
   /** The keys by their create revisions, and the other way round. */
@@ -34,7 +31,7 @@ final class Waiters {
 
   private record Predecessor(Revision created, long share) {}
 
-  /** One who waits in a queue. No call may block. */
+  /** A waiter in a queue. Its methods must not block. */
   interface Waiter {
     /** Its own key. */
     Bytes key();
@@ -44,21 +41,21 @@ final class Waiters {
 
     Predecessors predecessors();
 
-    /** It need not wait any more. The last call. */
+    /** Its turn has come. This is the last call. */
     void onTurn();
 
     /** It has to wait. Only called if it is impatient, and perhaps late. */
     void onBehind();
 
     /**
-     * Nobody knows whether it still has to wait. The last call.
+     * It is unknown whether it still has to wait. This is the last call.
      *
-     * @param cause why the keys could not be read or followed; null if their history is compacted
+     * @param cause why the keys could not be read or watched; null if their history was compacted
      */
     void onUnknown(@Nullable StoreException cause);
   }
 
-  /** Nobody waits yet for the keys that {@code predecessors} reads, as those of every waiter do. */
+  /** Creates an empty set for the keys that {@code predecessors} reads, which all waiters share. */
   Waiters(Predecessors predecessors) {
     this.predecessors = predecessors;
   }
@@ -70,7 +67,7 @@ final class Waiters {
     }
   }
 
-  /** Makes one impatient that waits. */
+  /** Marks {@code waiter} as impatient if it is still waiting. */
   void hurry(Waiter waiter) {
     if (waiting.containsKey(waiter.token())) {
       impatient.add(waiter);
@@ -96,7 +93,7 @@ final class Waiters {
     revision = now;
   }
 
-  /** These are all changes up to {@code now}. */
+  /** Applies {@code events}, which are all changes up to {@code now}. */
   void apply(List<Event> events, Revision now) {
     for (Event event : events) {
       if (event.type() == Event.Type.PUT) {
@@ -123,7 +120,9 @@ final class Waiters {
     }
   }
 
-  /** Takes out those whose turn it is; what is to be told, and to whom, when no lock is held. */
+  /**
+   * Removes the waiters whose turn it is, and returns the notifications to run without the lock.
+   */
   List<Runnable> news() {
     List<Runnable> news = new ArrayList<>();
     takeFirst(news);
@@ -131,7 +130,7 @@ final class Waiters {
     return news;
   }
 
-  /** The earlier keys of one waiter are among those of the next one, so each is added up once. */
+  /** A waiter's predecessors are a subset of the next waiter's, so each is summed only once. */
   private void takeFirst(List<Runnable> news) {
     long taken = 0;
     Iterator<Predecessor> rest = keys.values().iterator();
@@ -164,8 +163,8 @@ final class Waiters {
   }
 
   /**
-   * Whether the first one waits for changes up to its own key, which lies elsewhere, so that there
-   * may be none to hear of.
+   * Whether the first waiter needs a progress signal: it waits for the revision of its own key,
+   * which is outside the watched range, so no event may arrive.
    */
   boolean needsProgress() {
     Map.Entry<Revision, Waiter> first = waiting.firstEntry();

@@ -1,7 +1,4 @@
-/**
- * Queues of keys in which those who come first hold something: locks, read-write locks and
- * semaphores.
- */
+/** Locks, read-write locks and semaphores, built as FIFO queues of keys. */
 @NullMarked
 package io.replistore.core.recipes.lock;
 

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Looks in the history of a key for the change that came next after what was seen. */
+/** Finds the first change of a key after a known version, using the history. */
 final class NextChange {
-  /** What is looked for has been applied here before, so only calling the watcher takes time. */
+  /** The change is already applied on this member, so only watch delivery takes time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ReplicatedStore store;
@@ -31,10 +31,10 @@ final class NextChange {
   }
 
   /**
-   * The key after the first change behind {@code seen}, as a watcher gets it; empty if it is still
-   * as it was seen.
+   * The entry after the first change following {@code seen}, as a watcher receives it; empty if the
+   * key is unchanged.
    *
-   * @throws UnavailableException if that part of the history is compacted, or cannot be read
+   * @throws UnavailableException if that part of the history is compacted or unreadable
    */
   Optional<KeyValue> after(Seen seen) {
     GetResult now = store.kv().get(key);
@@ -69,7 +69,7 @@ final class NextChange {
                 Deadline.in(TIMEOUT, ticker));
     KeyValue found = first.get();
     if (found == null) {
-      throw new UnavailableException("the history of the key cannot be read any more");
+      throw new UnavailableException("the history of the key is no longer readable");
     }
     return found;
   }

@@ -42,11 +42,11 @@ final class NumberCell {
   }
 
   /**
-   * The cell at some moment.
+   * A state of the cell.
    *
    * @param content the number and its mark, if the key exists
    * @param entry the key, if it exists
-   * @param asOf a revision at which it was so
+   * @param asOf a revision at which the cell had this state
    */
   record Seen(MarkedNumber content, Optional<KeyValue> entry, Revision asOf) {
     static Seen of(Optional<KeyValue> entry, Revision asOf) {
@@ -68,12 +68,12 @@ final class NumberCell {
   }
 
   /**
-   * What came of an attempt.
+   * The result of an attempt.
    *
-   * @param done whether it was this one that made the cell what it is
-   * @param number what it holds now
-   * @param revision the revision of the change that made it so
-   * @param now the cell as it was found instead; empty if it was not
+   * @param done whether this attempt produced the cell's state
+   * @param number the cell's current number
+   * @param revision the revision of the change that set it
+   * @param now the conflicting state that was found; empty if there was none
    */
   record Outcome(boolean done, long number, Revision revision, Optional<Seen> now) {}
 
@@ -84,9 +84,9 @@ final class NumberCell {
   }
 
   /**
-   * Sets the number to the result of {@code step}, which is given the present state. Repeats this
-   * after a conflict, for a limited number of times. If the result is the present number, nothing
-   * is written.
+   * Sets the number to the result of {@code step}, which is given the current state. Retries after
+   * a conflict, for a limited number of times. If the result is the current number, nothing is
+   * written.
    */
   Outcome update(ToLongFunction<Seen> step) {
     Backoff backoff = new Backoff();
@@ -105,12 +105,12 @@ final class NumberCell {
     }
   }
 
-  /** What to go on with after {@code refused}. */
+  /** The state to retry from after {@code refused}. */
   Seen next(Outcome refused, Backoff backoff) {
     return refused.now().filter(now -> backoff.isAtOnce()).orElseGet(this::read);
   }
 
-  /** Sets {@code number} if the cell is as it was seen. */
+  /** Sets {@code number} if the cell is unchanged since {@code seen}. */
   Outcome replace(Seen seen, long number) {
     MarkedNumber next = new MarkedNumber(number, Marks.next());
     TxnRequest change =
@@ -137,14 +137,14 @@ final class NumberCell {
     return new Outcome(false, now.number(), now.revision(), Optional.of(now));
   }
 
-  /** Finds out whether the change was made, and makes it if that is safe. */
+  /** Determines whether the change was applied, and retries it if that is safe. */
   private Outcome find(
       Seen seen, TxnRequest change, MarkedNumber next, IndeterminateException lost) {
     try {
       Optional<KeyValue> first = nextChange.after(seen);
       if (first.isEmpty() && seen.exists()) {
-        // The first request may still be on its way. Repeating it is safe, because only one of the
-        // two can find the cell unchanged.
+        // The first request may still be in flight. Retrying is safe, because only one of the two
+        // can find the cell unchanged.
         TxnResult again = Txns.commit(store, change);
         if (again.succeeded()) {
           return outcome(again, next);
@@ -179,7 +179,7 @@ final class NumberCell {
       return Bytes.utf8(mark.isEmpty() ? Long.toString(number) : number + " " + mark);
     }
 
-    /** What an entry holds; throws if that is something else. */
+    /** Parses an entry; throws if it does not hold a number. */
     static MarkedNumber of(KeyValue entry) {
       String text = entry.valueUtf8();
       int space = text.indexOf(' ');

@@ -11,7 +11,7 @@ import io.replistore.core.threads.Rethrown;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers from a cell that holds the last one that was taken. */
+/** A sequence backed by a cell that holds the last allocated number. */
 public final class StoreSequence implements Sequence {
   private static final SequenceBlock NOTHING = new SequenceBlock(1, 0);
 
@@ -20,10 +20,10 @@ public final class StoreSequence implements Sequence {
   private final SequenceOptions options;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** What is left of the block that was taken last. Guarded by lock. */
+  /** The rest of the last allocated block. Guarded by lock. */
   private SequenceBlock block = NOTHING;
 
-  /** Why the last attempt to take one has failed; null if it has not. Written with lock held. */
+  /** The failure of the last allocation; null if it succeeded. Written with lock held. */
   private volatile @Nullable StoreException failure;
 
   public StoreSequence(SessionSource sessions, String name, SequenceOptions options) {
@@ -54,10 +54,10 @@ public final class StoreSequence implements Sequence {
   }
 
   /**
-   * Takes a block for all who wait for the lock. If that fails, they get the same failure: if each
-   * tried anew, the last one would wait for the timeouts of all others.
+   * Allocates a block on behalf of all threads waiting for the lock. If that fails, they all get
+   * the same failure; if each retried, the last would wait through all the others' timeouts.
    *
-   * @param known the failure that was there before the caller began to wait
+   * @param known the failure that was recorded before the caller began to wait
    */
   private SequenceBlock takeForAll(@Nullable StoreException known) {
     StoreException last = failure;
@@ -69,7 +69,7 @@ public final class StoreSequence implements Sequence {
       failure = null;
       return taken;
     } catch (StoreException e) {
-      if (!Thread.currentThread().isInterrupted()) { // which concerns nobody else
+      if (!Thread.currentThread().isInterrupted()) { // an interrupt concerns only this thread
         failure = e;
       }
       throw e;

@@ -1,4 +1,4 @@
-/** Numbers that many change: counters, sequences, and latches that count down. */
+/** Shared numbers: counters, sequences and countdown latches. */
 @NullMarked
 package io.replistore.core.recipes.number;
 

@@ -24,11 +24,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Claims an item for one consumer, which is in hand in the index meanwhile.
+ * Claims an item for one consumer. The item is reserved in the index meanwhile.
  *
- * <p>The value of a claim is a mark of its own. The request depends on the gate of the session (see
- * {@link Gate}). So if its outcome stays unknown, the claim is undone, which has no effect on the
- * next one.
+ * <p>The value of a claim is a unique mark. The request is fenced by the session's {@link Gate}, so
+ * if its outcome stays unknown, the claim is undone without affecting the next one.
  *
  * <p>A claim may use the reserve above the quota, so that consumers can drain a full store.
  */
@@ -40,10 +39,10 @@ final class Claimer {
   private final Item item;
   private final Bytes own = Bytes.utf8(Marks.next());
 
-  /** Whether a request may have made the claim, or still make it, without being heard of. */
+  /** Whether a request without a response may have created the claim, or still may. */
   private boolean isInDoubt;
 
-  /** Until when it is known what became of the item; zero if nothing is known. */
+  /** The revision up to which the item's state is known; zero if nothing is known. */
   private Revision settled = Revision.ZERO;
 
   Claimer(
@@ -69,9 +68,10 @@ final class Claimer {
     } catch (LeaseNotFoundException e) {
       throw session.leaseNotFound();
     } catch (IndeterminateException e) {
-      throw new UnavailableException("nothing is claimed; the attempt is undone", e);
+      throw new UnavailableException(
+          "claiming the item failed; the attempt is being rolled back; safe to retry", e);
     } catch (Error e) {
-      isInDoubt = true; // such as a lack of memory, perhaps after it was claimed
+      isInDoubt = true; // for example OutOfMemoryError, possibly after the claim was created
       throw e;
     } finally {
       if (isInDoubt && claim.isEmpty()) {
@@ -82,8 +82,8 @@ final class Claimer {
   }
 
   /**
-   * Commits it, and once more if the outcome is unknown: that makes the claim, or finds it. It also
-   * changes the gate, so that the first request has no effect if it comes later.
+   * Commits the claim, and retries once if the outcome is unknown. The retry creates the claim or
+   * finds it. It also writes the gate, so the first request has no effect if it arrives later.
    */
   private TxnResult commit(Op... also) {
     Backoff backoff = new Backoff();

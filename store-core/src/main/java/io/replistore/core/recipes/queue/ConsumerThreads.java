@@ -5,8 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of one consumer that wait for items. One of them stands in the line for all. Used
- * with the lock of the monitor.
+ * The threads of one consumer that are waiting for items. One of them holds a place in the line of
+ * waiting consumers on behalf of all. Guarded by the monitor's lock.
  */
 final class ConsumerThreads {
   private final Set<QueueWaiter> turns = new LinkedHashSet<>();
@@ -23,7 +23,7 @@ final class ConsumerThreads {
     turns.add(turn);
   }
 
-  /** If it stood in the line, another one goes there. */
+  /** If {@code turn} held the place in the line, another thread takes one. */
   void end(QueueWaiter turn) {
     turns.remove(turn);
     if (turn.equals(inLine)) {
@@ -32,7 +32,7 @@ final class ConsumerThreads {
     }
   }
 
-  /** Whether {@code turn} is the one that stands in the line, which it is if there is none yet. */
+  /** Whether {@code turn} represents the consumer in the line. It does if no thread did so far. */
   boolean isInLine(QueueWaiter turn) {
     if (inLine == null) {
       inLine = turn;
@@ -40,7 +40,7 @@ final class ConsumerThreads {
     return turn.equals(inLine);
   }
 
-  /** Wakes all of them; false if it is closed already. */
+  /** Wakes all threads. Returns false if already closed. */
   boolean close() {
     boolean isFirst = !closed;
     closed = true;

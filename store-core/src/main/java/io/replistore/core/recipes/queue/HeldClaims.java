@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The claims that are held in this process, and how their ends are seen. Not safe for use by
- * several threads; what it gives to run is to be run with no lock held.
+ * Tracks the claims held in this process and detects when they end. Not thread-safe. The returned
+ * actions must be run with no lock held.
  */
 final class HeldClaims {
   private final QueueKeys keys;
@@ -23,7 +23,7 @@ final class HeldClaims {
     this.index = index;
   }
 
-  /** Adds one; what is to be run if it is gone already, and the next one may be there. */
+  /** Adds a claim. Returns the action to run if it is already gone and may have a successor. */
   List<Runnable> add(StoreClaim claim) {
     if (isMissing(claim)) {
       return List.of(missing(claim));
@@ -40,12 +40,15 @@ final class HeldClaims {
     return held.isEmpty();
   }
 
-  /** Looks for all of them in what was read. */
+  /** Checks all claims against a fresh listing. */
   List<Runnable> afterReading() {
     return held.values().stream().filter(this::isMissing).map(this::missing).toList();
   }
 
-  /** A completion would have removed the item too. If that is gone, somebody else may have it. */
+  /**
+   * A completion also removes the item. If the item is gone, another consumer may have completed
+   * it.
+   */
   private Runnable missing(StoreClaim claim) {
     End end = index.hasItem(claim.mark()) ? End.LOST : End.UNKNOWN;
     return () -> claim.onGone(end);
@@ -54,11 +57,11 @@ final class HeldClaims {
   private boolean isMissing(StoreClaim claim) {
     KeyValue there = index.claim(claim.mark());
     boolean isThere = there != null && there.createRevision().equals(claim.since());
-    // What was claimed a moment ago may not have come here yet.
+    // A very recent claim may not have reached the index yet.
     return !isThere && claim.since().isBefore(index.revision());
   }
 
-  /** Looks for the ends of claims: a completion removes the item in the same revision. */
+  /** Detects ended claims. A completion removes the item in the same revision. */
   List<Runnable> after(List<Event> events) {
     List<Runnable> gone = new ArrayList<>();
     for (Event event : events) {

@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the items of a queue to the threads of this process that wait for them, and wakes only
- * those. As many items as there are consumers of other processes before them in the line are left
- * to those, for a while. Used with the lock of the monitor.
+ * Assigns a queue's items to this process's waiting threads, and wakes only those threads. For a
+ * short time, one item is left to each consumer of another process that is ahead in the line.
+ * Guarded by the monitor's lock.
  */
 final class ItemAssigner {
-  /** How long an item is left to those who have waited for longer. */
+  /** How long an item is left to consumers that have waited longer. */
   private static final long PASS_OVER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
-   * How often to look at the time of day while something is not due. It may be set, and goes on
-   * while the machine sleeps, when timers stand still.
+   * How often to check the wall clock while an item is not yet due. The wall clock can be adjusted,
+   * and it advances while the machine sleeps, whereas timers do not.
    */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -33,22 +33,22 @@ final class ItemAssigner {
   private final Ticker ticker;
   private final Runnable onAlarm;
 
-  /** Those who wait, in the order in which they came. */
+  /** The waiting threads, in arrival order. */
   private final Map<Long, QueueWaiter> waiting = new TreeMap<>();
 
-  /** Those of them that stand in the line, by their places. */
+  /** The waiting threads that have a place in the line, by place. */
   private final Map<String, QueueWaiter> inLine = new HashMap<>();
 
-  /** What they have been given, and have not fetched yet. */
+  /** Items that were assigned but not yet picked up. */
   private final Map<QueueWaiter, Item> given = new HashMap<>();
 
-  /** Goes off when the time alone makes a difference. */
+  /** Fires when the passage of time alone can change the assignment. */
   private Ticker.@Nullable Timer alarm;
 
   /**
-   * Nobody waits yet.
+   * Creates an assigner without waiters.
    *
-   * @param onAlarm has to call {@link #match}
+   * @param onAlarm must call {@link #match}
    */
   ItemAssigner(QueueIndex index, Ticker ticker, Runnable onAlarm) {
     this.index = index;
@@ -56,7 +56,7 @@ final class ItemAssigner {
     this.onAlarm = onAlarm;
   }
 
-  /** The item that {@code turn} is to claim, which is in hand now; null if it has to wait. */
+  /** The item that {@code turn} should claim, now reserved; null if it has to wait. */
   @Nullable Item next(QueueWaiter turn) {
     if (!given.containsKey(turn)) {
       waiting.put(turn.number(), turn);
@@ -70,7 +70,7 @@ final class ItemAssigner {
     return given.remove(turn);
   }
 
-  /** It does not wait any more, or not now. */
+  /** {@code turn} stops waiting, permanently or for now. */
   void leave(QueueWaiter turn) {
     remove(turn);
     Item unused = given.remove(turn);
@@ -88,7 +88,9 @@ final class ItemAssigner {
     }
   }
 
-  /** Gives what there is to those whose turn it is. Called after each change of the index. */
+  /**
+   * Assigns the available items to the waiters whose turn it is. Called after each index change.
+   */
   void match() {
     if (alarm != null) {
       alarm.cancel();
@@ -120,11 +122,11 @@ final class ItemAssigner {
     turn.wake();
   }
 
-  /** Who gets what, as it is now. Each place in the line and each thread is looked at once. */
+  /** One round of assignment. Each place in the line and each thread is visited once. */
   private final class Matching {
     final Map<QueueWaiter, Item> gifts = new LinkedHashMap<>();
 
-    /** When it may be different without a change. */
+    /** When the result may differ without an index change. */
     long againNanos = Long.MAX_VALUE;
 
     private final long nowNanos = ticker.nanos();
@@ -155,7 +157,7 @@ final class ItemAssigner {
       againNanos = Math.min(againNanos, Nanos.plus(nowNanos, nanos));
     }
 
-    /** For how long an item is still left to others. */
+    /** How much longer an item is left to other processes. */
     private long leftNanos(Item item) {
       long sinceDue =
           item.dueMillis() == ItemOrder.ALWAYS_DUE
@@ -164,7 +166,9 @@ final class ItemAssigner {
       return PASS_OVER_NANOS - Math.min(sinceDue, nowNanos - item.openSinceNanos());
     }
 
-    /** The next one in the line, or of those behind it; null if that does not wait here. */
+    /**
+     * The next waiter in the line, or else behind it; null if that waiter is in another process.
+     */
     private @Nullable QueueWaiter nextInLine() {
       while (line.hasNext()) {
         QueueWaiter turn = inLine.get(line.next());
@@ -175,7 +179,7 @@ final class ItemAssigner {
       return next();
     }
 
-    /** The next one of this process. */
+    /** The next waiter of this process. */
     private @Nullable QueueWaiter next() {
       while (inOrder.hasNext()) {
         QueueWaiter turn = inOrder.next();

@@ -4,24 +4,27 @@ import io.replistore.core.recipes.session.RecipeKeys;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** What the place of an item in the order depends on, before the revision that made it. */
+/** The primary sort key of a queue's items. Ties are ordered by create revision. */
 public enum ItemOrder {
-  /** Nothing else. */
+  /** None. */
   FIFO("queue", 0),
 
   /** A priority, in eight digits. */
   PRIORITY("priority-queue", 9),
 
-  /** The time of day at which it is due, in sixteen digits of milliseconds. */
+  /** The wall-clock due time in milliseconds, in sixteen digits. */
   DELAY("delay-queue", 17);
 
-  /** Before every time. */
+  /** Earlier than any time. */
   static final long ALWAYS_DUE = Long.MIN_VALUE;
 
   private static final HexFormat HEX = HexFormat.of();
   private static final Pattern PREFIX = Pattern.compile("(\\p{XDigit}+-)?");
 
-  /** What a text has where the key is not UTF-8, so that the text does not lead back to the key. */
+  /**
+   * The replacement character for invalid UTF-8. A mark that has it cannot be mapped back to its
+   * key.
+   */
   private static final String UNREADABLE = "\uFFFD";
 
   private static final int RADIX = 16;
@@ -40,7 +43,7 @@ public enum ItemOrder {
   }
 
   static String prefixOfPriority(int priority) {
-    // As unsigned numbers, and so as texts, they are in the order of the signed ones.
+    // Flip the sign bit, so that the hex strings sort like the signed numbers.
     return HEX.toHexDigits(priority ^ Integer.MIN_VALUE) + "-";
   }
 
@@ -48,14 +51,14 @@ public enum ItemOrder {
     return HEX.toHexDigits(epochMillis) + "-";
   }
 
-  /** Whether {@code mark} can be that of an item of such a queue. */
+  /** Whether {@code mark} is valid for an item of this kind of queue. */
   boolean fits(String mark) {
     return mark.length() > prefixLength
         && PREFIX.matcher(prefix(mark)).matches()
         && !mark.contains(UNREADABLE);
   }
 
-  /** The part of a mark that comes first in the order. */
+  /** The sort prefix of a mark. */
   String prefix(String mark) {
     return mark.substring(0, prefixLength);
   }

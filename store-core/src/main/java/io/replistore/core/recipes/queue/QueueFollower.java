@@ -26,31 +26,31 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link QueueMonitor} of a queue up to date for all consumers of this process. Whoever
- * needs it first reads the queue, on the own thread; from there one watcher follows. If the queue
- * is longer than the index has room for, it is read again when the known items are used up. It ends
- * when all consumers are closed, and all that they have claimed is done or given back.
+ * Keeps the {@link QueueMonitor} of a queue up to date for all consumers in this process. The first
+ * thread that needs the queue lists it, and one watcher follows from there. If the queue is larger
+ * than the index, it is listed again when the known items are used up. The follower ends when all
+ * consumers are closed and all their claims are completed or released.
  */
 final class QueueFollower {
   private final QueueStorage storage;
   private final ReplicatedStore store;
   private final Consumer<QueueFollower> onEnd;
 
-  /** Held by the one who reads the queue. */
+  /** Held by the thread that lists the queue. */
   private final ReentrantLock reading = new ReentrantLock();
 
-  /** What the last one had no time to read to the end. Guarded by that lock. */
+  /** A listing that the previous thread had no time to finish. Guarded by {@link #reading}. */
   private @Nullable QueueReading unfinished;
 
   private final QueueMonitor monitor;
-  // Guarded by the monitor, down to "closed"; the watcher is also read without.
+  // Guarded by the monitor, down to "closed"; the watcher is also read without it.
   private int consumers;
   private long reads;
   private boolean isFollowing;
   private volatile @Nullable Watcher watcher;
   private boolean closed;
 
-  /** Those of a store, one for each queue. Parts of the store with the same keys are equal. */
+  /** The followers of a store, one per queue. Scopes with the same keys are equal. */
   private static final class All {
     private final Map<Key, QueueFollower> followers = new ConcurrentHashMap<>();
 
@@ -64,7 +64,7 @@ final class QueueFollower {
     this.monitor = new QueueMonitor(storage, () -> endIfUnused(() -> {}));
   }
 
-  /** The one for a new consumer of a queue, who has to {@link #leave} it. */
+  /** The follower for a new consumer, which must {@link #leave} it later. */
   static QueueFollower join(QueueStorage storage) {
     Map<All.Key, QueueFollower> followers =
         storage.sessions().home().common(All.class, All::new).followers;
@@ -93,7 +93,7 @@ final class QueueFollower {
     endIfUnused(() -> consumers -= threads.close() ? 1 : 0);
   }
 
-  /** Does {@code last}, with the lock of the monitor, and ends this if nobody needs it then. */
+  /** Runs {@code last} under the monitor's lock, then ends this follower if it is unused. */
   private void endIfUnused(Runnable last) {
     boolean isOver =
         monitor.get(
@@ -117,7 +117,7 @@ final class QueueFollower {
   }
 
   /**
-   * What {@code look} finds in the index, which is read first if that is necessary.
+   * Applies {@code look} to the index, listing the queue first if necessary.
    *
    * @throws IllegalStateException if the consumer is closed
    * @throws UnavailableException if the thread is interrupted, or the queue cannot be read
@@ -129,8 +129,8 @@ final class QueueFollower {
   }
 
   /**
-   * Waits until there is something to do for {@code turn}, which gives up if the queue cannot be
-   * read in the time of {@code timing}. What {@link #look} throws, this does too.
+   * Waits for the next step of {@code turn}, which gives up if the queue cannot be listed within
+   * the timeout of {@code timing}. Throws the same exceptions as {@link #look}.
    */
   ConsumerStep next(QueueWaiter turn, Timing timing) {
     try {
@@ -148,8 +148,8 @@ final class QueueFollower {
   }
 
   /**
-   * The index knows all up to {@code revision} when this returns. If the watcher does not bring it
-   * there within {@code timeout}, this returns false; reading the queue may take longer.
+   * Waits until the index has reached {@code revision}. Returns false if the watcher does not get
+   * there within {@code timeout}; listing the queue may take longer.
    */
   boolean awaitRevision(ConsumerThreads threads, Revision revision, Duration timeout) {
     Condition news = monitor.newCondition();
@@ -179,10 +179,10 @@ final class QueueFollower {
   }
 
   /**
-   * What {@code look} finds; if that is nothing, what it finds after the queue was read, if that is
-   * necessary. Called with the lock of the monitor, which is free while somebody reads.
+   * Calls {@code look}; if it returns null, lists the queue if necessary and calls it again. Called
+   * with the monitor's lock held, which is released during the listing.
    *
-   * @param late what to return if the queue is not read within the time of {@code timing}
+   * @param late the result if the listing does not finish within the timeout of {@code timing}
    */
   private <T> @Nullable T lookOrRead(
       ConsumerThreads threads, Supplier<@Nullable T> look, Timing timing, @Nullable T late) {
@@ -203,8 +203,8 @@ final class QueueFollower {
   }
 
   /**
-   * Reads the queue and follows it from there, unless somebody else has done so meanwhile. False if
-   * the time of {@code timing} is over first.
+   * Lists the queue and watches it from there, unless another thread has just done so. Returns
+   * false on timeout.
    */
   private boolean read(Timing timing) {
     boolean isRead = false;
@@ -221,10 +221,10 @@ final class QueueFollower {
     return isRead;
   }
 
-  /** Goes on where the last one had to stop. */
+  /** Resumes an unfinished listing, or starts a new one. */
   private boolean readOn(Timing timing) {
     QueueReading begun = unfinished;
-    unfinished = null; // begins anew after a failure
+    unfinished = null; // start over after a failure
     try {
       QueueReading current = begun == null ? new QueueReading(storage, newest(timing)) : begun;
       if (current.goOn(timing.next().map(time -> Deadline.in(time, storage.ticker())))) {
@@ -235,7 +235,7 @@ final class QueueFollower {
       return false;
     } catch (CompactedException e) {
       if (begun != null) {
-        return readOn(timing); // it has waited for this call for too long
+        return readOn(timing); // the unfinished listing is too old
       }
       throw new UnavailableException("the queue was compacted while it was read", e);
     }
@@ -247,8 +247,8 @@ final class QueueFollower {
   }
 
   /**
-   * False if that is not necessary. Until the queue is read, nobody relies on the index: what the
-   * last watcher still brings there may be missing in what is read.
+   * Returns false if no listing is needed. The index must not be used until the listing is done,
+   * because events that the old watcher still delivers may be missing from it.
    */
   private boolean beginReading() {
     boolean begins = hasToRead() && !closed;
@@ -268,7 +268,7 @@ final class QueueFollower {
           return monitor.held().afterReading();
         });
     if (last != null) {
-      last.close(); // unless it has ended by itself
+      last.close(); // it may already have ended
     }
     Watcher started;
     try {
@@ -287,17 +287,17 @@ final class QueueFollower {
     if (isLate) {
       started.close();
     } else {
-      started.requestProgress(); // for those who have asked the last one
+      started.requestProgress(); // for requests that went to the old watcher
     }
   }
 
-  /** One of those who wait reads the queue again, and the others wait for that. */
+  /** Makes one waiting thread list the queue again, while the others wait for it. */
   private void stopFollowing() {
     isFollowing = false;
     monitor.wakeAll();
   }
 
-  /** Carries over what the watcher of one reading sees. */
+  /** Applies the events of the watcher that belongs to one listing. */
   private final class Handler implements WatchHandler {
     private final long reading;
 
@@ -330,7 +330,7 @@ final class QueueFollower {
       stop();
     }
 
-    /** Whoever reads the queue again finds out whether the whole store has ended. */
+    /** The next listing detects whether the whole store was closed. */
     @Override
     public void onClosed(WatchSignal.Closed signal) {
       stop();

@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue as this process knows it: which items there are, and which of them are claimed. Of those
- * that can be claimed it has the first ones, as many as there is room for. When these are {@link
- * #isUsedUp used up}, the queue has to be read again. Not safe for use by several threads.
+ * This process's view of a queue: its items, and which are claimed. It holds only the first
+ * claimable items, up to a capacity. When these are {@link #isUsedUp used up}, the queue must be
+ * listed again. Not thread-safe.
  */
 final class QueueIndex {
   private final ItemOrder order;
@@ -33,16 +33,16 @@ final class QueueIndex {
   /** The items that can be claimed, in their order. */
   private TreeSet<Item> free;
 
-  /** The first of those that there was no room for; null if there was for all. */
+  /** The first item that exceeded the capacity; null if all fit. */
   private @Nullable Item firstLeftOut;
 
-  /** Those that a consumer of this process is about to claim. */
+  /** The items reserved by a consumer of this process that is about to claim them. */
   private final Set<String> inHand = new HashSet<>();
 
-  /** Those of which it knows more than this index, which must come to a revision first. */
+  /** Items that stay hidden until the index reaches a revision that a consumer has already seen. */
   private final Map<String, Revision> settled = new HashMap<>();
 
-  /** The same in the order of revisions, perhaps with some that are outdated. */
+  /** The entries of {@link #settled} by revision, possibly with stale ones. */
   private final PriorityQueue<Settled> nextSettled =
       new PriorityQueue<>(Comparator.comparing(Settled::known));
 
@@ -51,19 +51,19 @@ final class QueueIndex {
   /**
    * An item.
    *
-   * @param added the revision that made it
-   * @param dueMillis when it is due, by the time of day
-   * @param openSinceNanos when this process saw that nobody has claimed it
+   * @param added its create revision
+   * @param dueMillis its wall-clock due time
+   * @param openSinceNanos when this process saw that it was unclaimed
    */
   record Item(String mark, Revision added, long dueMillis, long openSinceNanos) {}
 
   private record Settled(String mark, Revision known) {}
 
   /**
-   * An index that knows nothing yet.
+   * Creates an empty index.
    *
-   * @param freeMax for how many items that can be claimed it has room; more than there are threads
-   *     that claim some at the same time
+   * @param freeMax its capacity for claimable items; must exceed the number of threads that claim
+   *     concurrently
    */
   QueueIndex(ItemOrder order, QueueKeys keys, int freeMax) {
     this.order = order;
@@ -80,14 +80,14 @@ final class QueueIndex {
     return revision;
   }
 
-  /** The consumers that wait, those of other processes among them. */
+  /** The waiting consumers of all processes. */
   ConsumerLine line() {
     return line;
   }
 
   /**
-   * Forgets what it knows of the queue, and knows what was {@link #put} into {@code read}, which is
-   * not used any more. That is how the queue is at {@code now}.
+   * Replaces the content with the entries that were {@link #put} into {@code read}, which is the
+   * queue as of {@code now}. {@code read} must not be used afterwards.
    */
   void reset(QueueIndex read, Revision now) {
     items = read.items;
@@ -97,18 +97,18 @@ final class QueueIndex {
     firstLeftOut = read.firstLeftOut;
     inHand.forEach(this::update);
     settled.keySet().forEach(this::update);
-    revision = now; // perhaps a step back, as changes were applied while the queue was read
+    revision = now; // may go back, because changes were applied during the listing
     moveTo(now);
   }
 
-  /** Whether all items that it knows are taken, but there may be more. */
+  /** Whether all known items are taken, but there may be more. */
   boolean isUsedUp() {
     return free.isEmpty() && firstLeftOut != null;
   }
 
   /**
-   * Whether there is no room for the item of {@code key}, nor for any whose key comes after it.
-   * Never true if only revisions decide the order, as that is not the order of the keys.
+   * Whether the item of {@code key}, and every item with a higher key, exceeds the capacity. Never
+   * true if only revisions determine the order, which is then not key order.
    */
   boolean isBeyondRoom(Bytes key) {
     if (firstLeftOut == null || keys.part(key) != QueueKeys.Part.ITEM) {
@@ -118,7 +118,7 @@ final class QueueIndex {
     return order.fits(mark) && order.prefix(mark).compareTo(order.prefix(firstLeftOut.mark())) > 0;
   }
 
-  /** A followed key has changed. */
+  /** Applies a change to a watched key. */
   void apply(Event event, long nanos) {
     if (event.type() == Event.Type.PUT) {
       put(event.keyValue(), nanos);
@@ -142,7 +142,7 @@ final class QueueIndex {
     }
   }
 
-  /** A followed key is there, or has changed. */
+  /** Records that a watched key exists or has changed. */
   void put(KeyValue entry, long nanos) {
     String mark = keys.mark(entry.key());
     switch (keys.part(entry.key())) {
@@ -187,7 +187,7 @@ final class QueueIndex {
     }
   }
 
-  /** Finds out whether an item can be claimed. */
+  /** Recomputes whether an item can be claimed. */
   private void update(String mark) {
     Item item = items.get(mark);
     if (item == null) {
@@ -221,7 +221,7 @@ final class QueueIndex {
     return claims.get(mark);
   }
 
-  /** Until it is given back, nobody else in this process finds it. */
+  /** Reserves an item, hiding it from this process's other consumers until it is given back. */
   void take(String mark) {
     inHand.add(mark);
     update(mark);
@@ -231,7 +231,7 @@ final class QueueIndex {
     return !inHand.isEmpty();
   }
 
-  /** Whoever had it in hand knows what the store did with it until {@code known}. */
+  /** Ends a reservation. The consumer has seen the item's state up to {@code known}. */
   void giveBack(String mark, Revision known) {
     inHand.remove(mark);
     if (known.isAfter(revision)) {
@@ -253,14 +253,14 @@ final class QueueIndex {
 
   /**
    * The line of waiting consumers of all processes, by the marks of their places. It only decides
-   * who first tries to claim an item, so a wrong place does no harm except that others wait for a
-   * tenth of a second. Not safe for use by several threads.
+   * which consumer tries to claim an item first, so a stale place at worst delays others by 100 ms.
+   * Not thread-safe.
    */
   static final class ConsumerLine {
     private final Map<String, Revision> created = new HashMap<>();
     private final TreeMap<Revision, String> places = new TreeMap<>();
 
-    /** Those that are given up by a claim that is on its way. */
+    /** The places that an in-flight claim will delete. */
     private final Set<String> leaving = new HashSet<>();
 
     void add(String place, Revision since) {
@@ -278,7 +278,7 @@ final class QueueIndex {
       }
     }
 
-    /** Whose place that is has got an item, and gives it up when the item is claimed. */
+    /** The owner of {@code place} was assigned an item, and deletes the place with its claim. */
     void leave(String place) {
       Revision since = created.get(place);
       if (since != null) {
@@ -295,7 +295,7 @@ final class QueueIndex {
       }
     }
 
-    /** The places, those who have waited for the longest first. */
+    /** The places, longest-waiting first. */
     Iterable<String> places() {
       return places.values();
     }

@@ -9,24 +9,24 @@ import io.replistore.core.recipes.session.RecipeKeys;
 import java.util.List;
 
 /**
- * Where the keys of a queue lie:
+ * The key layout of a queue:
  *
  * <pre>
  *   .../added            changes with each bounded add; deleted when the queue is empty
- *   .../claim/MARK       while an item is claimed, on the lease of who has claimed it
+ *   .../claim/MARK       while an item is claimed, on the claimer's lease
  *   .../item/MARK        one for each item
  *   .../line/CONSUMER    for each consumer that waits, on its lease
- *   .../value/MARK       what was put in
+ *   .../value/MARK       the payload of the item
  * </pre>
  *
- * <p>Consumers follow the claims, items and the line, which lie side by side, without the values.
+ * <p>Consumers watch the claims, the items and the line, which are adjacent, but not the values.
  */
 record QueueKeys(RecipeKeys keys) {
   private static final String CLAIM = "claim/";
   private static final String ITEM = "item/";
   private static final String LINE = "line/";
 
-  /** What a followed key stands for. */
+  /** The kind of a watched key. */
   enum Part {
     CLAIM,
     ITEM,
@@ -57,12 +57,12 @@ record QueueKeys(RecipeKeys keys) {
     return keys.inner("item").all();
   }
 
-  /** What consumers follow. */
+  /** The range that consumers watch. */
   KeyRange followed() {
     return KeyRange.closedOpen(keys.key(CLAIM), keys.key("line0"));
   }
 
-  /** The part of that before the line. */
+  /** The watched range without the line. */
   KeyRange claimsAndItems() {
     return KeyRange.closedOpen(keys.key(CLAIM), keys.key(LINE));
   }
@@ -71,7 +71,7 @@ record QueueKeys(RecipeKeys keys) {
     return keys.inner("line").all();
   }
 
-  /** Removes all that there is of an item. */
+  /** The operations that delete all keys of an item. */
   List<Op> completion(String mark) {
     return List.of(Op.delete(item(mark)), Op.delete(value(mark)), Op.delete(claim(mark)));
   }
@@ -91,7 +91,7 @@ record QueueKeys(RecipeKeys keys) {
         .then(Op.delete(added()));
   }
 
-  /** What {@code key}, which is followed, stands for. */
+  /** The kind of the watched {@code key}. */
   Part part(Bytes key) {
     String rest = rest(key);
     return rest.startsWith(CLAIM) ? Part.CLAIM : rest.startsWith(ITEM) ? Part.ITEM : Part.LINE;

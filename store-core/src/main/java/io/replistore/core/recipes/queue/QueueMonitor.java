@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this process knows of a queue, and the threads that wait for it to change. A change wakes
- * only those for whom it makes a difference.
+ * This process's state of a queue, and the threads that wait for it to change. A change wakes only
+ * the affected threads.
  */
 final class QueueMonitor {
   private final ReentrantLock lock = new ReentrantLock();
@@ -23,10 +23,10 @@ final class QueueMonitor {
   private final HeldClaims held;
   private final ItemAssigner turns;
 
-  /** What wakes those who wait for anything. */
+  /** The conditions of all waiting threads. */
   private final Set<Condition> sleeping = new HashSet<>();
 
-  /** Those who wait until the index has come to a revision. */
+  /** The threads waiting for the index to reach a revision. */
   private final PriorityQueue<Awaited> awaited =
       new PriorityQueue<>(Comparator.comparing(Awaited::revision));
 
@@ -35,9 +35,9 @@ final class QueueMonitor {
   private record Awaited(Revision revision, Condition news) {}
 
   /**
-   * A monitor that knows nothing yet of the queue in {@code storage}.
+   * Creates an empty monitor for the queue in {@code storage}.
    *
-   * @param onUnused called without the lock when it may not be {@link #isInUse in use} any more
+   * @param onUnused called without the lock when it may no longer be {@link #isInUse in use}
    */
   QueueMonitor(QueueStorage storage, Runnable onUnused) {
     this.onUnused = onUnused;
@@ -46,7 +46,7 @@ final class QueueMonitor {
     this.turns = new ItemAssigner(index, storage.ticker(), () -> change(List::of));
   }
 
-  /** Used with the lock, as are {@link #held} and {@link #turns}. */
+  /** Requires the lock, as do {@link #held} and {@link #turns}. */
   QueueIndex index() {
     return index;
   }
@@ -64,12 +64,12 @@ final class QueueMonitor {
     return !held.isEmpty() || index.isAnyInHand();
   }
 
-  /** What wakes one thread. */
+  /** A condition for waking one thread. */
   Condition newCondition() {
     return lock.newCondition();
   }
 
-  /** Runs {@code action} while nothing changes. */
+  /** Runs {@code action} under the lock. */
   void run(Runnable action) {
     lock.lock();
     try {
@@ -79,7 +79,7 @@ final class QueueMonitor {
     }
   }
 
-  /** What {@code look} finds while nothing changes. */
+  /** Evaluates {@code look} under the lock. */
   <T> T get(Supplier<T> look) {
     lock.lock();
     try {
@@ -89,7 +89,9 @@ final class QueueMonitor {
     }
   }
 
-  /** Makes a change, tells whom it concerns, and runs what it gives when the lock is free again. */
+  /**
+   * Applies a change, wakes the affected threads, and runs the returned actions after unlocking.
+   */
   void change(Supplier<List<Runnable>> change) {
     List<Runnable> then =
         get(
@@ -98,7 +100,7 @@ final class QueueMonitor {
               wakeAwaited();
               turns.match();
               if (index.isUsedUp()) {
-                wakeAll(); // one of those who wait reads which items come next
+                wakeAll(); // one of the waiting threads lists the next items
               }
               return gone;
             });
@@ -125,7 +127,7 @@ final class QueueMonitor {
     onUnused.run();
   }
 
-  /** An item is not in hand any more, as the store knows since {@code known}. */
+  /** Ends the reservation of an item whose state in the store is known as of {@code known}. */
   void giveBack(String mark, Revision known) {
     change(
         () -> {
@@ -135,7 +137,7 @@ final class QueueMonitor {
     onUnused.run();
   }
 
-  /** Calls {@code look}, now and whenever {@code news} are signalled, until it gives something. */
+  /** Calls {@code look} now and on each signal of {@code news}, until it returns non-null. */
   <T> T await(Condition news, Supplier<@Nullable T> look) {
     Awaiting.lock(lock);
     try {
@@ -155,17 +157,17 @@ final class QueueMonitor {
     }
   }
 
-  /** The thread that waits for {@code news} is woken once, when {@code revision} has come. */
+  /** Signals {@code news} once, when the index reaches {@code revision}. */
   void wakeAt(Revision revision, Condition news) {
     awaited.add(new Awaited(revision, news));
   }
 
-  /** All who wait look again. Called with the lock. */
+  /** Wakes all waiting threads. Called with the lock held. */
   void wakeAll() {
     sleeping.forEach(Condition::signal);
   }
 
-  /** Lets go of the lock, which the caller has, while {@code action} runs. */
+  /** Releases the caller's lock while {@code action} runs. */
   <T> T withoutLock(Supplier<T> action) {
     lock.unlock();
     try {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads how a queue is at one revision. With millions of items that can take longer than a call has
- * time for; then the next one goes on. Not safe for use by several threads.
+ * A listing of a queue at one revision. With millions of items it can outlast a call's timeout; the
+ * next call then resumes it. Not thread-safe.
  */
 final class QueueReading {
   private final QueueStorage storage;
@@ -19,7 +19,7 @@ final class QueueReading {
   private final long nanos;
   private final Iterator<KeyValue> entries;
 
-  /** Reads nothing yet. */
+  /** Does not read yet. */
   QueueReading(QueueStorage storage, Revision revision) {
     this.storage = storage;
     this.revision = revision;

@@ -28,18 +28,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one queue, and how items get there. */
+/** The keys of one queue, and the operations that add items. */
 public final class QueueStorage {
-  /** Most often this member has applied the history, so only calling the watcher takes time. */
+  /** This member has usually applied the history already, so only watch delivery takes time. */
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(5);
 
-  /** What an item takes on the heap in the index of those who consume it. */
+  /** The heap size of an item in the consumers' index. */
   private static final int ITEM_BYTES = 400;
 
-  /**
-   * How many of its items a process knows that consumes a queue. They take at most a sixteenth of
-   * the heap.
-   */
+  /** The capacity of a queue's index in a consuming process: at most 1/16 of the heap. */
   private static final int KNOWN_ITEMS_MAX =
       (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 16 / ITEM_BYTES);
 
@@ -88,7 +85,7 @@ public final class QueueStorage {
     return keys;
   }
 
-  /** An index of this queue that knows nothing yet. */
+  /** An empty index for this queue. */
   QueueIndex newIndex() {
     return new QueueIndex(order, keys, knownItemsMax);
   }
@@ -97,7 +94,7 @@ public final class QueueStorage {
     return store().kv().range(keys.items(), RangeOptions::countOnly).count();
   }
 
-  /** Puts an item in, whose mark begins with {@code prefix}. */
+  /** Adds an item whose mark starts with {@code prefix}. */
   Revision add(String prefix, Bytes value) {
     sessions.checkPermitted("add");
     String mark = prefix + Marks.next();
@@ -120,7 +117,7 @@ public final class QueueStorage {
         .commit();
   }
 
-  /** Those who add within bounds change the same key, so each knows that nobody came between. */
+  /** All bounded adds write the same key, so each detects a concurrent one. */
   private Revision putWithinBounds(String mark, Bytes value) {
     Backoff backoff = new Backoff();
     while (true) {
@@ -149,7 +146,9 @@ public final class QueueStorage {
     }
   }
 
-  /** The item, if it is there. That it is not says nothing: it may have been taken, or may come. */
+  /**
+   * Looks up the item. Absence is inconclusive: it may have been consumed, or still be in flight.
+   */
   private Optional<Revision> find(String mark, IndeterminateException lost) {
     try {
       return store().kv().get(keys.item(mark)).find().map(KeyValue::createRevision);
@@ -170,16 +169,17 @@ public final class QueueStorage {
     StoreException failure = null;
     try {
       Revision end = endOfClaim(mark, since);
-      if (end != null) { // which this member has applied, so it needs no leader
+      if (end != null) { // this member has applied that revision, so no leader is needed
         return !store().kv().get(keys.item(mark), o -> o.serializable().atRevision(end)).exists();
       }
     } catch (UnavailableException | CompactedException e) {
       failure = e;
     }
-    throw new IndeterminateException("what became of the claim cannot be read", failure);
+    throw new IndeterminateException(
+        "cannot determine from the history whether the claim was completed", failure);
   }
 
-  /** When the key of a claim was deleted; null if the history does not say it. */
+  /** The revision that deleted a claim's key; null if the history does not show it. */
   private @Nullable Revision endOfClaim(String mark, Revision since) {
     AtomicReference<@Nullable Revision> end = new AtomicReference<>();
     EventWait.End unused =

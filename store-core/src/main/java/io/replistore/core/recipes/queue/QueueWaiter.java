@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
-/** One thread that waits for an item, from the beginning of its call to the end. */
+/** One thread waiting for an item, for the duration of its call. */
 final class QueueWaiter implements AutoCloseable {
   private static final Op[] NOTHING = {};
   private static final AtomicLong NUMBER = new AtomicLong();
@@ -39,9 +39,9 @@ final class QueueWaiter implements AutoCloseable {
   private final Ticker.Timer onTimeOver;
 
   /**
-   * The mark of its place in the line; null if it has none. Each place has a mark of its own, so
-   * that one that is being removed has nothing to do with the next. Only changed by the own thread,
-   * while it does not wait.
+   * The mark of its place in the line; null if it has none. Each place has a unique mark, so
+   * deleting one cannot affect the next. Changed only by the owning thread, while it is not
+   * waiting.
    */
   private @Nullable String place;
 
@@ -67,7 +67,7 @@ final class QueueWaiter implements AutoCloseable {
     monitor.run(() -> threads.begin(this));
   }
 
-  /** Ascending in the order in which they came. */
+  /** Ascending in arrival order. */
   long number() {
     return number;
   }
@@ -76,12 +76,12 @@ final class QueueWaiter implements AutoCloseable {
     return threads;
   }
 
-  /** What wakes it. */
+  /** The condition that wakes this thread. */
   Condition news() {
     return news;
   }
 
-  /** Lets it look again. Called with the lock of the monitor. */
+  /** Wakes this thread. Called with the monitor's lock held. */
   void wake() {
     news.signal();
   }
@@ -90,7 +90,7 @@ final class QueueWaiter implements AutoCloseable {
     return place;
   }
 
-  /** What to do next; null to wait for news. Called with the lock of the monitor. */
+  /** The next step; null to keep waiting. Called with the monitor's lock held. */
   @Nullable ConsumerStep look(ItemAssigner turns) {
     if (session.sessionLease().loss().reason() != null) {
       return new ConsumerStep.CheckSession();
@@ -100,7 +100,7 @@ final class QueueWaiter implements AutoCloseable {
       return new ConsumerStep.Take(item);
     }
     if (monitor.index().isUsedUp()) {
-      return null; // the queue is read before it waits or gives up
+      return null; // list the queue before waiting or giving up
     }
     if (deadline.isOver()) {
       return new ConsumerStep.GiveUp();
@@ -110,7 +110,7 @@ final class QueueWaiter implements AutoCloseable {
         : null;
   }
 
-  /** Goes to the end of the line. If the gate has moved, it has to be tried again. */
+  /** Joins the end of the line. Must be retried if the gate has moved. */
   void lineUp(Timing timing) {
     String mark = Marks.next();
     Bytes key = storage.keys().line(mark);
@@ -131,11 +131,11 @@ final class QueueWaiter implements AutoCloseable {
       throw session.leaseNotFound();
     } catch (IndeterminateException e) {
       PendingDeletion.remove(session, key, PendingDeletion.Doubt.CREATION);
-      throw new UnavailableException("nothing is claimed, and nobody waits", e);
+      throw new UnavailableException("take failed; no item was claimed; safe to retry", e);
     }
   }
 
-  /** The operations for the transaction of a claim, with which it leaves the line. */
+  /** The operations that remove it from the line as part of a claim's transaction. */
   Op[] leaving() {
     return place == null ? NOTHING : new Op[] {Op.delete(storage.keys().line(place))};
   }
@@ -156,22 +156,22 @@ final class QueueWaiter implements AutoCloseable {
     monitor.run(() -> threads.end(this));
   }
 
-  /** What one who waits for an item does next. */
+  /** The next step of a waiting thread. */
   sealed interface ConsumerStep {
     /**
-     * Claims an item, which is in hand now.
+     * Claims a reserved item.
      *
-     * @param item which one
+     * @param item the item
      */
     record Take(Item item) implements ConsumerStep {}
 
-    /** Goes to the end of the line. */
+    /** Joins the end of the line. */
     record LineUp() implements ConsumerStep {}
 
-    /** Returns with nothing. */
+    /** Returns without an item. */
     record GiveUp() implements ConsumerStep {}
 
-    /** Looks at the session: it may have ended. */
+    /** Checks the session, which may have ended. */
     record CheckSession() implements ConsumerStep {}
   }
 }

@@ -31,24 +31,24 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   private final LossSignal loss;
   private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
 
-  /** Whether {@link #complete} may have removed the item without hearing of it. */
+  /** Whether {@link #complete} may have removed the item without receiving the response. */
   private volatile boolean isInDoubt;
 
   /**
-   * What was taken.
+   * The claimed item.
    *
-   * @param added the revision that made the item
-   * @param since the revision that made the claim
+   * @param added the revision that created the item
+   * @param since the revision that created the claim
    */
   record Taken(String mark, Bytes value, Revision added, Revision since) {}
 
-  /** How its key went. */
+  /** How the claim's key was deleted. */
   enum End {
-    /** Together with the item, so this claim has completed it. */
+    /** Together with the item, so this claim completed it. */
     COMPLETED,
-    /** Alone. */
+    /** Without the item. */
     LOST,
-    /** Nobody looked. */
+    /** The deletion was not observed. */
     UNKNOWN
   }
 
@@ -70,7 +70,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     this.loss = new LossSignal(session.context());
   }
 
-  /** Begins to hear of its end. Called once. */
+  /** Starts tracking the end of the claim. Called once. */
   void start() {
     monitor.hold(this);
     session.sessionLease().add(this);
@@ -83,7 +83,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     return taken.mark();
   }
 
-  /** The revision that made the claim. */
+  /** The revision that created the claim. */
   Revision since() {
     return taken.since();
   }
@@ -138,7 +138,10 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
       isInDoubt = true;
       completeAgain(e);
     } catch (UnavailableException e) {
-      throw isInDoubt ? new IndeterminateException("an earlier call may have worked", e) : e;
+      throw isInDoubt
+          ? new IndeterminateException(
+              "completion failed, but an earlier call may have completed the item", e)
+          : e;
     }
   }
 
@@ -157,7 +160,9 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
   }
 
-  /** Whether it was completed; throws if it was given back or lost, or if nobody can tell. */
+  /**
+   * Whether it was completed. Throws if it was released or lost, or if that cannot be determined.
+   */
   private boolean isKnownToBeDone() {
     State now = state.get();
     boolean mayBeDone = isInDoubt || now == State.GONE;
@@ -168,11 +173,14 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   private StoreException failure() {
-    LossReason own = loss.reason(); // null also if the session has ended and not told it yet
+    LossReason own =
+        loss.reason(); // also null if the session has ended but not yet notified this claim
     return BoundSession.loss(own == null ? session.lossReason().orElse(LossReason.CLOSED) : own);
   }
 
-  /** Does no harm: if it was completed already, the guard says no, and the history why. */
+  /**
+   * Safe to retry: if the item was already completed, the guard fails and the history shows why.
+   */
   private void completeAgain(IndeterminateException lost) {
     if (Thread.currentThread().isInterrupted()) {
       throw lost;
@@ -189,10 +197,10 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   }
 
   /**
-   * Whether the key of this claim went together with the item. If not, the claim is lost, and no
-   * completion that is on its way can change that.
+   * Whether the claim's key was deleted together with the item. If not, the claim is lost, and no
+   * completion in flight can change that.
    *
-   * @throws IndeterminateException if the history does not say it
+   * @throws IndeterminateException if the history does not show it
    */
   private boolean isCompletedInHistory() {
     boolean isCompleted = storage.isCompleted(mark(), since());
@@ -260,7 +268,8 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
               .commit(o -> o.timeout(session.gracePeriod().next()));
       released();
     } catch (StoreException e) {
-      // Not given back, or not known: tried again now and after each renewal, until it is certain.
+      // The release failed or its outcome is unknown. Retry now and after each renewal until it is
+      // confirmed.
       session.gracePeriod().onNoAnswer();
       onLeaseRenewed();
     }

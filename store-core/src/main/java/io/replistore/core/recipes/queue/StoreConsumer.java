@@ -16,9 +16,9 @@ import io.replistore.core.recipes.session.BoundSession;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Claims what is to be taken next, and waits for it. */
+/** Claims the next item of a queue, waiting for one if necessary. */
 final class StoreConsumer implements QueueConsumer {
-  /** How long to wait until this member knows what the store does. */
+  /** How long to wait for the local index to catch up with the store. */
   private static final Duration FRESHNESS_TIMEOUT = Duration.ofSeconds(5);
 
   private final QueueStorage storage;
@@ -118,7 +118,8 @@ final class StoreConsumer implements QueueConsumer {
   private void awaitNewest() {
     Revision newest = storage.store().kv().get(storage.keys().added()).revision();
     if (!follower.awaitRevision(threads, newest, FRESHNESS_TIMEOUT)) {
-      throw new UnavailableException("this member does not hear of what the store has");
+      throw new UnavailableException(
+          "timed out waiting for this member's view of the queue to catch up");
     }
   }
 

@@ -10,7 +10,7 @@ import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.InvalidDurationException;
 import java.time.Duration;
 
-/** A queue; the kinds differ in what a mark begins with. */
+/** A queue. The variants differ in the sort prefix of their marks. */
 public abstract sealed class StoreQueue implements ItemQueue
     permits StoreQueue.Fifo, StoreQueue.ByPriority, StoreQueue.Delayed {
   final QueueStorage storage;
@@ -34,7 +34,7 @@ public abstract sealed class StoreQueue implements ItemQueue
     return new StoreConsumer(storage);
   }
 
-  /** In the order of revisions. */
+  /** Ordered by revision. */
   public static final class Fifo extends StoreQueue implements SharedQueue {
     public Fifo(QueueStorage storage) {
       super(storage);
@@ -58,7 +58,7 @@ public abstract sealed class StoreQueue implements ItemQueue
     }
   }
 
-  /** When they are due. */
+  /** Ordered by due time. */
   public static final class Delayed extends StoreQueue implements SharedDelayQueue {
     public Delayed(QueueStorage storage) {
       super(storage);

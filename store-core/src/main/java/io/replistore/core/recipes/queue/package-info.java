@@ -1,4 +1,4 @@
-/** Queues of items that consumers claim: first in first out, by priority, or when they are due. */
+/** Queues whose items consumers claim in FIFO, priority or due-time order. */
 @NullMarked
 package io.replistore.core.recipes.queue;
 

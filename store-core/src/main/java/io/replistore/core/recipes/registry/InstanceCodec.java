@@ -59,7 +59,7 @@ final class InstanceCodec {
   ServiceInstance decode(KeyValue entry) {
     ByteBuffer buffer = entry.value().asReadOnlyBuffer();
     try {
-      require(buffer.get() == VERSION, entry, "must be of version 1");
+      require(buffer.get() == VERSION, entry, "must have format version 1");
       String address = text(buffer);
       Map<String, String> metadata = new LinkedHashMap<>();
       for (int left = Short.toUnsignedInt(buffer.getShort()); left > 0; left--) {
@@ -67,10 +67,11 @@ final class InstanceCodec {
       }
       ServiceInstance instance =
           new ServiceInstance(keys.service(entry.key()), keys.id(entry.key()), address, metadata);
-      require(encode(instance).equals(entry.value()), entry, "must be in its one form");
+      require(encode(instance).equals(entry.value()), entry, "must be in canonical form");
       return instance;
     } catch (BufferUnderflowException e) {
-      throw new InvalidArgumentException("value", entry.value().toString(), "must be complete");
+      throw new InvalidArgumentException(
+          "value", entry.value().toString(), "must not be truncated");
     }
   }
 
@@ -91,7 +92,7 @@ final class InstanceCodec {
     try {
       return Optional.of(decode(entry));
     } catch (RuntimeException e) {
-      log.warn("no instance can be decoded key={} reason={}", entry.key(), e.getMessage());
+      log.warn("cannot decode a service instance key={} reason={}", entry.key(), e.getMessage());
       return Optional.empty();
     }
   }
@@ -104,7 +105,7 @@ final class InstanceCodec {
     try {
       return Optional.of(keys.service(key));
     } catch (RuntimeException e) {
-      log.warn("no instance can be decoded key={} reason={}", key, e.getMessage());
+      log.warn("cannot decode a service instance key={} reason={}", key, e.getMessage());
       return Optional.empty();
     }
   }

@@ -6,10 +6,10 @@ import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * Where instances are: {@code DIRECTORY SERVICE/ID}, with slashes and percent signs in the names
- * escaped, so that no name is the beginning of another one.
+ * The key layout of instances: {@code DIRECTORY SERVICE/ID}. Slashes and percent signs in the names
+ * are escaped, so one service's directory is never a prefix of another's.
  *
- * @param directory what all keys begin with; its last byte is a slash
+ * @param directory the common prefix; its last byte is a slash
  */
 record InstanceKeys(Bytes directory) {
   KeyRange all() {

@@ -32,9 +32,9 @@ final class InstancesView implements ServiceView {
   private volatile Decoded decoded = new Decoded(Revision.ZERO, Map.of(), List.of());
 
   /**
-   * What a view showed at {@code revision}.
+   * The content of a view at {@code revision}.
    *
-   * @param entries what each entry stands for, so that it is only decoded when it has changed
+   * @param entries the decoded entries, cached so that only changed ones are decoded again
    */
   private record Decoded(
       Revision revision,
@@ -100,8 +100,8 @@ final class InstancesView implements ServiceView {
   }
 
   /**
-   * Makes a call for each instance. One that throws keeps no other from being made: nobody would
-   * hear of those instances again.
+   * Calls the listener once per instance. A call that throws does not prevent the others, because
+   * those changes would never be reported again.
    */
   private final class Telling implements ViewListener {
     private final ServiceListener listener;

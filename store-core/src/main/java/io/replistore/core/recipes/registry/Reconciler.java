@@ -56,7 +56,7 @@ final class Reconciler {
   private final RetryDelay delay = new RetryDelay();
   private volatile Ticker.@Nullable Timer retry;
 
-  /** Is told when the state of the key changes. Called by any thread of the store. */
+  /** Notified when the state of the key changes. Called on any thread of the store. */
   interface Listener {
     /** The key is registered with the wanted content. */
     void onRegistered();
@@ -64,17 +64,17 @@ final class Reconciler {
     /** The session is lost; it is being replaced. */
     void onLost();
 
-    /** Somebody else has the key. */
+    /** Another registration owns the key. */
     void onTaken();
 
-    /** The store is closed, or has stopped itself. */
+    /** The store was closed or has failed. */
     void onStoreClosed();
   }
 
   /**
-   * Creates it when nothing is put yet, as far as is known.
+   * Creates a reconciler for a key that is not known to be written.
    *
-   * @param options the time to live of the sessions, and whether to take over what others have put
+   * @param options the session TTL, and whether to take over a key written by another registration
    * @param session the first session, if one is open
    */
   Reconciler(
@@ -98,13 +98,13 @@ final class Reconciler {
     return state;
   }
 
-  /** Begins to watch the session, whose lease the key is on. Called once, if it was put. */
+  /** Starts monitoring the session that the key is attached to. Called once, if the key was put. */
   void start(Session opened) {
     state.start(new Content(opened.lease(), wanted.get()));
     follow(opened);
   }
 
-  /** Begins to put the key. Called once, if it was not put. */
+  /** Starts putting the key. Called once, if it was not put. */
   void startLater() {
     state.session().ifPresent(this::follow);
     reconcile();

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the key of a registration, and of the sessions that it was put with. Calls
- * nobody who takes a lock, so it can be used with any lock held.
+ * The known state of a registration's key, and of the sessions it was put with. It calls nothing
+ * that takes a lock, so it can be used with any lock held.
  */
 final class RegistrationState {
   /**
@@ -25,8 +25,8 @@ final class RegistrationState {
   private boolean hasReplacedSession; // since the last success
   private @Nullable Session session; // null before the first one is open
   private @Nullable Content put; // as far as is known
-  private Revision putAt = Revision.ZERO; // the last time
-  private boolean takesOver; // whatever is there, until it was put for the first time
+  private Revision putAt = Revision.ZERO; // the revision of the last put
+  private boolean takesOver; // overwrites any existing key, until its first successful put
   private long losses;
   private boolean running;
   private boolean ended;
@@ -44,9 +44,9 @@ final class RegistrationState {
   record Desired(Content content, Optional<Session> session, long losses, boolean isNeeded) {}
 
   /**
-   * The state when nothing is put yet, as far as is known.
+   * The initial state, in which the key is not known to be written.
    *
-   * @param takesOver whether to take over what others have put
+   * @param takesOver whether to take over a key written by another registration
    * @param session the first session, if one is open
    */
   RegistrationState(boolean takesOver, Optional<Session> session) {
@@ -70,7 +70,7 @@ final class RegistrationState {
     return own.contains(lease);
   }
 
-  /** Whether the key needs {@code used}, and no later session. */
+  /** Whether {@code used} is the key's current session. */
   synchronized boolean needs(Session used) {
     return used == session && !ended;
   }
@@ -80,7 +80,7 @@ final class RegistrationState {
     return !running && put != null;
   }
 
-  /** The key was put for this registration, perhaps by a request whose answer was lost. */
+  /** The key was put for this registration, perhaps by a request whose response was lost. */
   synchronized void onPut(KeyValue entry) {
     takesOver &= !isOwn(entry.lease());
   }
@@ -99,7 +99,7 @@ final class RegistrationState {
     takesOver = false;
   }
 
-  /** The key is gone, or may be. Returns what {@link #begin} does. */
+  /** The key is gone, or may be. Returns the result of {@link #begin}. */
   synchronized boolean lose() {
     put = null;
     losses++;
@@ -114,8 +114,8 @@ final class RegistrationState {
   }
 
   /**
-   * The desired state. If it is already reached, this ends the run. What is {@code wanted} is read
-   * meanwhile: who changes it after that begins another run.
+   * The desired state. If it is already reached, this ends the run. {@code wanted} is read under
+   * the lock, so a later change to it starts another run.
    */
   synchronized Desired desired(Supplier<ServiceInstance> wanted) {
     LeaseId lease = session == null ? LeaseId.NONE : session.lease();

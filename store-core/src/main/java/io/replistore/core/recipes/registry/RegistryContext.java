@@ -14,8 +14,8 @@ import java.util.function.Function;
  * @param sessions opens a session without blocking
  * @param attempts shared by all registries of the store
  * @param listeners calls listeners of the application
- * @param own runs what the library does besides, and may block for a request
- * @param ticker times new attempts
+ * @param own runs the library's own tasks, which may block on a request
+ * @param ticker schedules retries
  */
 public record RegistryContext(
     Function<SessionOptions, CompletableFuture<Session>> sessions,
@@ -31,7 +31,7 @@ public record RegistryContext(
     this(sessions, new AttemptQueue(executor), executor, executor, ticker);
   }
 
-  /** Runs {@code task} on a thread that may block; not at all, if the store closes. */
+  /** Runs {@code task} on a thread that may block. The task is dropped if the store is closing. */
   void callLater(Runnable task) {
     Tasks.executeOrRetry(own, ticker, task, () -> {});
   }

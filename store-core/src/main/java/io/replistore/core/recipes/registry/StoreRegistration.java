@@ -50,15 +50,15 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   private final List<StateTurn> listeners = new CopyOnWriteArrayList<>();
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "watcher"; the first two are read without.
+  // Guarded by lock, down to "watcher"; the first two are read without it.
   private volatile ServiceInstance instance;
   private volatile State state = State.REJOINING;
   private @Nullable Watcher watcher;
 
   /**
-   * The registration of {@code instance} under {@code key}, which was not put as far as is known.
+   * The registration of {@code instance} under {@code key}, which is not known to be written.
    *
-   * @param session on whose lease it is to be put first, if one is open
+   * @param session the session to use first, if one is open
    */
   StoreRegistration(
       ReplicatedStore store,
@@ -95,7 +95,10 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     reconciler.startLater();
   }
 
-  /** False if it cannot watch now. Then it tries again, and looks for what it has missed. */
+  /**
+   * Returns false if the watch cannot start now. It is then retried, with a check for missed
+   * changes.
+   */
   private boolean watchFromNowOn() {
     try {
       watch(o -> o);
@@ -103,12 +106,12 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
       return true;
     } catch (UnavailableException e) {
       log.warn(
-          "the key of a registration cannot be watched, which is tried again service={} reason={}",
+          "cannot watch the key of a service registration; will retry service={} reason={}",
           instance.service(),
           StoreException.describe(e));
       context.ticker().schedule(watchDelay.next(), this::onMissed);
     } catch (StoreException e) {
-      end(State.CLOSED); // the store is closed, or has stopped itself
+      end(State.CLOSED); // the store was closed or has failed
     }
     return false;
   }
@@ -132,14 +135,14 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     return state == State.REPLACED || state == State.CLOSED;
   }
 
-  /** The key was put, as {@code entry} says. */
+  /** The key was put as {@code entry}. */
   void onPut(KeyValue entry) {
     if (!reconciler.state().isForeign(entry)) {
       reconciler.state().onPut(entry);
       return;
     }
     if (reconciler.state().takesOver()) {
-      reconciler.lose(); // the one that is to be replaced has come back
+      reconciler.lose(); // the instance being replaced has come back
     } else {
       onTaken();
     }
@@ -150,7 +153,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     reconciler.lose();
   }
 
-  /** Changes of the key may not have been seen, or were compacted before. */
+  /** Changes to the key may have been missed or compacted. */
   void onMissed() {
     if (!isEnded() && watchFromNowOn()) {
       reconciler.lose();
@@ -171,7 +174,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   public void onTaken() {
     if (end(State.REPLACED)) {
       log.info(
-          "a registration has ended because another one has its id service={} id={}",
+          "a service registration was replaced by another with the same ID service={} id={}",
           instance.service(),
           instance.id());
       context.callLater(reconciler::closeSession);
@@ -297,7 +300,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     private final Supplier<State> newest;
     private final Consumer<StateTurn> onEnd;
 
-    /** What the listener knows. Written by the turn that runs. */
+    /** The state last reported to the listener. Written by the running turn. */
     private @Nullable State told;
 
     StateTurn(

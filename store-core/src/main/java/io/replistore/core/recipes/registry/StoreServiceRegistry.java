@@ -63,7 +63,7 @@ public final class StoreServiceRegistry implements ServiceRegistry {
         throw e;
       }
       log.warn(
-          "an instance is not registered yet, which is tried again service={} id={} reason={}",
+          "cannot register a service instance yet; will retry service={} id={} reason={}",
           instance.service(),
           instance.id(),
           StoreException.describe(e));

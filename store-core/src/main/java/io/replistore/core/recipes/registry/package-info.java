@@ -1,4 +1,4 @@
-/** The service registry, over the public interfaces alone. */
+/** The service registry, built only on the public interfaces. */
 @NullMarked
 package io.replistore.core.recipes.registry;
 

@@ -29,7 +29,7 @@ public final class Awaiting {
     }
   }
 
-  /** The same, but throws that {@code store} does not answer if {@code deadline} is over before. */
+  /** Like {@link #result(CompletableFuture)}, but throws if {@code deadline} passes first. */
   public static <T> T result(
       CompletableFuture<T> future, Deadline deadline, ReplicatedStore store, Ticker ticker) {
     if (future.isDone()) {
@@ -46,7 +46,7 @@ public final class Awaiting {
     }
   }
 
-  /** What to throw instead of {@code e}: nothing was changed, and the flag stays set. */
+  /** Translates {@code e}: nothing was changed, and the interrupt flag is restored. */
   public static UnavailableException interrupted(InterruptedException e) {
     Thread.currentThread().interrupt();
     return new UnavailableException("interrupted while waiting", e);
@@ -61,7 +61,7 @@ public final class Awaiting {
     }
   }
 
-  /** The same, but returns false if the time of {@code timing} is over before. */
+  /** Like {@link #lock}, but returns false if the timeout of {@code timing} passes first. */
   public static boolean tryLock(ReentrantLock lock, Timing timing) {
     Optional<Duration> timeout = timing.next();
     if (timeout.isEmpty()) {

@@ -8,16 +8,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * What is between attempts at a change that conflicts with others. The first few follow at once:
- * each time one of those who collide succeeds, and the others have just heard what is true now.
- * When there are too many for that, each pauses, for a random time below a limit that doubles. The
- * pauses use real time, not the clock of the store: with a manual clock, the thread that pauses may
- * be the one that moves it.
+ * Backoff between attempts of a conflicting write. The first few retries are immediate: in each
+ * round one contender succeeds, and the others have just received the current state. With more
+ * contenders than that, each pauses for a random time below a limit that doubles. Pauses use real
+ * time, not the store's clock, because with a manual clock the pausing thread may be the one that
+ * advances it.
  */
 public final class Backoff {
   public static final int ATTEMPTS_MAX = 100;
 
-  /** After how many conflicts the next attempt follows at once. */
+  /** The number of conflicts that are retried immediately. */
   static final int AT_ONCE = 8;
 
   private final long longestNanos;
@@ -31,7 +31,7 @@ public final class Backoff {
     this.parking = parking;
   }
 
-  /** For the change of a key, which takes one request. */
+  /** For a single-key update, which takes one request. */
   public Backoff() {
     this(Duration.ofNanos(100_000), Duration.ofMillis(20), LockSupport::parkNanos);
   }
@@ -39,7 +39,7 @@ public final class Backoff {
   /**
    * For a transaction that reads before it writes, and so takes longer.
    *
-   * @param parking lets the thread wait for so many nanoseconds
+   * @param parking parks the thread for the given nanoseconds
    */
   public static Backoff ofTransactions(LongConsumer parking) {
     return new Backoff(Duration.ofMillis(1), Duration.ofMillis(128), parking);
@@ -57,9 +57,9 @@ public final class Backoff {
   }
 
   /**
-   * Lets the thread wait before the next attempt, unless that comes at once.
+   * Waits before the next attempt, unless that is immediate.
    *
-   * @throws UnavailableException if it is interrupted
+   * @throws UnavailableException if the thread is interrupted
    */
   public void pause() {
     conflicts++;
@@ -68,13 +68,13 @@ public final class Backoff {
       limitNanos = Math.min(2 * limitNanos, longestNanos);
     }
     if (Thread.currentThread().isInterrupted()) {
-      throw new UnavailableException("interrupted before another attempt");
+      throw new UnavailableException("interrupted before retrying");
     }
   }
 
   /**
-   * Whether there was no pause, so that what the last attempt has found may still be true. Whoever
-   * goes on with older knowledge fails for as long as others are busy, and starves.
+   * Whether there was no pause, so the state seen by the last attempt may still be current. A
+   * caller that retries with older state fails for as long as others are active, and starves.
    */
   public boolean isAtOnce() {
     return conflicts <= AT_ONCE;

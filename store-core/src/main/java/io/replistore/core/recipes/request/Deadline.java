@@ -10,14 +10,14 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Until when somebody waits, by the clock of the store. */
+/** The deadline of a blocking call, by the store's clock. */
 public final class Deadline {
   static final Duration TIMEOUT_MAX = Duration.ofDays(365);
 
   /**
-   * With a leader, a request gets at least this long, even if the caller wants to wait for less:
-   * the answer normally comes in a few milliseconds, and only the answer says what is true. A busy
-   * machine has pauses of a second.
+   * With a leader, a request gets at least this long even if the caller's timeout is shorter. The
+   * response normally arrives within milliseconds, and only it reveals the true state. A busy
+   * machine can pause for a second.
    */
   private static final Duration ANSWER_MIN = Duration.ofSeconds(2);
 
@@ -52,8 +52,8 @@ public final class Deadline {
   }
 
   /**
-   * The timeout of a request to {@code store} that the one who waits makes now. Without a leader,
-   * nothing is to be gained by waiting for longer than was promised.
+   * The timeout for a request to {@code store} that is sent now. Without a leader, there is no
+   * point in waiting beyond the deadline.
    */
   public Duration forRequest(ReplicatedStore store) {
     long leftNanos = Math.max(1, endNanos - ticker.nanos());
@@ -62,8 +62,8 @@ public final class Deadline {
   }
 
   /**
-   * Throws if {@code store} has no leader at the end of a wait: then it is not known whether what
-   * was waited for has happened.
+   * Throws if {@code store} has no leader at the end of a wait, because it is then unknown whether
+   * the awaited event happened.
    */
   public static void checkLeader(ReplicatedStore store) {
     if (store.cluster().leader().isEmpty()) {
@@ -71,14 +71,14 @@ public final class Deadline {
     }
   }
 
-  /** What to throw if the time was over before {@code store} answered. */
+  /** The exception for a deadline that passed before {@code store} responded. */
   UnavailableException noAnswer(ReplicatedStore store) {
     return store.cluster().leader().isEmpty()
         ? new NoLeaderException()
         : new DeadlineExceededException(timeout);
   }
 
-  /** Runs {@code task} when it is over; here and now if it is. */
+  /** Runs {@code task} at the deadline, or immediately on this thread if it has passed. */
   public Ticker.Timer whenOver(Runnable task) {
     Optional<Ticker.Timer> timer = AbsoluteTimer.set(ticker, endNanos, task);
     if (timer.isEmpty()) {

@@ -21,27 +21,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 
-/** Waits on the caller's thread for changes of keys, without asking again and again. */
+/** Blocks the caller until keys change, using a watch instead of polling. */
 public final class EventWait {
-  /** What waiting came to. */
+  /** The result of a wait. */
   public enum End {
-    /** It has happened. */
+    /** The event happened. */
     HAPPENED,
-    /** The time was over before. */
+    /** The deadline passed first. */
     TIME_OVER,
-    /** The history was compacted: it may have happened. */
+    /** The history was compacted, so the event may have happened. */
     MISSED,
-    /** There is no more reason to wait. */
+    /** The wait was cancelled. */
     STOPPED
   }
 
   private final CompletableFuture<End> end = new CompletableFuture<>();
 
   /**
-   * Waits until {@code isWanted} holds for a key, if only for a moment; false if the time was over
-   * before.
+   * Waits until {@code isWanted} holds for a key, even if only briefly. Returns false on timeout.
    *
-   * @param isWanted called on the caller's thread at first, then on that of a watcher
+   * @param isWanted called first on the caller's thread, then on a watcher's thread
    */
   public static boolean awaitKey(
       ReplicatedStore store, Bytes key, Predicate<Optional<KeyValue>> isWanted, Deadline deadline) {
@@ -74,7 +73,7 @@ public final class EventWait {
     return store.kv().get(key, o -> o.timeout(deadline.forRequest(store)));
   }
 
-  /** Whether a key that is there now was created after {@code seen}, so that it was not before. */
+  /** Whether the key was created after {@code seen}, which means it was absent at some point. */
   private static boolean wasAbsent(GetResult seen, GetResult now) {
     return now.find().stream().anyMatch(key -> key.createRevision().isAfter(seen.revision()));
   }
@@ -83,13 +82,13 @@ public final class EventWait {
     return event.type() == Event.Type.PUT ? Optional.of(event.keyValue()) : Optional.empty();
   }
 
-  /** Ends the waiting, if it has not ended. Any thread, at any time. */
+  /** Cancels the wait. May be called from any thread at any time. */
   public void stop() {
     end.complete(End.STOPPED);
   }
 
   /**
-   * Waits, once, for changes that {@code isIt} says yes to. All changes of one revision come in one
+   * Waits, once, for changes that {@code isIt} accepts. All changes of one revision come in one
    * call, in order, from {@code from} on.
    *
    * @param isIt called on the thread of the watcher, one call at a time
@@ -134,7 +133,7 @@ public final class EventWait {
           end.complete(End.HAPPENED);
         }
       } catch (RuntimeException e) {
-        end.completeExceptionally(e); // for the one who waits, not for the watcher
+        end.completeExceptionally(e); // fail the waiting caller, not the watcher
       }
     }
 

@@ -12,19 +12,19 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.util.Futures;
 
-/** What the failure of a request means for the next one, and for the application. */
+/** Classifies request failures, for retry decisions and for the application. */
 public final class Failures {
   private Failures() {}
 
   /**
-   * Whether a request that may be repeated can succeed later. An unknown outcome says nothing about
-   * this store: it may be that of another member, which was slow or has stopped.
+   * Whether retrying an idempotent request may succeed. An unknown outcome implies nothing about
+   * this store: it may come from another member that was slow or has stopped.
    */
   public static boolean mayPass(Throwable cause) {
     return cause instanceof UnavailableException || cause instanceof IndeterminateException;
   }
 
-  /** Whether nobody has answered, so that trying again may help. */
+  /** Whether there was no response, so a retry may help. */
   public static boolean isUnanswered(StoreException failure) {
     return failure instanceof NoLeaderException
         || failure instanceof DeadlineExceededException
@@ -32,8 +32,8 @@ public final class Failures {
   }
 
   /**
-   * Whether a request failed because the store did not answer, and not because it refused. A member
-   * that does not vote yet counts as not answering.
+   * Whether a request failed because the store did not respond, as opposed to rejecting it. A
+   * member that is not yet a voter counts as not responding.
    */
   public static boolean isUnreached(Throwable cause) {
     return mayPass(cause)
@@ -41,14 +41,14 @@ public final class Failures {
         && !(cause instanceof OverloadedException);
   }
 
-  /** Whether no request can succeed any more. */
+  /** Whether no further request can succeed. */
   public static boolean isFinal(Throwable cause) {
     return cause instanceof StoreClosedException
         || cause instanceof StorageException
         || cause instanceof CorruptionException;
   }
 
-  /** The failure as what the application can be told. */
+  /** Converts {@code failure} to a StoreException for the application. */
   public static StoreException asStoreException(Throwable failure) {
     return StoreException.unexpected("an internal failure", Futures.cause(failure));
   }

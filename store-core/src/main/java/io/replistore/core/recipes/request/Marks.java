@@ -5,8 +5,8 @@ import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Creates unique texts. A value with such a mark can only have been written by the call that has
- * created the mark.
+ * Creates unique tokens, called marks. A value that contains a mark can only have been written by
+ * the call that created it.
  */
 public final class Marks {
   private static final HexFormat HEX = HexFormat.of();

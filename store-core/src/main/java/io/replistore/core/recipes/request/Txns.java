@@ -6,16 +6,16 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 
-/** Commits transactions that are kept as values. */
+/** Commits prebuilt transaction requests. */
 public final class Txns {
   private Txns() {}
 
-  /** Carries {@code request} out, on the caller's thread. */
+  /** Commits {@code request} on the caller's thread. */
   public static TxnResult commit(ReplicatedStore store, TxnRequest request) {
     return commit(store, request, Timing.DEFAULT);
   }
 
-  /** The same, in the time that {@code timing} gives. */
+  /** Commits {@code request} with the timeout from {@code timing}. */
   public static TxnResult commit(ReplicatedStore store, TxnRequest request, Timing timing) {
     return store
         .txn()

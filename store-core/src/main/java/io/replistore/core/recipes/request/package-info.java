@@ -1,6 +1,6 @@
 /**
- * Requests as recipes make them, on the thread of their caller: how long they may take, what their
- * failures mean, how they are repeated, and how to wait for a change.
+ * Helpers for the blocking requests of recipes: timeouts, failure classification, retries, and
+ * waiting for changes.
  */
 @NullMarked
 package io.replistore.core.recipes.request;

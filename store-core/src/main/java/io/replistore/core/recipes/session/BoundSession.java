@@ -62,7 +62,7 @@ public final class BoundSession implements SessionSource {
 
   @Override
   public void checkPermitted(String operation) {
-    // Who may open a session may use it.
+    // Permission to open a session implies permission to use it.
   }
 
   @Override
@@ -95,20 +95,20 @@ public final class BoundSession implements SessionSource {
         : new SessionLostException(reason);
   }
 
-  /** The exception for using what was held, and is lost because of {@code reason}. */
+  /** The exception for using something that was held and then lost because of {@code reason}. */
   public static StoreException loss(LossReason reason) {
     return reason == LossReason.STORE_CLOSED
         ? new StoreClosedException()
         : new HoldLostException(reason);
   }
 
-  /** The exception for a request that was refused because the lease does not exist any more. */
+  /** The exception for a request that was rejected because the lease no longer exists. */
   public SessionLostException leaseNotFound() {
-    lease.renew(); // finds out that it is lost, and tells
+    lease.renew(); // detects the loss and notifies the listeners
     return new SessionLostException(LossReason.EXPIRED);
   }
 
-  /** What requests depend on whose outcome may be unknown. */
+  /** The gate that fences requests with an unknown outcome. */
   public Gate gate() {
     return gate;
   }
@@ -122,7 +122,7 @@ public final class BoundSession implements SessionSource {
     send(request, o -> o, then);
   }
 
-  /** The same with {@code options}. */
+  /** Sends a transaction with {@code options}. */
   public void send(
       TxnRequest request,
       UnaryOperator<TxnOptions> options,
@@ -150,16 +150,16 @@ public final class BoundSession implements SessionSource {
   }
 
   /**
-   * After an error, such as a lack of memory, the request may have been carried out, and has to be
-   * undone.
+   * After an Error such as OutOfMemoryError, the request may have been applied and must be undone.
    */
   private static StoreException failure(Throwable cause) {
     return cause instanceof Error
-        ? new IndeterminateException("a request has failed", cause)
+        ? new IndeterminateException(
+            "the request failed with an Error; its outcome is unknown", cause)
         : Failures.asStoreException(cause);
   }
 
-  /** The same on the caller's thread, which waits for the answer in the time of {@code timing}. */
+  /** Like {@link #send}, but blocks for the response, within the timeout of {@code timing}. */
   public void sendAndWait(
       TxnRequest request,
       Timing timing,
@@ -201,11 +201,11 @@ public final class BoundSession implements SessionSource {
     try {
       part.leases().withTimeout(gracePeriod().next()).revoke(lease.id());
     } catch (LeaseNotFoundException | StoreClosedException e) {
-      log.debug("a session was closed whose lease had ended", e);
+      log.debug("closed a session whose lease had already ended", e);
     } catch (StoreException e) {
       gracePeriod().onNoAnswer();
-      CompletableFuture<?> unused = lease.revoke(); // nobody waits for it
-      log.debug("a session was closed, and its lease will be revoked or run out", e);
+      CompletableFuture<?> unused = lease.revoke(); // fire and forget
+      log.debug("closed a session; its lease will be revoked or will expire", e);
     }
   }
 }

@@ -11,12 +11,12 @@ import io.replistore.api.lease.LeaseId;
 import java.util.Map;
 
 /**
- * A key of a session that is normally never written. With it a request whose outcome is unknown can
- * be undone for certain, even if it is still on its way.
+ * A per-session fencing key that is normally never written. It allows a request with an unknown
+ * outcome to be undone reliably, even if that request is still in flight.
  *
- * <p>Each request that creates a key of the session has a condition on the revision of the gate. To
- * undo the request, one transaction deletes the key and writes the gate. If the request arrives
- * later, its condition is false and it creates nothing; if it arrived earlier, its key was deleted.
+ * <p>Every request that creates a key of the session compares the gate's revision. To undo the
+ * request, one transaction deletes the key and writes the gate. If the request arrives later, its
+ * compare fails and it creates nothing; if it arrived earlier, its key was deleted.
  */
 public final class Gate {
   private final LeaseId lease;
@@ -24,8 +24,8 @@ public final class Gate {
   private final ReplicatedStore part;
 
   /**
-   * The last known revisions of those of one lease that were written. If one is outdated, one
-   * attempt fails. Parts of the store with the same keys are equal.
+   * The last known revision of each written gate of this lease, by scope. A stale one costs one
+   * failed attempt. Scopes with the same keys are equal.
    */
   private final Map<ReplicatedStore, Revision> revisions;
 
@@ -36,12 +36,12 @@ public final class Gate {
     this.revisions = lease.gates();
   }
 
-  /** Where it is, as far as is known; zero if it was never written. */
+  /** The gate's last known revision; zero if it was never written. */
   public Revision revision() {
     return revisions.getOrDefault(part, Revision.ZERO);
   }
 
-  /** It was found at {@code found}. */
+  /** Records that the gate was found at {@code found}. */
   public void isAt(Revision found) {
     if (found.equals(Revision.ZERO)) {
       revisions.remove(part);
@@ -50,23 +50,23 @@ public final class Gate {
     }
   }
 
-  /** The condition of a request: nobody has written the gate since {@code known}. */
+  /** The compare for a request: the gate has not been written since {@code known}. */
   public Compare unmoved(Revision known) {
     return Compare.modRevision(key).isEqualTo(known);
   }
 
-  /** Finds out where it is. The first operation of a request that was refused; see {@link #of}. */
+  /** Reads the gate. Must be the first operation of the failure branch; see {@link #of}. */
   public Op look() {
     return Op.get(key);
   }
 
-  /** Where it is, from the result of a request that was refused. */
+  /** The gate's revision, from the result of a request whose compares failed. */
   public static Revision of(TxnResult refused) {
     KeyValue gate = refused.range(0).first();
     return gate == null ? Revision.ZERO : gate.modRevision();
   }
 
-  /** Writes it, so that all requests on their way are refused. */
+  /** Writes the gate, so that all requests in flight fail their compare. */
   public Op move() {
     return Op.put(key, Bytes.empty(), o -> o.lease(lease));
   }

@@ -7,11 +7,11 @@ import io.replistore.api.UnsafeBytes;
 import java.util.regex.Pattern;
 
 /**
- * The keys that a session has while it holds something, or waits for it. They live on its lease, so
- * they are gone when it ends; what else the recipes keep has no lease.
+ * Recognizes the keys that a session has while it holds or waits for something. They are attached
+ * to its lease and vanish with it; all other recipe keys have no lease.
  */
 public final class HeldKeys {
-  /** In a namespace, its prefix comes first. */
+  /** In a namespace, the namespace's prefix comes first. */
   private static final Pattern HELD =
       Pattern.compile(
           RecipeKeys.ROOT
@@ -20,7 +20,7 @@ public final class HeldKeys {
 
   private HeldKeys() {}
 
-  /** Whether {@code key}, which lives on a lease, is one of them. */
+  /** Whether the leased {@code key} is one of them. */
   public static boolean contains(Bytes key) {
     return HELD.matcher(new String(UnsafeBytes.array(key), ISO_8859_1)).find();
   }

@@ -14,12 +14,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Something that is lost at most once, and those who want to hear of it. */
+/** A one-shot loss notification and its listeners. */
 public final class LossSignal {
   private final RecipeContext context;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Those who have not been told. Guarded by lock. */
+  /** The listeners not yet notified. Guarded by lock. */
   private final Set<Registration> waiting = new LinkedHashSet<>();
 
   /** Written with lock held, once. */
@@ -29,12 +29,12 @@ public final class LossSignal {
     this.context = context;
   }
 
-  /** Why it is lost, or null. */
+  /** The reason for the loss, or null. */
   public @Nullable LossReason reason() {
     return reason;
   }
 
-  /** It is lost because of {@code why}; false if it was before. Tells nobody yet. */
+  /** Records the loss without notifying listeners. Returns false if it was already recorded. */
   public boolean lose(LossReason why) {
     lock.lock();
     try {
@@ -48,7 +48,7 @@ public final class LossSignal {
     }
   }
 
-  /** Tells those who wait, after {@link #lose}; nothing if it is not lost. */
+  /** Notifies the listeners after {@link #lose}. Does nothing if there was no loss. */
   public void tell() {
     LossReason why;
     List<Registration> told;
@@ -65,7 +65,7 @@ public final class LossSignal {
     }
   }
 
-  /** Nobody is to be told any more: it was given back, not lost. */
+  /** Drops the listeners, because the hold was released, not lost. */
   public void forget() {
     lock.lock();
     try {

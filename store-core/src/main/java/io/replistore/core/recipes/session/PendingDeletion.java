@@ -25,30 +25,28 @@ public final class PendingDeletion implements SessionLease.Dependent {
   private final Runnable onUnused;
 
   /**
-   * How many deletions were sent. If it was a single one, none is on its way when the answer comes,
-   * and the key may be used again. {@link #OVER} if there will be no other.
+   * The number of deletions sent, or {@link #OVER} once no more will be. If only one was sent, none
+   * is in flight when its response arrives, and the key may be reused.
    */
   private final AtomicInteger deletions = new AtomicInteger();
 
-  /** What may still be on its way. */
+  /** Which request may still be in flight. */
   public enum Doubt {
-    /** Nothing. */
+    /** None. */
     NONE,
     /**
      * The request that creates the key. So the gate of the session is written as well, and that
      * request fails (see {@link Gate}).
      */
     CREATION,
-    /**
-     * Any other request that changes the key. Nothing holds it back, so nobody uses the key again.
-     */
+    /** Any other request that changes the key. Nothing fences it, so the key is never reused. */
     OTHER
   }
 
   /**
    * A key to be deleted.
    *
-   * @param onUnused run if the key is gone and no other deletion is on its way
+   * @param onUnused runs once the key is gone, if no other deletion is in flight
    */
   private PendingDeletion(BoundSession session, Op deletion, Doubt doubt, Runnable onUnused) {
     this.session = session;
@@ -64,10 +62,7 @@ public final class PendingDeletion implements SessionLease.Dependent {
     new PendingDeletion(session, Op.delete(key), doubt, onUnused).begin();
   }
 
-  /**
-   * Undoes a request that depends on the gate and may be on its way, with {@code deletion}. Does
-   * not block.
-   */
+  /** Uses {@code deletion} to undo a gated request that may still be in flight. Does not block. */
   public static void undo(BoundSession session, Op deletion) {
     new PendingDeletion(session, deletion, Doubt.CREATION, () -> {}).begin();
   }
@@ -92,7 +87,7 @@ public final class PendingDeletion implements SessionLease.Dependent {
     if (done != null || failure instanceof LeaseNotFoundException) {
       end();
     } else if (failure instanceof NoSpaceException) {
-      // Only the gate needs room. Without it the key goes at once, so that nobody waits for that.
+      // Only the gate needs quota. Delete the key without it now, so that others need not wait.
       session.send(TxnRequest.when().then(deletion), (deleted, refused) -> {});
     }
   }
@@ -111,7 +106,7 @@ public final class PendingDeletion implements SessionLease.Dependent {
 
   @Override
   public void onLeaseEnd(LossReason reason) {
-    // This has deleted the key, and a request that creates it later is refused.
+    // The end of the lease deleted the key, and a late request to create it is rejected.
     end();
   }
 }

@@ -6,13 +6,13 @@ import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
 
 /**
- * What the recipes need besides a store.
+ * What recipes need besides a store.
  *
- * @param listeners calls listeners of the application, which may block
- * @param own runs what the library does besides
- * @param ticker the time, for renewals and for those who wait
- * @param limits the bounds of the store
- * @param ages how old the revisions of the store are
+ * @param listeners calls application listeners, which may block
+ * @param own runs the library's own tasks
+ * @param ticker the clock for renewals and timeouts
+ * @param limits the limits of the store
+ * @param ages the ages of the store's revisions
  */
 public record RecipeContext(
     Executor listeners, Executor own, Ticker ticker, StoreLimits limits, RevisionAges ages) {

@@ -10,15 +10,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /**
- * Where the keys of a recipe lie. A name cannot hold the slash that ends it, so that no name is the
- * beginning of another one:
+ * The key layout of a recipe. Slashes in a name are escaped, so one name's directory is never a
+ * prefix of another's:
  *
  * <pre>
  *   /coordination/lock/jobs%2Fnightly/32695410dcc0ca06-1
  *                 kind name           lease            ticket
  * </pre>
  *
- * @param directory what they begin with; its last byte is a slash
+ * @param directory the common prefix; its last byte is a slash
  */
 public record RecipeKeys(Bytes directory) {
   static final String ROOT = "/coordination/";
@@ -36,12 +36,12 @@ public record RecipeKeys(Bytes directory) {
     return new RecipeKeys(Bytes.utf8(ROOT + kind + "/" + written + "/"));
   }
 
-  /** The key that a session has for its own purposes. */
+  /** The key of a session's {@link Gate}. */
   static Bytes ofSession(LeaseId lease) {
     return Bytes.utf8(ROOT + "session/" + lease);
   }
 
-  /** A directory in this one. */
+  /** A subdirectory. */
   public RecipeKeys inner(String name) {
     return new RecipeKeys(key(name + "/"));
   }
@@ -51,12 +51,12 @@ public record RecipeKeys(Bytes directory) {
     return directory.concat(Bytes.utf8(last));
   }
 
-  /** A key in this directory that nobody else has. */
+  /** A key in this directory that is not currently in use. */
   public Bytes ticket(SessionLease lease) {
     return lease.tickets().take(number -> ticket(lease, number));
   }
 
-  /** A key in this directory that nobody else has, had, or will have. */
+  /** A key in this directory that is never used twice. */
   public Bytes uniqueTicket(SessionLease lease) {
     return lease.tickets().takeForGood(number -> ticket(lease, number));
   }
@@ -71,21 +71,20 @@ public record RecipeKeys(Bytes directory) {
   }
 
   /**
-   * The keys of one lease, told apart by numbers.
+   * Allocates the numbered keys of one lease.
    *
-   * <p>A recipe gets the same key again once it has given it back. A deleted key leaves a mark in
-   * the storage, which everybody who reads the queue has to step over until it is cleaned up. With
-   * a new key each time, a lock that is taken and released thousands of times a minute would become
-   * slower and slower.
+   * <p>A recipe reuses a key after releasing it. A deleted key leaves a storage tombstone that
+   * every scan of the queue must skip until it is compacted. With a new key each time, a lock that
+   * is acquired and released thousands of times a minute would keep getting slower.
    */
   public static final class Tickets {
-    /** A recipe has at most so many keys that are used again. */
+    /** The maximum number of reusable keys per recipe. */
     private static final int NUMBER_MAX = 64;
 
     private final Set<Bytes> taken = ConcurrentHashMap.newKeySet();
     private final AtomicLong last = new AtomicLong(NUMBER_MAX);
 
-    /** A key that nobody has: that with the smallest number, of those that {@code keyOf} makes. */
+    /** The free key with the smallest number among those that {@code keyOf} creates. */
     Bytes take(LongFunction<Bytes> keyOf) {
       for (int number = 1; number <= NUMBER_MAX; number++) {
         Bytes key = keyOf.apply(number);
@@ -96,17 +95,17 @@ public record RecipeKeys(Bytes directory) {
       return takeForGood(keyOf);
     }
 
-    /** A key that nobody has, had, or will have. */
+    /** A key that is never used twice. */
     Bytes takeForGood(LongFunction<Bytes> keyOf) {
       return keyOf.apply(last.incrementAndGet());
     }
 
     /**
-     * {@code key} may be used again.
+     * Makes {@code key} available for reuse.
      *
-     * <p>Only call this if no request that creates or deletes it can take effect any more: each was
-     * answered, or is held back by the {@link Gate}. Otherwise it could change the key of the next
-     * one.
+     * <p>Call this only when no request that creates or deletes the key can still take effect: each
+     * has completed or is fenced by the {@link Gate}. Otherwise it could change the next user's
+     * key.
      */
     public void giveBack(Bytes key) {
       taken.remove(key);

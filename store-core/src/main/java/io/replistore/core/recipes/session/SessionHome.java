@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sessions of one store: those that were opened, and the one that all recipes share. */
+/** The sessions of one store: those opened explicitly, and the default one that recipes share. */
 public final class SessionHome implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SessionHome.class);
 
@@ -47,11 +47,11 @@ public final class SessionHome implements AutoCloseable {
   private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  /** The one that all share, or what will be it; null before the first use. */
+  /** The shared session, possibly still being opened; null before the first use. */
   private final AtomicReference<@Nullable CompletableFuture<SessionLease>> shared =
       new AtomicReference<>();
 
-  /** The sessions of {@code store}, which is not used before something is asked for. */
+  /** The sessions of {@code store}, which is not accessed until one is needed. */
   public SessionHome(ReplicatedStore store, RecipeContext context) {
     this.store = store;
     this.context = context;
@@ -67,10 +67,10 @@ public final class SessionHome implements AutoCloseable {
   }
 
   /**
-   * What all recipes of a kind share in this process, such as watchers that many follow.
+   * State that all recipes of a kind share in this process, such as shared watchers.
    *
-   * @param kind says which one
-   * @param first makes it, when it is asked for the first time
+   * @param kind identifies the state
+   * @param first creates it on first use
    */
   public <T> T common(Class<T> kind, Supplier<T> first) {
     return kind.cast(common.computeIfAbsent(kind, absent -> first.get()));
@@ -82,7 +82,7 @@ public final class SessionHome implements AutoCloseable {
     }
   }
 
-  /** The session that all share; another one, if the last was lost or could not be opened. */
+  /** The shared session. A new one is opened if the last was lost or failed to open. */
   public CompletableFuture<SessionLease> shared() {
     while (true) {
       CompletableFuture<SessionLease> current = shared.get();
@@ -105,7 +105,7 @@ public final class SessionHome implements AutoCloseable {
     try {
       grantShared(promise);
     } catch (RuntimeException | Error e) {
-      promise.completeExceptionally(e); // Otherwise all would wait for it for ever.
+      promise.completeExceptionally(e); // Otherwise all callers would wait forever.
       throw e;
     }
   }
@@ -130,7 +130,7 @@ public final class SessionHome implements AutoCloseable {
                 });
   }
 
-  /** Opens a session of {@code part}'s own, on the caller's thread. */
+  /** Opens a dedicated session for {@code part}, on the caller's thread. */
   public BoundSession open(ReplicatedStore part, SessionOptions options) {
     long sentNanos = context.ticker().nanos();
     try {
@@ -141,7 +141,7 @@ public final class SessionHome implements AutoCloseable {
     }
   }
 
-  /** Opens a session of {@code part}'s own without blocking. */
+  /** Opens a dedicated session for {@code part} without blocking. */
   public CompletableFuture<BoundSession> openLater(ReplicatedStore part, SessionOptions options) {
     AsyncLeases leases = part.async().leases();
     long sentNanos = context.ticker().nanos();
@@ -160,7 +160,7 @@ public final class SessionHome implements AutoCloseable {
   private static StoreException notOpened(Throwable failure) {
     StoreException cause = Failures.asStoreException(failure);
     return cause instanceof IndeterminateException
-        ? new UnavailableException("no session was opened", cause)
+        ? new UnavailableException("failed to open a session; safe to retry", cause)
         : cause;
   }
 
@@ -176,7 +176,7 @@ public final class SessionHome implements AutoCloseable {
     return lease;
   }
 
-  /** Ends all sessions, and revokes their leases as far as that is possible at once. */
+  /** Ends all sessions and revokes their leases, as far as the grace period allows. */
   @Override
   public void close() {
     closed = true;
@@ -196,15 +196,15 @@ public final class SessionHome implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      log.info("sessions were closed without revoking their leases, which will run out");
+      log.info("closed sessions without revoking their leases; the leases will expire");
     }
   }
 
   /**
-   * How long those who close something wait for the store. What could not be given back by then is
-   * given back later, or ends with its lease. When one has waited in vain because there is no
-   * leader, the others do not wait until there is one: otherwise the last members of a cluster that
-   * is being stopped would do so for each thing that they have open.
+   * How long a close waits for the store. Anything not released by then is released later or ends
+   * with its lease. After one close has timed out with no leader, later ones do not wait until
+   * there is a leader again. Otherwise the last members of a cluster that is shutting down would
+   * wait once for everything they have open.
    */
   public static final class GracePeriod {
     private static final Duration LONGEST = Duration.ofSeconds(2);
@@ -219,13 +219,13 @@ public final class SessionHome implements AutoCloseable {
       this.store = store;
     }
 
-    /** The timeout of a request that gives something back. */
+    /** The timeout for a release request. */
     public Duration next() {
       isInVain = isInVain && store.cluster().leader().isEmpty();
       return isInVain ? SHORTEST : LONGEST;
     }
 
-    /** A request has got no answer in that time. */
+    /** A request timed out. */
     public void onNoAnswer() {
       isInVain = true;
     }

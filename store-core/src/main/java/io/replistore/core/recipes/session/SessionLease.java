@@ -43,7 +43,7 @@ public final class SessionLease {
   /** After a failed renewal, the next one follows within the TTL divided by this. */
   private static final int RETRIES_PER_TTL = 12;
 
-  /** How many places and claims can depend on one lease. */
+  /** The maximum number of acquisitions and claims per lease. */
   public static final int DEPENDENTS_MAX = 10_000;
 
   private final AsyncLeases leases;
@@ -60,7 +60,7 @@ public final class SessionLease {
   private final Map<ReplicatedStore, Revision> gates = new ConcurrentHashMap<>();
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "expiry"; the deadline is read without.
+  // Guarded by lock, down to "expiry"; the deadline is read without it.
   private volatile long deadlineNanos;
   private Ticker.@Nullable Timer renewal;
   private Ticker.@Nullable Timer expiry;
@@ -70,7 +70,7 @@ public final class SessionLease {
     /** The lease has ended because of {@code reason}; called at most once. */
     void onLeaseEnd(LossReason reason);
 
-    /** A renewal was acknowledged: the store can be reached. */
+    /** A renewal was acknowledged, so the store is reachable. */
     default void onLeaseRenewed() {}
   }
 
@@ -119,12 +119,12 @@ public final class SessionLease {
     return loss;
   }
 
-  /** Where its gates are, for the parts of the store in which they were written. */
+  /** The revisions of its gates, for the scopes in which they were written. */
   Map<ReplicatedStore, Revision> gates() {
     return gates;
   }
 
-  /** What tells its keys apart. */
+  /** The allocator of its keys. */
   public Tickets tickets() {
     return tickets;
   }
@@ -197,7 +197,7 @@ public final class SessionLease {
     lock.lock();
     try {
       if (loss.reason() != null || isOver()) {
-        return; // isAlive may already have returned false. The timer will tell everybody else.
+        return; // isAlive may already have returned false. The timer notifies the rest.
       }
       deadlineNanos = Math.max(deadlineNanos, Nanos.plus(sentNanos, Nanos.of(ttl)));
     } finally {
@@ -229,11 +229,11 @@ public final class SessionLease {
   /** Throws if there are too many dependents. Not called for those that only clean up. */
   public void checkRoom() {
     if (dependents.size() >= DEPENDENTS_MAX) {
-      throw new OverloadedException("what is held or waited for with a session", DEPENDENTS_MAX);
+      throw new OverloadedException("the limit on holds and waits per session", DEPENDENTS_MAX);
     }
   }
 
-  /** Adds a dependent. If the lease has already ended, the dependent is told immediately. */
+  /** Adds a dependent. If the lease has already ended, the dependent is notified immediately. */
   public void add(Dependent dependent) {
     dependents.add(dependent);
     LossReason reason = loss.reason();
@@ -302,7 +302,7 @@ public final class SessionLease {
     }
   }
 
-  /** Revokes the lease; completes when that was answered, and never fails. */
+  /** Revokes the lease. The future completes with the response and never fails. */
   CompletableFuture<Void> revoke() {
     return leases
         .revoke(id)

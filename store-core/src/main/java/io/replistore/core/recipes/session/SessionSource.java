@@ -10,31 +10,30 @@ import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.Failures;
 import java.util.concurrent.CompletableFuture;
 
-/** Where a recipe gets the session that it uses next. */
+/** Supplies a recipe with the session to use next. */
 public interface SessionSource {
-  /** The part of the store in which the keys lie. */
+  /** The scope of the store that contains the keys. */
   ReplicatedStore part();
 
   /** The sessions of the whole store. */
   SessionHome home();
 
-  /** What the recipe needs besides. */
   default RecipeContext context() {
     return home().context();
   }
 
   /**
-   * Throws if the part may only be read.
+   * Throws if the scope is read-only.
    *
-   * @throws NotPermittedException which names {@code operation}
+   * @throws NotPermittedException naming {@code operation}
    */
   void checkPermitted(String operation);
 
-  /** The session to use, perhaps once it is opened; fails as opening does. */
+  /** The session to use, once it is open; fails if opening fails. */
   CompletableFuture<BoundSession> next();
 
   /**
-   * Throws if it is certain that no session can be had.
+   * Throws if it is certain that no session is available.
    *
    * @throws HoldLostException if it has ended and is not replaced
    * @throws StoreClosedException if the store is closed
@@ -56,8 +55,8 @@ public interface SessionSource {
   }
 
   /**
-   * The session to use, waiting until it is opened, or {@code deadline} is over. Opening one has a
-   * timeout of its own; after that it is tried again.
+   * The session to use, waiting until it is open or {@code deadline} has passed. Opening has its
+   * own timeout, after which it is retried.
    */
   default BoundSession now(Deadline deadline) {
     while (true) {

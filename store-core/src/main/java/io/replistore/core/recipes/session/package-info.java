@@ -1,4 +1,4 @@
-/** Sessions: leases that are kept alive, what ends with them, and the keys that live on them. */
+/** Sessions: leases that are kept alive, their dependents, and the keys attached to them. */
 @NullMarked
 package io.replistore.core.recipes.session;
 

@@ -82,7 +82,9 @@ final class StmTransaction implements StmContext {
     try {
       return reader.read(key);
     } catch (CompactedException e) {
-      lost = true; // The attempt's revision was compacted, so it must be retried whatever the function does next.
+      lost =
+          true; // The attempt's revision was compacted, so it must be retried whatever the function
+      // does next.
       throw e;
     }
   }
@@ -170,7 +172,8 @@ final class StmTransaction implements StmContext {
     if (isolation == Isolation.SERIALIZABLE_SNAPSHOT && !read.isEmpty()) {
       Revision base = reader.newest().orElseThrow().revision();
       writes.keySet().stream()
-          .filter(key -> !read.containsKey(key)) // keys that were read already have a stricter compare
+          .filter(
+              key -> !read.containsKey(key)) // keys that were read already have a stricter compare
           .forEach(key -> compares.add(Compare.modRevision(key).isLessThan(base.next())));
     }
     return compares;

@@ -44,9 +44,7 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
   private final RecipeContext context;
   private final TopicListener<T> listener;
 
-  /**
-   * The revision from which on to look for the next message. Written by the thread that delivers.
-   */
+  /** The revision from which to look for the next message. Written by the delivering thread. */
   private volatile Revision next;
 
   /**
@@ -56,7 +54,7 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
   private boolean wantsAll = true;
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "watcher"; the first is read without.
+  // Guarded by lock, down to "watcher"; the first is read without it.
   private volatile boolean closed;
   private @Nullable Watcher watcher;
 
@@ -77,7 +75,7 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
     this.next = Revision.ZERO;
   }
 
-  /** Begins with the oldest message that is kept. */
+  /** Starts with the oldest retained message. */
   void startAtOldest() {
     wantsAll = false;
     submit(this::deliverKept);
@@ -139,10 +137,7 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
     }
   }
 
-  /**
-   * Finds the messages that are still kept, reports a gap if some are missing, and begins to
-   * deliver.
-   */
+  /** Lists the retained messages, reports a gap if some are missing, and starts delivering. */
   private void deliverKept() {
     RetainedMessages kept;
     try {
@@ -172,7 +167,7 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
     try {
       piece = kept.next();
     } catch (CompactedException e) {
-      submit(this::deliverKept); // compacted meanwhile: look again what is left
+      submit(this::deliverKept); // compacted in the meantime: list again
       return;
     }
     deliver(piece, piece.get(piece.size() - 1).createRevision());

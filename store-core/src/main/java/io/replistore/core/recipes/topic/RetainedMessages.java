@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The messages that a topic still keeps from some revision on, as of one moment. The list of keys
- * is held in memory; the values are read in pieces. For one thread at a time.
+ * A snapshot of the messages that a topic retains from a given revision on. The keys are held in
+ * memory; the values are read in pieces. Not thread-safe.
  */
 final class RetainedMessages {
   /** How many messages are read at once. This also limits the memory for their values. */
@@ -38,7 +38,7 @@ final class RetainedMessages {
   }
 
   /**
-   * Looks which messages there are at {@code from} or after it.
+   * Lists the messages at or after {@code from}.
    *
    * @throws CompactedException if the store is compacted while this reads
    */
@@ -65,7 +65,7 @@ final class RetainedMessages {
     }
   }
 
-  /** The revision of the last message that is not kept; zero if all are. */
+  /** The revision of the last removed message; zero if none was removed. */
   Revision trimmed() {
     return trimmed;
   }
@@ -85,9 +85,9 @@ final class RetainedMessages {
   }
 
   /**
-   * Takes the next messages, whole revisions of them.
+   * Takes the next messages, never splitting a revision.
    *
-   * @throws CompactedException if they can no longer be read as they were then
+   * @throws CompactedException if the snapshot's revision was compacted
    */
   List<KeyValue> next() {
     List<Position> taken = new ArrayList<>();
@@ -96,7 +96,7 @@ final class RetainedMessages {
             || left.getFirst().revision().equals(taken.get(taken.size() - 1).revision()))) {
       taken.add(left.removeFirst());
     }
-    // One by one, as together they may be more than one answer can have.
+    // One by one, because together they may exceed the response size limit.
     return taken.stream()
         .map(position -> store.kv().get(position.key(), o -> o.serializable().atRevision(at)))
         .flatMap(message -> message.find().stream())
@@ -104,8 +104,8 @@ final class RetainedMessages {
   }
 
   /**
-   * Where a message is in its topic, and in the store. Those of one revision have one publisher, so
-   * the order of their keys is that of their numbers.
+   * The position of a message in its topic, and its key. The messages of one revision have one
+   * publisher, so their key order is their sequence order.
    */
   private record Position(Revision revision, Bytes key) implements Comparable<Position> {
     private static final Comparator<Position> ORDER =

@@ -36,10 +36,10 @@ final class Retention {
 
   private static final Comparator<KeyValue> BY_AGE = Comparator.comparing(KeyValue::createRevision);
 
-  /** After how many messages of this publisher to check a topic of usual size for old ones. */
+  /** The number of messages from this publisher between checks, for a topic of ordinary size. */
   private static final int LOOK_EVERY = 32;
 
-  /** How often to check a large topic while all its messages are replaced. */
+  /** The number of checks per full turnover of a large topic. */
   private static final int LOOKS_PER_TOPIC = 100;
 
   /**
@@ -66,8 +66,8 @@ final class Retention {
   private int unseen;
 
   /**
-   * Whether to check after the first message. One object in so many does, because an application
-   * may make a new one for each message.
+   * Whether to check after the first message. One instance in {@link #lookEvery} does, because an
+   * application may create a new one for each message.
    */
   private boolean looksAtFirst;
 
@@ -130,7 +130,7 @@ final class Retention {
         }
       }
     } catch (StoreException e) {
-      log.debug("old messages are removed later", e); // the next one who publishes tries again
+      log.debug("failed to remove old topic messages; will retry", e); // the next publish retries
     } finally {
       lock.unlock();
     }
@@ -171,11 +171,11 @@ final class Retention {
     return Math.max(STEPS_MAX * stepMax, 2 * lookEvery());
   }
 
-  /** The oldest messages that have to be removed, as far as one check may. */
+  /** The oldest messages that must be removed, up to the limit of one check. */
   private List<KeyValue> doomed(Revision outdated) {
     int doomedMax = doomedMax();
-    // The newest of them comes first, and goes when an older one is found. One more than may be
-    // removed tells whether the last revision is complete.
+    // A max-heap: the newest is evicted when an older one is found. One extra entry shows whether
+    // the last revision is complete.
     Queue<KeyValue> oldest = new PriorityQueue<>(BY_AGE.reversed());
     long count = 0;
     Iterator<KeyValue> messages =

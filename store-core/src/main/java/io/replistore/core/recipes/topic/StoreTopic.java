@@ -30,7 +30,7 @@ public final class StoreTopic<T> implements Topic<T> {
   private final RecipeContext context;
   private final Retention retention;
 
-  /** Who publishes here, drawn by chance: nobody else makes the same keys. */
+  /** A random publisher ID, which makes this instance's keys unique. */
   private final long publisher = UUID.randomUUID().getMostSignificantBits();
 
   private final AtomicLong numbers = new AtomicLong();
@@ -62,7 +62,7 @@ public final class StoreTopic<T> implements Topic<T> {
   @Override
   public Revision publishAll(List<? extends T> messages) {
     if (messages.isEmpty()) {
-      throw new InvalidArgumentException("messages", "", "must be at least one");
+      throw new InvalidArgumentException("messages", "", "must not be empty");
     }
     if (messages.size() > retention.togetherMax()) {
       throw new LimitExceededException(
@@ -93,7 +93,7 @@ public final class StoreTopic<T> implements Topic<T> {
   public TopicSubscription subscribe(TopicStart start, TopicListener<T> listener) {
     Feed<T> feed =
         new Feed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
-    Revision seen = store.status().revision(); // which also says whether the store is open
+    Revision seen = store.status().revision(); // also checks that the store is open
     if (start instanceof TopicStart.Now) {
       feed.startAt(seen.next());
     } else if (start instanceof TopicStart.From from) {

@@ -5,9 +5,9 @@ import io.replistore.api.KeyRange;
 import java.util.HexFormat;
 
 /**
- * Where the messages of a topic are.
+ * The key layout of a topic.
  *
- * @param directory what all keys begin with; its last byte is a slash
+ * @param directory the common prefix; its last byte is a slash
  */
 record TopicKeys(Bytes directory) {
   /** All messages. */
@@ -16,9 +16,9 @@ record TopicKeys(Bytes directory) {
   }
 
   /**
-   * The key of a message. Those of one publisher are in the order of their numbers.
+   * The key of a message. One publisher's keys sort by number.
    *
-   * @param publisher drawn by chance
+   * @param publisher a random publisher ID
    */
   Bytes message(long publisher, long number) {
     HexFormat hex = HexFormat.of();
@@ -26,7 +26,7 @@ record TopicKeys(Bytes directory) {
         Bytes.utf8("m/" + hex.toHexDigits(publisher) + "-" + hex.toHexDigits(number)));
   }
 
-  /** The key that tells the revision of the last message that was removed. */
+  /** The key that holds the revision of the last removed message. */
   Bytes trimmed() {
     return directory.concat(Bytes.utf8("trimmed"));
   }

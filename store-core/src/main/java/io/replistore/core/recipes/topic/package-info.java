@@ -1,4 +1,4 @@
-/** Topics, over the public interfaces alone. */
+/** Topics, built only on the public interfaces. */
 @NullMarked
 package io.replistore.core.recipes.topic;
 

@@ -115,7 +115,7 @@ class RaftProposerTest {
     ticker.advance(Duration.ofMillis(1));
     assertThat(Failure.of(future))
         .isInstanceOf(IndeterminateException.class)
-        .hasMessageContaining("not seen here in time");
+        .hasMessageContaining("did not apply it before the timeout");
     assertThat(proposer.pendingCount()).isZero();
   }
 
