@@ -39,8 +39,10 @@ member elsewhere ca "DNS:elsewhere.example"
 member stranger other-ca "DNS:localhost,IP:127.0.0.1"
 member forger forged-ca "DNS:localhost,IP:127.0.0.1"
 member server server-ca "DNS:localhost,IP:127.0.0.1" serverAuth
+authority issuer-of-expired issuer-of-expired
+(DAYS=-1; member expired issuer-of-expired "DNS:localhost,IP:127.0.0.1")
 revoke renewed ca
-rm -f ca.key.pem forged-ca.key.pem other-ca.key.pem server-ca.key.pem ./*.srl
+rm -f ca.key.pem issuer-of-expired.key.pem forged-ca.key.pem other-ca.key.pem server-ca.key.pem ./*.srl
 openssl genrsa 2048 | openssl pkcs8 -topk8 -nocrypt -out rsa.key.pem
 openssl req -x509 -new -key rsa.key.pem -subj "/CN=rsa" -days $DAYS -out rsa.pem
 # As older tools write them.

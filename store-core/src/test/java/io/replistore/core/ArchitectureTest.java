@@ -78,6 +78,8 @@ class ArchitectureTest {
         .definedBy("io.replistore.core.apply..")
         .layer("backup")
         .definedBy("io.replistore.core.backup..")
+        .layer("health")
+        .definedBy("io.replistore.core.health..")
         .layer("engine")
         .definedBy("io.replistore.core.engine..")
         .layer("standalone")
@@ -92,6 +94,8 @@ class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("core")
         .whereLayer("engine")
         .mayOnlyBeAccessedByLayers("standalone", "core")
+        .whereLayer("health")
+        .mayOnlyBeAccessedByLayers("engine", "standalone")
         .whereLayer("backup")
         .mayOnlyBeAccessedByLayers("engine", "core")
         .whereLayer("apply")
@@ -116,7 +120,7 @@ class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("watch", "recipes", "engine", "standalone")
         .whereLayer("time")
         .mayOnlyBeAccessedByLayers(
-            "threads", "watch", "lease", "recipes", "engine", "standalone", "core")
+            "threads", "watch", "lease", "recipes", "health", "engine", "standalone", "core")
         .check(CLASSES);
   }
 
@@ -132,7 +136,7 @@ class ArchitectureTest {
                 name.equals(CORE)
                     || name.matches(
                         "io\\.replistore\\.core\\.(util|time|threads|storage|members|codec|mvcc|command|watch|lease"
-                            + "|recipes|apply|backup|engine|standalone)(\\..*)?"));
+                            + "|recipes|apply|backup|health|engine|standalone)(\\..*)?"));
   }
 
   @Test
@@ -175,7 +179,8 @@ class ArchitectureTest {
         .that(resideInAnyPackage("io.replistore.api.."))
         .should()
         .onlyDependOnClassesThat()
-        .resideInAnyPackage("io.replistore.api..", "java..", "org.jspecify.annotations..")
+        .resideInAnyPackage(
+            "io.replistore.api..", "java..", "javax.net.ssl..", "org.jspecify.annotations..")
         .check(CLASSES);
   }
 

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
@@ -227,6 +229,23 @@ class HttpTest {
       hasMemory.set(true);
       await().until(() -> served.get("/readyz").statusCode() == 200);
       served.put("a", "1");
+    }
+  }
+
+  @Test
+  void health_memberIsNotReady_failsWithTheReason() throws Exception {
+    LocalHealth stalled = new LocalHealth("STALLED", false, false, "no progress");
+    ReplicatedStore store =
+        with(
+            ReplicatedStore.class,
+            InMemoryStore.create(),
+            "cluster",
+            cluster -> with(Cluster.class, cluster, "localHealth", real -> stalled));
+    try (Served served = Served.open(store, options -> options)) {
+      assertThat(served.get("/health").body()).contains("\"false\"", "STALLED: no progress");
+      assertThat(served.get("/readyz").body()).contains("failed: STALLED: no progress");
+      assertThat(served.get("/readyz?exclude=linearizable_read").statusCode()).isEqualTo(200);
+      assertThat(served.get("/livez").statusCode()).isEqualTo(200);
     }
   }
 

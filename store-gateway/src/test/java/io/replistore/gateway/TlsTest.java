@@ -85,6 +85,27 @@ class TlsTest {
     }
   }
 
+  @Test
+  void certificates_areMonitoredWhileTheGatewayIsOpen() throws Exception {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      try (EtcdGateway gateway = open(store, false)) {
+        URI metrics =
+            URI.create("https://localhost:" + gateway.addresses().get(0).getPort() + "/metrics");
+        HttpResponse<String> page =
+            HttpClient.newBuilder()
+                .sslContext(context())
+                .build()
+                .send(
+                    HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString());
+
+        assertThat(page.body())
+            .contains("replistore_certificate_remaining_seconds{kind=\"own\",use=\"gateway\"} ")
+            .contains("replistore_certificate_remaining_seconds{kind=\"ca\",use=\"gateway\"} ");
+      }
+      assertThat(store.monitoring().certificates()).isEmpty();
+    }
+  }
+
   /** Clients of etcd show their certificate to any server that asks for one. */
   @Test
   void certificatesThatDoNotMatter_areNotAskedFor() throws Exception {

@@ -304,4 +304,21 @@ class ArrangingClusterTest {
       cluster.awaitConverged();
     }
   }
+
+  /** As a Deployment or an autoscaling group does it, with the default patience. */
+  @Test
+  @Tag("slow")
+  void stop_oldInstanceWheneverANewOneIsReady_keepsTheQuorum() {
+    try (TestCluster cluster = open(3, 3, Duration.ofMinutes(15))) {
+      cluster.leader().store().kv().put("/k", "v");
+      cluster.join("x").store().cluster().awaitReady(LONG);
+      cluster.member("a").stop();
+      TestMember next = cluster.join("y");
+      next.store().cluster().awaitReady(LONG);
+      assertThat(voters(cluster)).containsExactlyInAnyOrder("b", "c", "x");
+      cluster.member("b").stop();
+
+      assertThat(next.store().kv().get("/k", o -> o.timeout(LONG)).utf8()).isEqualTo("v");
+    }
+  }
 }

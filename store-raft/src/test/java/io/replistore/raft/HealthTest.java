@@ -2,15 +2,23 @@ package io.replistore.raft;
 
 import static io.replistore.raft.ChangingCluster.id;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.LeaderAbsence;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.raft.internal.tls.TestCertificates;
+import io.replistore.raft.testing.TestCluster;
+import io.replistore.raft.testing.TestMember;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -128,6 +136,52 @@ class HealthTest {
       cluster.membership("a").remove(id("b"));
       awaitHealth(b, h -> h.leaderAbsence().equals(Optional.of(new LeaderAbsence.Removed())));
       awaitHealth(cluster.get("a"), h -> h.isHealthy() && h.members().size() == 1);
+    }
+  }
+
+  @Test
+  void health_fullStore_isReadyButNotHealthy() {
+    StoreLimits limits = StoreLimits.builder().quotaBytes(100).build();
+    try (TestCluster cluster = TestCluster.open(o -> o.config(c -> c.limits(limits)))) {
+      ReplicatedStore store = cluster.followers().get(0).store();
+      awaitHealth(store, ClusterHealth::isHealthy);
+      assertThatThrownBy(() -> store.kv().put("k", "v".repeat(100)))
+          .isInstanceOf(NoSpaceException.class);
+
+      LocalHealth full = new LocalHealth("SERVING", true, false, "alarms [NO_SPACE]");
+      await().until(store.cluster()::localHealth, full::equals);
+      assertThat(store.cluster().health().isHealthy()).isFalse();
+    }
+  }
+
+  @Test
+  void health_expiredCertificateOfOneMember_isReportedByAll() {
+    try (TestCluster cluster = TestCluster.open()) {
+      TestMember member = cluster.followers().get(0);
+      ReplicatedStore other = cluster.followers().get(1).store();
+      TlsConfig expired = TestCertificates.config("expired", "issuer-of-expired");
+      member.store().monitoring().monitorCertificates("gateway", expired::sslContext);
+
+      ClusterHealth health =
+          awaitHealth(
+              other,
+              h -> of(h, member.name()).report().filter(r -> !r.alarms().isEmpty()).isPresent());
+      assertThat(health.isHealthy()).isFalse();
+    }
+  }
+
+  @Test
+  void isReady_partitionedMember_isFalseUntilThePartitionHeals() {
+    try (TestCluster cluster =
+        TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofMillis(300))))) {
+      TestMember member = cluster.followers().get(0);
+      member.store().cluster().awaitReady(ChangingCluster.LONG);
+
+      cluster.network().isolate(member);
+      await().until(() -> !member.store().cluster().isReady());
+
+      cluster.network().heal();
+      member.store().cluster().awaitReady(ChangingCluster.LONG);
     }
   }
 }

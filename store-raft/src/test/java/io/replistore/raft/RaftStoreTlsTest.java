@@ -2,8 +2,11 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.internal.tls.TestCertificates;
@@ -73,6 +76,22 @@ class RaftStoreTlsTest {
       assertThat(second.kv().get("k").utf8()).isEqualTo("v");
       assertThatThrownBy(() -> third.kv().get("k", o -> o.timeout(Duration.ofSeconds(1))))
           .isInstanceOf(UnavailableException.class);
+      await().until(() -> third.cluster().localHealth().state().equals("REJECTED"));
+    }
+  }
+
+  @Test
+  void localHealth_certificatesHaveExpired_isRejectedAndCallsThemExpired() {
+    TlsConfig expired = TestCertificates.config("expired", "issuer-of-expired");
+    try (TcpCluster cluster = new TcpCluster(root, 2, o -> o.tls(expired))) {
+      cluster.startAll();
+      ReplicatedStore store = cluster.any();
+
+      LocalHealth health =
+          await().until(store.cluster()::localHealth, now -> now.state().equals("REJECTED"));
+      assertThat(health.ready()).isFalse();
+      assertThat(health.reason()).contains("has expired");
+      assertThat(store.status().alarms()).containsExactly(Alarm.CERTIFICATE_EXPIRED);
     }
   }
 

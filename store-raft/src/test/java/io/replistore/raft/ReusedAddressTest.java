@@ -34,9 +34,17 @@ class ReusedAddressTest {
 
   /** Opens {@code name}, which knows a and b, where c was at first. */
   private ReplicatedStore join(String name) {
+    return join(name, cluster.config("c"));
+  }
+
+  /** The same for an instance that cannot replace c as a voter. */
+  private ReplicatedStore joinAsLearner(String name) {
+    return join(name, cluster.config("c").neverVotes());
+  }
+
+  private ReplicatedStore join(String name, RaftStoreConfig.Builder config) {
     return RaftStore.open(
-        cluster
-            .config("c")
+        config
             .self(name, cluster.address("c"))
             .peers()
             .join("a=" + cluster.address("a"), "b=" + cluster.address("b"))
@@ -60,7 +68,7 @@ class ReusedAddressTest {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
 
-    newcomer = join("d");
+    newcomer = joinAsLearner("d");
 
     newcomer.cluster().awaitReady(LONG);
     awaitMembers("a", "b", "c", "d");
@@ -87,11 +95,11 @@ class ReusedAddressTest {
   void join_whereASilentLearnerWas_isTakenIn() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
-    newcomer = join("d");
+    newcomer = joinAsLearner("d");
     newcomer.cluster().awaitReady(LONG);
     newcomer.close();
 
-    newcomer = join("e");
+    newcomer = joinAsLearner("e");
 
     newcomer.cluster().awaitReady(LONG);
     awaitMembers("a", "b", "c", "d", "e");
@@ -103,7 +111,7 @@ class ReusedAddressTest {
   void start_memberThatReturnsToItsAddress_getsItBack() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
-    newcomer = join("d");
+    newcomer = joinAsLearner("d");
     newcomer.cluster().awaitReady(LONG);
     newcomer.close();
 

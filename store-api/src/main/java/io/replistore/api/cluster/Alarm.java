@@ -1,6 +1,6 @@
 package io.replistore.api.cluster;
 
-/** A condition of the whole store that needs attention. Others may be added. */
+/** A condition of the store or of one member that needs attention. Others may be added. */
 public enum Alarm {
   /**
    * The store has reached its quota, see {@link io.replistore.api.StoreLimits.Builder#quotaBytes}.
@@ -9,11 +9,35 @@ public enum Alarm {
    * first such request that a member with a larger quota accepts. It is part of the replicated
    * state, so all members that have applied the same entries report it.
    */
-  NO_SPACE,
+  NO_SPACE(true),
   /**
    * A scheduled backup has failed or is late, see {@link
    * io.replistore.api.maintenance.Maintenance#scheduleBackups}. Only the member that makes them
    * reports this, which is the leader. The alarm ends with the next good backup.
    */
-  NO_BACKUP
+  NO_BACKUP(false),
+  /**
+   * One of this member's {@link Monitoring#certificates} expires within 30 days, and less than a
+   * fifth of its lifetime is left. The alarm ends when the certificate is replaced.
+   */
+  CERTIFICATE_EXPIRING(false),
+  /**
+   * One of this member's {@link Monitoring#certificates} has expired. Open connections keep
+   * working, but new ones fail. The alarm ends when the certificate is replaced.
+   */
+  CERTIFICATE_EXPIRED(true);
+
+  private final boolean isCritical;
+
+  Alarm(boolean isCritical) {
+    this.isCritical = isCritical;
+  }
+
+  /**
+   * Whether requests or connections fail while this alarm is raised, so that the member is not
+   * healthy. Other alarms are warnings.
+   */
+  public boolean isCritical() {
+    return isCritical;
+  }
 }

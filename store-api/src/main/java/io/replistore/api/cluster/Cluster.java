@@ -81,16 +81,27 @@ public interface Cluster {
   ClusterHealth health();
 
   /**
-   * Whether this member serves its application, for the readiness probe of a container. It says
-   * nothing of the others: if it did, one that fails would take all of them out of service.
+   * Whether this member may receive requests, and a rolling update may continue with the next one:
+   * for the readiness probe of a container. Never blocks. {@link #localHealth} has the reason.
    *
-   * <p>False while this member has not caught up, was not taken in yet, or is needed as a voter and
-   * does not vote yet; and, until it has served once, while the others elect a leader. True if too
-   * few of them answer to elect one: whoever restarts members one by one would otherwise never
-   * start those that are missing. That may take 30 seconds to find out. Never blocks.
+   * <p>False while this member is joining, catching up or stalled, while its peers reject it, and
+   * while it is new and stopping another voter could cost the quorum. A member that loses its
+   * leader stays ready for ten election timeouts, so that a failover takes no instance out of
+   * service. A full store is ready, because reads and deletes work.
+   *
+   * <p>In one case a member is ready although its requests fail: when the voters that it needs are
+   * not running, because an orchestrator may start them only after this member is ready. That takes
+   * 30 seconds after a start, and five minutes after a lost quorum.
    */
   default boolean isReady() {
     return leader().isPresent();
+  }
+
+  /** Readiness and health of this member, with the reason. Never blocks, and never throws. */
+  default LocalHealth localHealth() {
+    return isReady()
+        ? new LocalHealth("SERVING", true, true, "")
+        : new LocalHealth("NO_QUORUM", false, false, "this member is not ready");
   }
 
   /**

@@ -11,9 +11,9 @@ import java.util.Optional;
  * <pre>{@code
  * ClusterHealth health = store.cluster().health();
  * health.leaderAbsence().ifPresent(why -> System.err.println("no leader: " + why));
- * health.members().stream()
- *     .filter(member -> member.condition() != MemberHealth.Condition.HEALTHY)
- *     .forEach(System.err::println);
+ * if (!health.isHealthy()) {
+ *   health.members().forEach(System.err::println);
+ * }
  * }</pre>
  *
  * @param reportedBy the member that made this report
@@ -35,9 +35,16 @@ public record ClusterHealth(
     members = List.copyOf(members);
   }
 
-  /** Whether there is a leader and every member is {@link MemberHealth.Condition#HEALTHY}. */
+  /**
+   * Whether there is a leader, every member is {@link MemberHealth.Condition#HEALTHY}, and none
+   * reports a {@linkplain Alarm#isCritical critical} alarm, such as a full store.
+   */
   public boolean isHealthy() {
-    return leader.isPresent()
-        && members.stream().allMatch(m -> m.condition() == MemberHealth.Condition.HEALTHY);
+    return leader.isPresent() && members.stream().allMatch(ClusterHealth::isHealthy);
+  }
+
+  private static boolean isHealthy(MemberHealth member) {
+    return member.condition() == MemberHealth.Condition.HEALTHY
+        && member.report().stream().flatMap(r -> r.alarms().stream()).noneMatch(Alarm::isCritical);
   }
 }

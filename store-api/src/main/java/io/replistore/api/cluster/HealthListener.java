@@ -5,8 +5,8 @@ package io.replistore.api.cluster;
  * the health of all members. Every other member knows its own, and whether there is a leader.
  *
  * <p>The threads, the order and exceptions are as documented for {@link LeadershipListener}. A call
- * is made when the {@link MemberHealth.Condition} of a member, the leader, or the reason why there
- * is no leader changes, but not when only numbers change.
+ * is made when the {@link MemberHealth.Condition} or the alarms of a member, the leader, the reason
+ * why there is no leader, or {@link Cluster#isReady} changes, but not when only numbers do.
  *
  * <pre>{@code
  * store.cluster().addHealthListener(health -> {

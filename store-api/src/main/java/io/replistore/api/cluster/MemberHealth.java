@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param lag how many committed entries of the log it had not applied yet when it last answered; 0
  *     if that is not known
  * @param lastContact how long ago it last answered the reporting member; empty if it never did
- * @param lastError why the last attempt to ask it failed; empty if that one succeeded
+ * @param lastError why the last attempt to ask it failed, or why it cannot reach the leader
  * @param report what it last reported about itself; empty if it never answered
  */
 public record MemberHealth(
@@ -27,7 +27,7 @@ public record MemberHealth(
   public enum Condition {
     /** It answers, and is at most 1,000 entries behind. */
     HEALTHY,
-    /** It answers, but is more than 1,000 entries behind. */
+    /** It responds, but is joining, catching up, or more than 1,000 entries behind. */
     LAGGING,
     /**
      * It answers, but is behind and has made no progress for a long time. The leader's log file
@@ -36,7 +36,7 @@ public record MemberHealth(
     STALLED,
     /** It answers, and says that it has stopped itself. */
     STOPPED,
-    /** It has not answered for longer than an election timeout. */
+    /** It has not responded within an election timeout, or it cannot reach the leader. */
     UNREACHABLE
   }
 }

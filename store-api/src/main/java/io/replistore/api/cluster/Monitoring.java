@@ -3,6 +3,8 @@ package io.replistore.api.cluster;
 import io.replistore.api.backup.BackupStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /**
  * What monitoring wants to know of one member beyond {@link StoreMetrics}: how long things take,
@@ -79,5 +81,29 @@ public interface Monitoring {
    */
   default Optional<Arrangement> arrangement() {
     return Optional.empty();
+  }
+
+  /**
+   * The TLS certificates that this member depends on: its own chain and its CA, for the connections
+   * between members and for everything passed to {@link #monitorCertificates}. A replaced
+   * certificate shows up within 10 seconds. Of an {@code SSLContext} that the application has
+   * built, only the chain that it presents is known.
+   */
+  default List<CertificateStatus> certificates() {
+    return List.of();
+  }
+
+  /**
+   * Adds the certificates of {@code contexts} to {@link #certificates}, so that their expiry is
+   * logged and raises {@link Alarm#CERTIFICATE_EXPIRING} and {@link Alarm#CERTIFICATE_EXPIRED}. An
+   * etcd gateway calls this for its own.
+   *
+   * @param use becomes {@link CertificateStatus#use}
+   * @param contexts returns the current context; called before this method returns, and then every
+   *     10 seconds on a thread that may block
+   * @return close it to end the monitoring
+   */
+  default Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
+    return () -> {};
   }
 }

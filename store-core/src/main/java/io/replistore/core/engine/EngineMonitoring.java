@@ -2,12 +2,16 @@ package io.replistore.core.engine;
 
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.CertificateStatus;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** The metrics derived from the local state. */
 record EngineMonitoring(
@@ -56,5 +60,17 @@ record EngineMonitoring(
   @Override
   public Optional<Arrangement> arrangement() {
     return cluster.arrangement();
+  }
+
+  @Override
+  public List<CertificateStatus> certificates() {
+    return state.certificates().certificates();
+  }
+
+  @Override
+  public Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
+    Objects.requireNonNull(use, "use");
+    Objects.requireNonNull(contexts, "contexts");
+    return state.certificates().monitor(use, contexts);
   }
 }

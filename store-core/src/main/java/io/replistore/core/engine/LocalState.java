@@ -15,6 +15,7 @@ import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.apply.MvccStateMachine;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.mvcc.CommitListener;
@@ -70,6 +71,7 @@ public final class LocalState implements AutoCloseable {
   private final Quota quota;
   private final StoredAges ages;
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
+  private final CertificateMonitor certificates;
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile BooleanSupplier lacksBackup = () -> false;
 
@@ -94,6 +96,7 @@ public final class LocalState implements AutoCloseable {
     this.ticker = ticker;
     this.timings = new Timings(ticker);
     this.threads = threads;
+    this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, cacheBytesMax);
     try {
@@ -255,8 +258,13 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** The alarms that are raised. */
+  public Set<Alarm> alarms() {
+    return alarms(store.meta());
+  }
+
   Set<Alarm> alarms(StoreMeta meta) {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
+    alarms.addAll(certificates.alarms());
     if (quota.isFull(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
@@ -300,7 +308,12 @@ public final class LocalState implements AutoCloseable {
     return gate;
   }
 
-  Ticker ticker() {
+  /** Watches the expiry of this member's certificates. */
+  public CertificateMonitor certificates() {
+    return certificates;
+  }
+
+  public Ticker ticker() {
     return ticker;
   }
 
@@ -373,6 +386,7 @@ public final class LocalState implements AutoCloseable {
     gate.fail(new StoreClosedException());
     ages.stop();
     compactor.stop();
+    certificates.close();
     hub.close();
   }
 }

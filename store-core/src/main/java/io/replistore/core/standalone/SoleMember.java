@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
 import io.replistore.api.cluster.LeadershipListener;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
@@ -19,18 +20,25 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.ClusterState;
 import io.replistore.core.engine.LocalState;
 import io.replistore.core.engine.OwnAttributes;
+import io.replistore.core.health.Fact;
+import io.replistore.core.health.HealthSnapshot;
+import io.replistore.core.health.MemberState;
 import io.replistore.core.threads.ListenerCall;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** A single-member cluster, whose member is always the leader. */
 final class SoleMember implements ClusterState {
+  private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
+
   private final LocalState state;
   private final MemberId self;
   private final Executor callbacks;
@@ -105,14 +113,15 @@ final class SoleMember implements ClusterState {
     if (state.serving().refusal() instanceof StoreClosedException closed) {
       throw closed;
     }
-    StoreException failure = state.serving().failure();
-    MemberHealth.Condition condition =
-        failure == null ? MemberHealth.Condition.HEALTHY : MemberHealth.Condition.STOPPED;
+    return currentHealth();
+  }
+
+  private ClusterHealth currentHealth() {
     long applied = state.machine().appliedIndex();
     MemberHealth own =
         new MemberHealth(
             members().get(0),
-            condition,
+            memberState().condition(),
             0,
             Optional.of(Duration.ZERO),
             Optional.empty(),
@@ -122,7 +131,18 @@ final class SoleMember implements ClusterState {
 
   @Override
   public boolean isReady() {
-    return state.serving().failure() == null;
+    return memberState().isReady();
+  }
+
+  @Override
+  public LocalHealth localHealth() {
+    Optional<StoreException> failure = Optional.ofNullable(state.serving().failure());
+    return memberState().health(state.alarms(), failure.map(StoreException::describe));
+  }
+
+  private MemberState memberState() {
+    return MemberState.of(
+        Set.of(state.serving().failure() == null ? Fact.HAS_LEADER : Fact.FAILED));
   }
 
   @Override
@@ -146,7 +166,47 @@ final class SoleMember implements ClusterState {
   @Override
   public Subscription addHealthListener(HealthListener listener) {
     Objects.requireNonNull(listener, "listener");
-    return tellOnce(() -> listener.onHealthChanged(health()));
+    HealthPoll poll = new HealthPoll(listener);
+    poll.soon();
+    return poll;
+  }
+
+  /** Notifies one listener of changes. Alarms also depend on the time, so it has to poll. */
+  private final class HealthPoll implements Subscription {
+    private final HealthListener listener;
+    private volatile boolean isClosed;
+    private @Nullable HealthSnapshot last;
+
+    HealthPoll(HealthListener listener) {
+      this.listener = listener;
+    }
+
+    void soon() {
+      try {
+        callbacks.execute(this::poll);
+      } catch (RejectedExecutionException e) {
+        // The store has been closed, so no call may begin any more.
+      }
+    }
+
+    private void poll() {
+      if (isClosed || state.serving().failure() instanceof StoreClosedException) {
+        return;
+      }
+      HealthSnapshot now = new HealthSnapshot(currentHealth(), isReady());
+      if (last == null || !last.isSameAs(now)) {
+        last = now;
+        tell(() -> listener.onHealthChanged(now.cluster()));
+      }
+      if (now.isReady()) { // a member that has stopped stays so
+        state.ticker().schedule(HEALTH_INTERVAL, this::soon);
+      }
+    }
+
+    @Override
+    public void close() {
+      isClosed = true;
+    }
   }
 
   /** Calls a listener once with the current state, which never changes. */

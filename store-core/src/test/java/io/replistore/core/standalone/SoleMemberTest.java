@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.InMemoryStore;
@@ -120,5 +123,23 @@ class SoleMemberTest {
             });
 
     assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  void health_fullStore_isReadyButNotHealthyAndListenersAreNotified() {
+    ManualTicker ticker = new ManualTicker();
+    StoreLimits limits = StoreLimits.builder().quotaBytes(100).build();
+    try (ReplicatedStore full = InMemoryStore.create(o -> o.ticker(ticker).limits(limits))) {
+      List<Boolean> notified = new ArrayList<>();
+      full.cluster().addHealthListener(health -> notified.add(health.isHealthy()));
+      assertThatExceptionOfType(NoSpaceException.class)
+          .isThrownBy(() -> full.kv().put("k", "v".repeat(100)));
+      ticker.advance(Duration.ofSeconds(5));
+
+      assertThat(notified).containsExactly(true, false);
+      assertThat(full.cluster().health().isHealthy()).isFalse();
+      assertThat(full.readOnly().cluster().localHealth())
+          .isEqualTo(new LocalHealth("SERVING", true, false, "alarms [NO_SPACE]"));
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.gateway.http;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import io.replistore.gateway.service.Caller;
@@ -43,7 +44,7 @@ public final class HealthPages {
     this.refusal = refusal;
   }
 
-  /** Whether clients are served: there is a leader, it can be read from, and there is room. */
+  /** Whether the member is ready, has a leader and no critical alarm, and serves a read. */
   void health(Exchange exchange, Caller caller) {
     Optional<String> reason = reason(exchange, caller);
     if (reason.isPresent() || isSerializable(exchange)) {
@@ -61,16 +62,28 @@ public final class HealthPages {
     } catch (StoreException e) {
       return Optional.of(StoreException.describe(e));
     }
-    boolean ignoresSpace = exchange.parameter("exclude").contains("NOSPACE");
-    if (status.alarms().contains(Alarm.NO_SPACE) && !ignoresSpace) {
-      return Optional.of("ALARM NOSPACE");
+    Optional<String> alarm =
+        status.alarms().stream()
+            .filter(Alarm::isCritical)
+            .sorted()
+            .map(one -> one == Alarm.NO_SPACE ? "NOSPACE" : one.name())
+            .filter(name -> !exchange.parameter("exclude").contains(name))
+            .findFirst();
+    if (alarm.isPresent()) {
+      return Optional.of("ALARM " + alarm.get());
     }
     if (status.failure().isPresent()) {
       return status.failure().map(StoreException::describe);
     }
-    return status.leader().isEmpty() && !isSerializable(exchange)
-        ? Optional.of("RAFT NO LEADER")
-        : Optional.empty();
+    if (isSerializable(exchange)) {
+      return Optional.empty();
+    }
+    return status.leader().isEmpty() ? Optional.of("RAFT NO LEADER") : whyNotReady(caller);
+  }
+
+  private static Optional<String> whyNotReady(Caller caller) {
+    LocalHealth health = caller.store().cluster().localHealth();
+    return health.ready() ? Optional.empty() : Optional.of(health.state() + ": " + health.reason());
   }
 
   private static boolean isSerializable(Exchange exchange) {
@@ -122,7 +135,12 @@ public final class HealthPages {
         Stream.of(new Check(DATA, local.failure()), local, new Check(NO_LEARNER, Optional.empty()))
             .filter(check -> wanted.contains(check.name()))
             .toList();
-    if (wanted.contains(READ)) {
+    Optional<String> notReady = whyNotReady(caller);
+    if (wanted.contains(READ) && notReady.isPresent()) {
+      // etcd has no check for this, and a probe that excludes the read must not depend on the
+      // quorum.
+      tell(exchange, made, Stream.of(new Check(READ, notReady)));
+    } else if (wanted.contains(READ)) {
       read(caller, failure -> tell(exchange, made, Stream.of(new Check(READ, failure))));
     } else {
       tell(exchange, made, Stream.empty());

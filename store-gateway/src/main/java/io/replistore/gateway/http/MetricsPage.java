@@ -2,6 +2,8 @@ package io.replistore.gateway.http;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.CertificateStatus;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
@@ -13,6 +15,10 @@ import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import io.replistore.gateway.translate.Failures;
 import io.replistore.gateway.translate.GrpcCodeNames;
 import io.replistore.gateway.translate.Outcomes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
@@ -72,11 +78,30 @@ public final class MetricsPage {
     text.counter("etcd_mvcc_put_total", store.monitoring().puts());
     text.counter("etcd_mvcc_delete_total", store.monitoring().deletes());
     text.gauge("replistore_leases", store.monitoring().leases());
+    addHealth(text, store);
     addTraffic(text, store.monitoring().peerTraffic());
     times.addTo(text);
     addCalls(text);
     ProcessFigures.addTo(text);
     return text.toString();
+  }
+
+  private static void addHealth(MetricsText text, ReplicatedStore store) {
+    LocalHealth health = store.cluster().localHealth();
+    text.gauge("replistore_ready", health.ready() ? 1 : 0);
+    text.gauge("replistore_healthy", health.healthy() ? 1 : 0);
+    Map<String, Long> remaining = new TreeMap<>();
+    for (CertificateStatus one : store.monitoring().certificates()) {
+      remaining.merge(
+          "kind=\"%s\",use=\"%s\"".formatted(one.isAuthority() ? "ca" : "own", one.use()),
+          Duration.between(Instant.now(), one.notAfter()).toSeconds(),
+          Math::min);
+    }
+    String name = "replistore_certificate_remaining_seconds";
+    if (!remaining.isEmpty()) {
+      text.type(name, "gauge");
+      remaining.forEach((labels, seconds) -> text.line(name + "{" + labels + "}", seconds));
+    }
   }
 
   private void addTraffic(MetricsText text, PeerTraffic peers) {

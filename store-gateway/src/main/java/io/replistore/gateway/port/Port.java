@@ -137,6 +137,10 @@ public final class Port implements AutoCloseable {
     List<Call<?, ?>> calls = Calls.all(home);
     CallCounts counts = new CallCounts(calls);
     this.gate = new Gate(limits.callsMax(), absence, counts, new Admission(home));
+    config
+        .tls()
+        .ifPresent(
+            tls -> parts.add(store.monitoring().monitorCertificates("gateway", tls.contexts())));
     ConnectionCount connections = new ConnectionCount(limits.connectionsMax());
     ClientTraffic traffic = new ClientTraffic();
     StoreTimes times = new StoreTimes(identity);

@@ -9,7 +9,7 @@ import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse.ServingSta
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** gRPC's health service: a member serves while it has not stopped and knows a leader. */
+/** gRPC's health service: a member serves while it is ready and knows a leader. */
 final class HealthCalls {
   private HealthCalls() {}
 
@@ -34,7 +34,7 @@ final class HealthCalls {
 
   private static boolean isServing(ReplicatedStore store) {
     try {
-      return store.status().leader().isPresent();
+      return store.status().leader().isPresent() && store.cluster().isReady();
     } catch (StoreException e) {
       return false;
     }

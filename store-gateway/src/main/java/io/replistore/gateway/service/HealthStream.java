@@ -25,7 +25,7 @@ final class HealthStream implements Call.Requests<HealthCheckRequest> {
   @Override
   public CompletableFuture<?> next(HealthCheckRequest request) {
     tell();
-    Subscription made = store.cluster().addListener((leader, term) -> tell());
+    Subscription made = store.cluster().addHealthListener(health -> tell());
     synchronized (this) {
       subscription = made;
       if (isClosed) {

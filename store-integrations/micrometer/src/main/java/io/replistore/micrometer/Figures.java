@@ -3,6 +3,8 @@ package io.replistore.micrometer;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.CertificateStatus;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
@@ -34,7 +36,8 @@ final class Figures {
       int watchersBehind,
       long watcherLagMax,
       PeerTraffic traffic,
-      boolean isReady,
+      LocalHealth health,
+      List<CertificateStatus> certificates,
       Optional<Arrangement> arrangement,
       List<BackupStatus> backups,
       long readNanos) {}
@@ -75,7 +78,8 @@ final class Figures {
               store.monitoring().watchersBehind(),
               store.monitoring().watcherLagMax(),
               store.monitoring().peerTraffic(),
-              store.cluster().isReady(),
+              store.cluster().localHealth(),
+              store.monitoring().certificates(),
               store.monitoring().arrangement(),
               store.monitoring().scheduledBackups(),
               now);

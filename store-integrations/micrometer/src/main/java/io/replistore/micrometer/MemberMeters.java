@@ -27,7 +27,7 @@ final class MemberMeters {
   void bindTo(MeterRegistry registry) {
     bindRaft(registry);
     bindArrangement(registry);
-    bindAlarms(registry);
+    bindHealth(registry);
     bindData(registry);
     bindClients(registry);
     new BackupMeters(figures, tags).bindTo(registry);
@@ -71,7 +71,6 @@ final class MemberMeters {
   }
 
   private void bindArrangement(MeterRegistry registry) {
-    gauge(registry, "ready", "1 if this member serves", r -> flag(r.isReady()));
     ofLeader(
         registry,
         "voters",
@@ -99,7 +98,14 @@ final class MemberMeters {
         now -> now.waiting().size());
   }
 
-  private void bindAlarms(MeterRegistry registry) {
+  private void bindHealth(MeterRegistry registry) {
+    gauge(registry, "ready", "1 if this member is ready", r -> flag(r.health().ready()));
+    gauge(
+        registry,
+        "healthy",
+        "1 if this member serves and has no critical alarm",
+        r -> flag(r.health().healthy()));
+    new CertificateMeters(figures, tags).bindTo(registry);
     for (Alarm alarm : Alarm.values()) {
       gauge(
           registry,

@@ -10,6 +10,9 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.CertificateStatus;
+import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.BackupFolder;
@@ -18,10 +21,14 @@ import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +99,59 @@ class ReplistoreMetricsTest {
       assertThat(alarm("no_space")).isZero();
       assertThat(gauge("replistore.backup.age")).isNaN();
     }
+  }
+
+  @Test
+  void healthy_fullStore_isZeroThoughItIsReady() {
+    StoreLimits limits = StoreLimits.builder().quotaBytes(100).build();
+    try (ReplicatedStore store = InMemoryStore.create(o -> o.limits(limits))) {
+      new ReplistoreMetrics(store).bindTo(registry);
+      assertThat(gauge("replistore.healthy")).isEqualTo(1);
+
+      assertThatThrownBy(() -> store.kv().put("a", "1".repeat(100)))
+          .isInstanceOf(StoreException.class);
+
+      await().until(() -> gauge("replistore.healthy") == 0);
+      assertThat(gauge("replistore.ready")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void certificateRemaining_isThatOfTheFirstToExpire() {
+    Instant now = Instant.now();
+    Monitoring monitoring =
+        new Monitoring() {
+          @Override
+          public List<CertificateStatus> certificates() {
+            return List.of(
+                new CertificateStatus("peer", false, "CN=a", now, now.plus(Duration.ofDays(9))),
+                new CertificateStatus("peer", true, "CN=root", now, now.plus(Duration.ofDays(9))),
+                new CertificateStatus("peer", true, "CN=sub", now, now.minus(Duration.ofDays(1))));
+          }
+        };
+    try (ReplicatedStore real = InMemoryStore.create()) {
+      Object store =
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {ReplicatedStore.class},
+              (proxy, method, arguments) ->
+                  method.getName().equals("monitoring")
+                      ? monitoring
+                      : method.invoke(real, arguments));
+      new ReplistoreMetrics((ReplicatedStore) store).bindTo(registry);
+
+      assertThat(remainingDays("peer", "own")).isBetween(8.0, 9.0);
+      assertThat(remainingDays("peer", "ca")).isNegative();
+      assertThat(remainingDays("gateway", "own")).isNaN();
+    }
+  }
+
+  private double remainingDays(String use, String kind) {
+    return registry
+        .get("replistore.certificate.remaining")
+        .tags("use", use, "kind", kind)
+        .timeGauge()
+        .value(TimeUnit.DAYS);
   }
 
   private double alarm(String name) {

@@ -53,6 +53,7 @@ final class ClusterParts {
   private final MembershipLeader leader;
   private final MemberChangeDriver driver;
   private final HealthMonitor monitor;
+  private final Readiness readiness;
   private final HealthView health;
   private final MemberChangeRequests changes;
   private final MembershipView membership;
@@ -101,20 +102,23 @@ final class ClusterParts {
     Renewals renewals = new Renewals(context, leader, others::incarnation, this::isAnswering);
     ReplicationWatchdog watchdog =
         new ReplicationWatchdog(context, reports, replication, others::withoutData);
+    ArrangingView arranged = new ArrangingView(context, arranging, announcer);
+    readiness =
+        new Readiness(
+            context,
+            reports,
+            new ReadinessSources(state, node, others, context.calls(), announcer, arranged));
     monitor =
         new HealthMonitor(
             context,
             reports,
             state.serving()::failure,
+            readiness::state,
             watchdog::isStalled,
             others::withoutData,
             () -> onRound(watchdog, addresses, lookup, renewals));
-    Readiness readiness =
-        new Readiness(
-            context, reports, announcer::isWaiting, others::withData, state.serving()::refusal);
     health = new HealthView(context, monitor, reports, readiness);
     changes = new MemberChangeRequests(context, leader, state.serving()::failure);
-    ArrangingView arranged = new ArrangingView(context, arranging, announcer);
     membership = new MembershipView(context, changes, requests.barrier(), arranged);
     Runnable unused = context.leadership().addListener(this::onLeadership);
     Runnable unusedToo = context.members().addListener(this::onTable);
@@ -139,6 +143,7 @@ final class ClusterParts {
     lookup.look();
     announcer.look();
     arranging.onRound();
+    readiness.onRound();
     if (context.members().table().founding() == 0) {
       // The last member on an older release may have been upgraded, so a cluster ID can be
       // assigned.
@@ -148,6 +153,7 @@ final class ClusterParts {
 
   private void onLeadership(LeaderTracker.View view) {
     leader.onLeadership(view);
+    context.timing().retries().soon(readiness::onChange);
     if (view.isLeading()) {
       others.onLeading();
       driver.wake();
@@ -158,6 +164,7 @@ final class ClusterParts {
     leader.onTable(context.members().table());
     driver.wake();
     node.onTable();
+    context.timing().retries().soon(readiness::onChange);
   }
 
   private void proposeNothing(RaftProposer proposer) {
@@ -195,7 +202,9 @@ final class ClusterParts {
   ReportResponse reportTo(MemberId asker, @Nullable MessageHeader header) {
     others.onQuestion(asker, header);
     int incarnation = header == null ? Incarnation.FIRST : header.incarnation();
-    return reports.answer(new Incarnation(asker, incarnation));
+    ReportResponse response = reports.answer(new Incarnation(asker, incarnation));
+    return new ReportResponse(
+        response.report(), response.isAskerRemoved(), Optional.of(readiness.state()));
   }
 
   /** Starts a leadership transfer; returns whether it started. */

@@ -104,11 +104,12 @@ final class MemberParts implements AutoCloseable {
       state = openState(leaseClock);
       closer.add(this::closeState);
       closer.add(leaseClock::close);
+      config.tls().ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       founding = new FoundingGuard(disk);
       joinTable();
       others = new PeerFoundings(members, founding, threads.ticker());
-      leadership.explainBy(() -> others.strangers().or(others::lostMajority));
       RpcCalls calls = new RpcCalls(members, others, threads.calls(), threads.urgent());
+      leadership.explainBy(() -> others.strangers().or(calls::rejection).or(others::lostMajority));
       Timing timing = Timing.of(threads.ticker(), threads.calls());
       context = new MemberContext(config, members, leadership, timing, calls);
       node = new MemberNode(context, state);
@@ -254,7 +255,14 @@ final class MemberParts implements AutoCloseable {
             members, ruleOfFounding(), disk.base(), incarnation -> begin(incarnation, nodeStart));
     undecided = bootstrap;
     others.tell(bootstrap);
-    leadership.explainBy(() -> bootstrap.reason().or(others::strangers).or(others::lostMajority));
+    leadership.explainBy(
+        () ->
+            context
+                .calls()
+                .rejection()
+                .or(bootstrap::reason)
+                .or(others::strangers)
+                .or(others::lostMajority));
     if (isLoneFounder()) {
       Duration unasked = config.electionTimeout().multipliedBy(TIMEOUTS_UNASKED);
       threads

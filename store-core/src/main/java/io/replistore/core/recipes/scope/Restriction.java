@@ -11,6 +11,7 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
 import io.replistore.api.cluster.LeadershipListener;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
@@ -138,6 +139,11 @@ record Restriction(String scope, boolean isReadOnly) {
     @Override
     public boolean isReady() {
       return cluster.isReady();
+    }
+
+    @Override
+    public LocalHealth localHealth() {
+      return cluster.localHealth();
     }
 
     @Override

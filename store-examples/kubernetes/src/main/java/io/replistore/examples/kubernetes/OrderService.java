@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.RaftStore;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class OrderService implements AutoCloseable {
     http.setExecutor(threads);
     http.createContext("/orders/", this::serve);
     http.createContext("/live", exchange -> answer(exchange, isLive() ? OK : UNAVAILABLE));
-    http.createContext("/ready", exchange -> answer(exchange, isReady() ? OK : UNAVAILABLE));
+    http.createContext("/ready", this::ready);
     http.start();
   }
 
@@ -43,9 +44,10 @@ public final class OrderService implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(new Thread(service::close, "shutdown"));
   }
 
-  /** Whether this pod may get requests. */
-  private boolean isReady() {
-    return store.cluster().isReady();
+  /** Whether this pod may get requests, and an update may continue; the body has the reason. */
+  private void ready(HttpExchange exchange) throws IOException {
+    LocalHealth health = store.cluster().localHealth();
+    answer(exchange, health.ready() ? OK : UNAVAILABLE, Bytes.utf8(health.reason()));
   }
 
   /** False after the member has stopped itself, as when its disk fails: a new start may help. */

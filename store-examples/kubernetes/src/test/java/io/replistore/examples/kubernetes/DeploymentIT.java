@@ -1,9 +1,11 @@
 package io.replistore.examples.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,8 +122,10 @@ class DeploymentIT {
           kubernetes.stop("orders-0", "orders-1");
           Path lost = kubernetes.loseVolume("orders-0");
           kubernetes.loseVolume("orders-1");
-          kubernetes.startVoters("orders-0", "orders-1");
+          kubernetes.launchVoters("orders-0", "orders-1");
+          await().atMost(Duration.ofMinutes(1)).until(kubernetes.pod("orders-0")::isLive);
           assertThat(kubernetes.pod("orders-0").put("/orders/none")).isEqualTo(503);
+          assertThat(kubernetes.pod("orders-0").isReady()).isFalse();
 
           kubernetes.stop("orders-0");
           kubernetes.restoreVolume("orders-0", lost);

@@ -71,12 +71,17 @@ final class SmallKubernetes implements AutoCloseable {
 
   /** Starts pods of the StatefulSet that do not run, with the volumes that they had. */
   void startVoters(String... names) throws IOException {
+    launchVoters(names);
+    awaitReady(names);
+  }
+
+  /** The same without waiting until they are ready. */
+  void launchVoters(String... names) throws IOException {
     for (String name : names) {
       if (!pods.containsKey(name)) {
         start(name, voters);
       }
     }
-    awaitReady(names);
   }
 
   /** Starts pods of the Deployment, which have no volumes. */

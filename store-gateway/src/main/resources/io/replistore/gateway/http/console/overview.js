@@ -6,6 +6,8 @@ import { duration, el, number, plural, short, size } from "./text.js";
 const ALARMS = {
   NO_SPACE: "Quota exceeded: puts are rejected until space is freed",
   NO_BACKUP: "The last backup failed or is overdue",
+  CERTIFICATE_EXPIRING: "A TLS certificate expires soon",
+  CERTIFICATE_EXPIRED: "A TLS certificate has expired: new connections fail",
 };
 
 const CONDITIONS = {
@@ -31,12 +33,22 @@ export function problems(state) {
       found.push(`${member.name} ${predicate(member)}`);
     }
   }
-  return [...found, ...[...alarms(state)].map(alarm => ALARMS[alarm] ?? alarm)];
+  return [...found, ...[...alarms(state)].map(alarm => describe(alarm, state))];
+}
+
+/** Each member has certificates of its own, so those alarms name the members. */
+function describe(alarm, state) {
+  const text = ALARMS[alarm] ?? alarm;
+  const names = state.members.filter(member => member.alarms.includes(alarm)).map(member => member.name);
+  return alarm.startsWith("CERTIFICATE") ? `${text} (${names.join(", ")})` : text;
 }
 
 function predicate(member) {
   switch (member.condition) {
     case "unreachable":
+      if (member.name === state.self) {
+        return `is disconnected: ${member.error}`;
+      }
       return member.silentMillis === undefined
         ? "is unreachable"
         : `has been unreachable for ${duration(member.silentMillis / 1000)}`;
@@ -45,7 +57,7 @@ function predicate(member) {
     case "stalled":
       return `is stalled, ${plural(member.lag, "log entry", "log entries")} behind`;
     default:
-      return `is ${plural(member.lag, "log entry", "log entries")} behind`;
+      return member.lag > 0 ? `is ${plural(member.lag, "log entry", "log entries")} behind` : "is catching up";
   }
 }
 

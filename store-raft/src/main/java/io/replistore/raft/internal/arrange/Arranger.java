@@ -42,9 +42,13 @@ import java.util.function.Predicate;
  * <p>A <em>pause</em> is a fifteenth of the patience. A learner is <em>ready</em> when it has
  * caught up, has answered for a pause, and may vote.
  *
+ * <p>While a member that has just started waits for a silent voter to be replaced, a rolling update
+ * is waiting too. A pause is then 10 seconds at most, and is all the patience that voters get. A
+ * silent voter among an even number is then forgotten, which never lowers the fault tolerance.
+ *
  * <p><b>Never</b> does it act without a quorum of voters that answer, before and after the step. A
- * silent voter is only removed when another one is in its place: otherwise harmless failures would
- * add up to a fatal one. How many members are alive does not decide how many should vote.
+ * silent voter is otherwise only removed when another one is in its place, or harmless failures
+ * would add up to a fatal one. How many members are alive does not decide how many should vote.
  */
 public final class Arranger {
   private static final Comparator<Known> LONGEST_FIRST =
@@ -113,7 +117,9 @@ public final class Arranger {
     if (!isEven && isShorter(now.sinceVotersChanged(), now.pause())) {
       return rest("the leader or the voters have just changed");
     }
-    if (voters.size() > now.votersWanted()) {
+    boolean hasUselessVoter =
+        isEven && now.isUpdateWaiting() && !voters.stream().allMatch(Known::answers);
+    if (voters.size() > now.votersWanted() || hasUselessVoter) {
       return oneVoterLess();
     }
     return replaceVoter()
@@ -153,7 +159,7 @@ public final class Arranger {
 
   private Optional<Step> replaceVoter() {
     Optional<Known> silent =
-        voters.stream().filter(one -> one.isSilentFor(now.patience())).min(LONGEST_FIRST);
+        voters.stream().filter(one -> one.isSilentFor(now.voterPatience())).min(LONGEST_FIRST);
     Optional<Known> replaced =
         first(voters, one -> one.wish() == Wish.LEAVES)
             .or(() -> silent)

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.arrange;
 
 import io.replistore.api.cluster.MemberId;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +30,9 @@ public record Situation(
   /** How often the time of all shorter waits fits into the patience: a minute in 15. */
   private static final int PAUSES_IN_PATIENCE = 15;
 
+  /** The longest pause while a rolling update waits. */
+  private static final Duration UPDATE_PAUSE_MAX = Duration.ofSeconds(10);
+
   /**
    * A member of the cluster.
    *
@@ -39,6 +43,7 @@ public record Situation(
    * @param answers whether it has answered the last question
    * @param lasting for how long that has been so
    * @param progress how much of the data it has
+   * @param awaitsReplacement whether it is not ready until a silent voter has been replaced
    */
   public record Known(
       MemberId id,
@@ -47,7 +52,8 @@ public record Situation(
       String zone,
       boolean answers,
       Duration lasting,
-      Progress progress) {
+      Progress progress,
+      boolean awaitsReplacement) {
     /** Whether it has not answered for as long as {@code patience}. */
     boolean isSilentFor(Duration patience) {
       return !answers && lasting.compareTo(patience) >= 0;
@@ -104,7 +110,21 @@ public record Situation(
   }
 
   Duration pause() {
-    return pause(patience);
+    Duration usual = pause(patience);
+    return isUpdateWaiting() ? Collections.min(List.of(usual, UPDATE_PAUSE_MAX)) : usual;
+  }
+
+  /**
+   * Whether a member has started while a voter is silent, and waits for its replacement. A restart
+   * does not look like that; an update that gives instances new names does.
+   */
+  boolean isUpdateWaiting() {
+    return members.stream().anyMatch(Known::awaitsReplacement);
+  }
+
+  /** How long a voter may be silent before a learner replaces it. */
+  Duration voterPatience() {
+    return isUpdateWaiting() ? pause() : patience;
   }
 
   List<Known> voters() {

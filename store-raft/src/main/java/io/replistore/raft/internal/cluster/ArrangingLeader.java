@@ -220,7 +220,7 @@ public final class ArrangingLeader {
     }
     MemberTable table = members.table();
     List<Member> voters = members.all().stream().filter(Member::voter).toList();
-    Set<MemberId> answering = survey.answering();
+    Set<MemberId> answering = survey.dependable();
     int alive = (int) voters.stream().filter(member -> answering.contains(member.id())).count();
     return Optional.of(
         new Arrangement(

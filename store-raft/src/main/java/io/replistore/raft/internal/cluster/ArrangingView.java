@@ -43,7 +43,8 @@ public final class ArrangingView {
                 : new UnavailableException("the leader did not answer in time"));
   }
 
-  private CompletableFuture<Arrangement> ask() {
+  /** The same as one attempt, which does not block. */
+  public CompletableFuture<Arrangement> ask() {
     MemberId other = context.leadership().view().leader();
     Optional<Arrangement> own = leader.arrangement();
     if (own.isPresent()) {

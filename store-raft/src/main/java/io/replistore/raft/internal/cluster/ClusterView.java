@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.HealthListener;
 import io.replistore.api.cluster.LeadershipListener;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
@@ -17,6 +18,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.ClusterState;
+import io.replistore.core.health.HealthSnapshot;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -219,7 +221,12 @@ public final class ClusterView implements ClusterState {
 
   @Override
   public boolean isReady() {
-    return health.readiness().obstacle().isEmpty();
+    return health.readiness().state().isReady();
+  }
+
+  @Override
+  public LocalHealth localHealth() {
+    return health.readiness().health();
   }
 
   @Override
@@ -255,8 +262,9 @@ public final class ClusterView implements ClusterState {
   public Subscription addHealthListener(HealthListener listener) {
     Objects.requireNonNull(listener, "listener");
     return subscribe(
-        new StateNotifier.Source<>(events, health::local, HealthView::isSame, () -> closed),
-        listener::onHealthChanged,
+        new StateNotifier.Source<>(
+            events, health::snapshot, HealthSnapshot::isSameAs, () -> closed),
+        snapshot -> listener.onHealthChanged(snapshot.cluster()),
         health::addListener);
   }
 

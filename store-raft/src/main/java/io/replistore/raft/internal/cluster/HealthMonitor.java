@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.health.MemberState;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -47,6 +48,7 @@ public final class HealthMonitor {
   private final Timing timing;
   private final Duration interval;
   private final Supplier<@Nullable StoreException> failure;
+  private final Supplier<MemberState> ownState;
   private final Predicate<MemberId> isStalled;
   private final Supplier<Set<MemberId>> withoutData;
   private final Runnable onRound;
@@ -65,6 +67,7 @@ public final class HealthMonitor {
       MemberContext context,
       MemberReports reports,
       Supplier<@Nullable StoreException> failure,
+      Supplier<MemberState> ownState,
       Predicate<MemberId> isStalled,
       Supplier<Set<MemberId>> withoutData,
       Runnable onRound) {
@@ -74,6 +77,7 @@ public final class HealthMonitor {
     this.interval = intervalFor(context.config().electionTimeout());
     this.reports = reports;
     this.failure = failure;
+    this.ownState = ownState;
     this.isStalled = isStalled;
     this.withoutData = withoutData;
     this.onRound = onRound;
@@ -101,7 +105,9 @@ public final class HealthMonitor {
   /** Whether all that were asked are healthy, and lack nothing. */
   private boolean isIdle() {
     ClusterHealth known = health();
-    return known.isHealthy() && known.members().stream().allMatch(member -> member.lag() == 0);
+    return ownState.get() == MemberState.SERVING
+        && known.members().stream()
+            .allMatch(member -> member.condition() == Condition.HEALTHY && member.lag() == 0);
   }
 
   public void close() {
@@ -218,13 +224,13 @@ public final class HealthMonitor {
   private MemberHealth health(Member member) {
     if (member.id().equals(members.self())) {
       MemberReport own = reports.answer(members.incarnation(member.id())).report();
-      Condition condition = own.failure().isEmpty() ? Condition.HEALTHY : Condition.STOPPED;
+      MemberState state = ownState.get();
       return new MemberHealth(
           member,
-          condition,
+          state.condition(),
           lag(own),
           Optional.of(Duration.ZERO),
-          Optional.empty(),
+          connectionError(state),
           Optional.of(own));
     }
     Optional<MemberReports.Heard> heard = reports.heard(member.id());
@@ -234,8 +240,16 @@ public final class HealthMonitor {
         condition(member.id(), heard, report),
         report.map(this::lag).orElse(0L),
         report.map(r -> since(heard.orElseThrow().answeredNanos())),
-        heard.map(MemberReports.Heard::error),
+        heard
+            .map(MemberReports.Heard::error)
+            .or(() -> reports.state(member.id()).flatMap(HealthMonitor::connectionError)),
         report);
+  }
+
+  private static Optional<String> connectionError(MemberState state) {
+    return state.condition() == Condition.UNREACHABLE
+        ? Optional.of(state.description())
+        : Optional.empty();
   }
 
   private Condition condition(
@@ -249,7 +263,15 @@ public final class HealthMonitor {
     if (isStalled.test(id)) {
       return Condition.STALLED;
     }
-    return lag(report.get()) > LAG_MAX ? Condition.LAGGING : Condition.HEALTHY;
+    // Catching up often ends before the next report, so the lag decides about that.
+    Condition reported =
+        reports
+            .state(id)
+            .filter(state -> state != MemberState.CATCHING_UP)
+            .map(MemberState::condition)
+            .orElse(Condition.HEALTHY);
+    boolean isLagging = reported == Condition.HEALTHY && lag(report.get()) > LAG_MAX;
+    return isLagging ? Condition.LAGGING : reported;
   }
 
   private long lag(MemberReport report) {

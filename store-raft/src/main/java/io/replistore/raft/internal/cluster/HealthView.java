@@ -2,6 +2,7 @@ package io.replistore.raft.internal.cluster;
 
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.health.HealthSnapshot;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
@@ -9,8 +10,6 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +42,10 @@ public final class HealthView {
   /** What this member knows by now. */
   public ClusterHealth local() {
     return monitor.health();
+  }
+
+  HealthSnapshot snapshot() {
+    return new HealthSnapshot(local(), readiness.state().isReady());
   }
 
   /** Calls {@code listener} when that may have changed. */
@@ -84,19 +87,5 @@ public final class HealthView {
     return answer instanceof RpcCodec.Answer.Done done
         ? CompletableFuture.completedFuture(HealthCodec.decodeHealth(done.payload().bytes()))
         : CompletableFuture.failedFuture(new NotLeaderSignal());
-  }
-
-  /** Whether the two are the same except for numbers, so that listeners need not be called. */
-  static boolean isSame(ClusterHealth one, ClusterHealth other) {
-    return one.term().equals(other.term())
-        && one.leader().equals(other.leader())
-        && Objects.equals(one.leaderAbsence(), other.leaderAbsence())
-        && conditions(one).equals(conditions(other));
-  }
-
-  private static List<Object> conditions(ClusterHealth health) {
-    return health.members().stream()
-        .<Object>map(member -> List.of(member.member(), member.condition()))
-        .toList();
   }
 }

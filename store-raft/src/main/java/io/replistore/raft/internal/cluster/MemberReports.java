@@ -4,6 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.health.MemberState;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.Ticker;
@@ -93,6 +94,18 @@ public final class MemberReports {
   /** What was heard of a member, if it was asked. */
   Optional<Heard> heard(MemberId id) {
     return Optional.ofNullable(heard.get(id));
+  }
+
+  /** The state that {@code id} reported, if it responded to the last request. */
+  Optional<MemberState> state(MemberId id) {
+    return heard(id)
+        .filter(last -> last.error() == null)
+        .map(Heard::response)
+        .flatMap(ReportResponse::state);
+  }
+
+  boolean isIn(MemberId id, MemberState state) {
+    return state(id).equals(Optional.of(state));
   }
 
   /** Forgets all members that are not in {@code ids}. */

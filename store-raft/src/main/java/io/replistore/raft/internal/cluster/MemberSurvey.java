@@ -2,6 +2,7 @@ package io.replistore.raft.internal.cluster;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
+import io.replistore.core.health.MemberState;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
@@ -96,11 +97,18 @@ final class MemberSurvey {
   /**
    * The members that have answered the last question and serve, this one among them. Any thread.
    */
-  Set<MemberId> answering() {
+  private Set<MemberId> answering() {
     Set<MemberId> answering = new HashSet<>(members.others());
     answering.removeIf(id -> !reports.isServing(id));
     answering.add(members.self());
     return answering;
+  }
+
+  /** Those of {@link #answering} that a quorum can rely on. Any thread. */
+  Set<MemberId> dependable() {
+    Set<MemberId> dependable = answering();
+    dependable.removeIf(id -> reports.isIn(id, MemberState.STALLED));
+    return dependable;
   }
 
   /**
@@ -189,7 +197,8 @@ final class MemberSurvey {
         told.map(Wishes::zone).orElse(""),
         watch.answers(id),
         watch.lasting(id),
-        isSelf ? Progress.CAUGHT_UP : progress(id));
+        isSelf ? Progress.CAUGHT_UP : progress(id),
+        reports.isIn(id, MemberState.REPLACING_VOTER));
   }
 
   private static Wish wish(Wishes told) {

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.context;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends requests to other members. No method blocks. */
@@ -24,6 +25,16 @@ public interface LeaderCalls {
   default CompletableFuture<RpcCodec.Answer> callAt(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     return call(target, kind, payload, timeout);
+  }
+
+  /** Whether {@code member} is known not to be running, rather than just unreachable. */
+  default boolean isNotRunning(MemberId member) {
+    return false;
+  }
+
+  /** Why the handshake with a running voter fails; empty if there is no such voter. */
+  default Optional<String> rejection() {
+    return Optional.empty();
   }
 
   /** The request did not leave this member. */

@@ -9,8 +9,8 @@ import java.util.Arrays;
  * The header that describes the sender in each request and response between members:
  *
  * <pre>
- * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries; cluster ID (8);
- * incarnation (4): 0 until the bootstrap decision is made; base (8)
+ * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it reads extended
+ * health reports; cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
  * <p>Older releases neither send nor understand it.
@@ -19,17 +19,32 @@ import java.util.Arrays;
  * @param hasEntries whether it has log entries
  * @param incarnation the number of its {@link Incarnation}
  * @param base identifies the backup that its cluster was restored from; 0 if it started empty
+ * @param readsExtendedHealth false for 0.2.0, which ignores this flag and rejects longer reports
  */
-public record MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
+public record MessageHeader(
+    Founding founding,
+    boolean hasEntries,
+    int incarnation,
+    long base,
+    boolean readsExtendedHealth) {
   public static final int LENGTH = 22;
 
   private static final byte VERSION = 1;
   private static final int CERTAIN = 1;
   private static final int HAS_ENTRIES = 2;
+  private static final int EXTENDED_HEALTH = 4;
+
+  /** A header as 0.2.0 sends it. */
+  public MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
+    this(founding, hasEntries, incarnation, base, false);
+  }
 
   /** This header serialized, followed by {@code message}. */
   public byte[] before(byte[] message) {
-    int flags = (founding.isCertain() ? CERTAIN : 0) | (hasEntries ? HAS_ENTRIES : 0);
+    int flags =
+        (founding.isCertain() ? CERTAIN : 0)
+            | (hasEntries ? HAS_ENTRIES : 0)
+            | (readsExtendedHealth ? EXTENDED_HEALTH : 0);
     return ByteBuffer.allocate(LENGTH + message.length)
         .put(VERSION)
         .put((byte) flags)
@@ -53,7 +68,12 @@ public record MessageHeader(Founding founding, boolean hasEntries, int incarnati
     HessianReader.requireVersion("a message between members", in.get(), VERSION);
     int flags = in.get();
     Founding founding = new Founding(in.getLong(), (flags & CERTAIN) != 0);
-    return new MessageHeader(founding, (flags & HAS_ENTRIES) != 0, in.getInt(), in.getLong());
+    return new MessageHeader(
+        founding,
+        (flags & HAS_ENTRIES) != 0,
+        in.getInt(),
+        in.getLong(),
+        (flags & EXTENDED_HEALTH) != 0);
   }
 
   /** The message after the header. */

@@ -81,7 +81,8 @@ public final class PeerFoundings {
         guard.own(),
         guard.hasEntries(),
         members.incarnation(members.self()).number(),
-        guard.base());
+        guard.base(),
+        true);
   }
 
   /** This member's cluster ID; 0 if there is none. */

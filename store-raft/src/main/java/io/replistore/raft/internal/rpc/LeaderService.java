@@ -144,6 +144,7 @@ public final class LeaderService {
       RpcCodec.Question question, @Nullable MessageHeader asker) {
     byte[] payload = question.payload().bytes();
     Duration timeout = Duration.ofMillis(Math.max(1, question.timeoutMillis()));
+    boolean isExtended = asker != null && asker.readsExtendedHealth();
     return switch (question.kind()) {
       case PROPOSE -> {
         requireOrdinary(payload);
@@ -171,8 +172,9 @@ public final class LeaderService {
               .thenApply(MembersCodec::encode);
       case REPORT ->
           CompletableFuture.completedFuture(
-              HealthCodec.encode(handlers.report(RpcCodec.decodeMember(payload), asker)));
-      case HEALTH -> handlers.health().thenApply(HealthCodec::encode);
+              HealthCodec.encode(
+                  handlers.report(RpcCodec.decodeMember(payload), asker), isExtended));
+      case HEALTH -> handlers.health().thenApply(health -> HealthCodec.encode(health, isExtended));
       case ANNOUNCE ->
           handlers
               .announce(

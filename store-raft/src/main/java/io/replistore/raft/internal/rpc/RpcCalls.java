@@ -68,6 +68,28 @@ public final class RpcCalls implements LeaderCalls {
     return call.future;
   }
 
+  @Override
+  public boolean isNotRunning(MemberId member) {
+    Peers connected = peers;
+    return connected != null && connected.isNotRunning(member.name());
+  }
+
+  @Override
+  public Optional<String> rejection() {
+    Peers connected = peers;
+    if (connected == null) {
+      return Optional.empty();
+    }
+    return members.voters().stream()
+        .flatMap(
+            id ->
+                connected
+                    .rejection(id.name())
+                    .map(reason -> "cannot connect to member " + id + ": " + reason)
+                    .stream())
+        .findFirst();
+  }
+
   private RpcCodec.Question question(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     long timeoutMillis = Math.max(timeout.toMillis(), 1);

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.tls;
 
+import io.replistore.core.health.InspectableContext;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
@@ -10,9 +11,11 @@ import java.security.cert.CRL;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -59,7 +62,30 @@ final class Contexts {
     // Short, because who resumes a session is not checked again.
     context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
     context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
-    return context;
+    return new InspectableContext(context, chainIn(keys), certificatesIn(trusted));
+  }
+
+  private static List<X509Certificate> chainIn(KeyStore keys) throws GeneralSecurityException {
+    List<X509Certificate> chain = new ArrayList<>();
+    for (String alias : Collections.list(keys.aliases())) {
+      if (keys.isKeyEntry(alias)) {
+        Stream.of(keys.getCertificateChain(alias))
+            .map(X509Certificate.class::cast)
+            .forEach(chain::add);
+      }
+    }
+    return chain;
+  }
+
+  private static List<X509Certificate> certificatesIn(KeyStore trusted)
+      throws GeneralSecurityException {
+    List<X509Certificate> certificates = new ArrayList<>();
+    for (String alias : Collections.list(trusted.aliases())) {
+      if (trusted.getCertificate(alias) instanceof X509Certificate certificate) {
+        certificates.add(certificate);
+      }
+    }
+    return certificates;
   }
 
   private static TrustManager checked(

@@ -51,6 +51,9 @@ final class ClientConnection implements ConnectionListener {
   interface End {
     void onOpened();
 
+    /** Comes before {@link #onEnded} if the connection could not be opened. */
+    default void onConnectFailed(ConnectFailure failure, String reason) {}
+
     void onEnded(String reason);
 
     long nanos();
@@ -128,6 +131,12 @@ final class ClientConnection implements ConnectionListener {
     if (answered != null) {
       answered.end(frame);
     }
+  }
+
+  @Override
+  public void onConnectFailed(ConnectFailure failure, String reason) {
+    end.onConnectFailed(failure, reason);
+    onClosed(reason);
   }
 
   @Override

@@ -12,4 +12,9 @@ public interface ConnectionListener {
 
   /** The connection was closed, or could not be opened. This is the last call. */
   void onClosed(String reason);
+
+  /** Replaces {@link #onClosed} if an outgoing connection could not be opened. */
+  default void onConnectFailed(ConnectFailure failure, String reason) {
+    onClosed(reason);
+  }
 }

@@ -59,10 +59,10 @@ final class InProcessConnection {
     if (from.isClosed() || isCut()) {
       end("the address cannot be reached");
     } else if (called == null || called.isClosed()) {
-      end("nobody listens on the address");
+      end(ConnectFailure.NOT_RUNNING, "nobody listens on the address");
     } else {
       Optional<String> refusal = Introduction.of(from.local(), to).refusedBy(called.local());
-      refusal.ifPresentOrElse(this::end, () -> open(called));
+      refusal.ifPresentOrElse(text -> end(Introduction.failureOf(text), text), () -> open(called));
     }
   }
 
@@ -119,12 +119,18 @@ final class InProcessConnection {
    * loop.
    */
   void end(String reason) {
+    end(ConnectFailure.INCONCLUSIVE, reason);
+  }
+
+  private void end(ConnectFailure failure, String reason) {
     if (ended) {
       return;
     }
     ended = true;
     network.onEnded(this);
-    if (!from.isClosed()) {
+    if (!from.isClosed() && there == null) {
+      caller.onConnectFailed(failure, reason);
+    } else if (!from.isClosed()) {
       caller.onClosed(reason);
     }
     if (there != null && server != null && !server.isClosed()) {

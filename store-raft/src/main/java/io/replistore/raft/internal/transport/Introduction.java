@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 public record Introduction(String cluster, String from, String to) {
   private static final String ANOTHER_MEMBER = "another member: ";
+  private static final String ANOTHER_CLUSTER = "another cluster: ";
   private static final String CLUSTER = "this is cluster: ";
 
   /** Releases that do not know the question refuse it as somebody of another cluster. */
@@ -31,6 +32,16 @@ public record Introduction(String cluster, String from, String to) {
     return refusal.startsWith(ANOTHER_MEMBER) || refusal.startsWith(CLUSTER);
   }
 
+  /** What the {@code refusal} that a caller has received reveals about the other member. */
+  public static ConnectFailure failureOf(String refusal) {
+    if (refusal.contains(ANOTHER_MEMBER)) {
+      return ConnectFailure.OTHER_MEMBER;
+    }
+    return refusal.contains(ANOTHER_CLUSTER)
+        ? ConnectFailure.REJECTED
+        : ConnectFailure.INCONCLUSIVE;
+  }
+
   /** The name of the cluster, if a connection has ended for the {@code reason} that tells it. */
   public static Optional<String> clusterIn(String reason) {
     return ANSWER.matcher(reason).results().map(answer -> answer.group(1)).findFirst();
@@ -44,7 +55,7 @@ public record Introduction(String cluster, String from, String to) {
     }
     if (!cluster.equals(local.cluster())) {
       return Optional.of(
-          "another cluster: " + cluster + ", not " + local.cluster() + ", from member " + from);
+          ANOTHER_CLUSTER + cluster + ", not " + local.cluster() + ", from member " + from);
     }
     if (!to.isEmpty() && !to.equals(local.name())) {
       return Optional.of(ANOTHER_MEMBER + local.name() + " is here, not " + to);

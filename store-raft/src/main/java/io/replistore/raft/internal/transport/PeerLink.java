@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport;
 
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.transport.CallFailedException.Reason;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,12 @@ final class PeerLink {
   // All guarded by this.
   private @Nullable ClientConnection current;
   private String lastReason = "never connected";
+
+  /** The last conclusive failure since a connection was open, and its reason. */
+  private ConnectFailure failure = ConnectFailure.INCONCLUSIVE;
+
+  private String failureReason = "";
+  private boolean hasConnected;
   private long pauseNanos;
   private long retryNanos;
   private boolean closed;
@@ -51,10 +58,11 @@ final class PeerLink {
     if (closed || retryNanos - ticker.nanos() > 0) {
       throw new CallFailedException(Reason.NOT_SENT, "not connected: " + lastReason);
     }
-    RemoteMember there =
-        addresses
-            .find(member)
-            .orElseThrow(() -> new CallFailedException(Reason.NOT_SENT, "not a member"));
+    RemoteMember there = addresses.find(member).orElse(null);
+    if (there == null) {
+      failure = ConnectFailure.NOT_RUNNING; // discovery finds no address for it
+      throw new CallFailedException(Reason.NOT_SENT, "not a member");
+    }
     ConnectionAttempt attempt = new ConnectionAttempt(there);
     current = attempt.connection;
     try {
@@ -64,6 +72,14 @@ final class PeerLink {
       attempt.connection.onClosed("no connection can be made now: " + e.getMessage());
     }
     return attempt.connection;
+  }
+
+  synchronized boolean isNotRunning() {
+    return failure == ConnectFailure.NOT_RUNNING;
+  }
+
+  synchronized Optional<String> rejection() {
+    return failure == ConnectFailure.REJECTED ? Optional.of(failureReason) : Optional.empty();
   }
 
   /** The member has connected to us, so the next attempt need not wait. */
@@ -122,10 +138,27 @@ final class PeerLink {
     public void onOpened() {
       synchronized (PeerLink.this) {
         opened = true;
+        hasConnected = true;
+        failure = ConnectFailure.INCONCLUSIVE;
         pauseNanos = 0;
       }
       addresses.onReached(member, there);
       log.debug("connected other={} address={}", member, there.address());
+    }
+
+    @Override
+    public void onConnectFailed(ConnectFailure found, String reason) {
+      synchronized (PeerLink.this) {
+        // A TLS alert can be overtaken by a connection reset, which must not hide the rejection.
+        if (found == ConnectFailure.NOT_RUNNING || found == ConnectFailure.REJECTED) {
+          failure = found;
+          failureReason = reason;
+        } else if (found == ConnectFailure.OTHER_MEMBER
+            && failure == ConnectFailure.INCONCLUSIVE
+            && !hasConnected) {
+          failure = ConnectFailure.NOT_RUNNING; // discovery finds only the others
+        }
+      }
     }
 
     @Override

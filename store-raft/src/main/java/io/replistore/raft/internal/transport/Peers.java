@@ -129,6 +129,17 @@ public final class Peers implements AutoCloseable {
     return new PeerLink(port, member, addresses, ticker);
   }
 
+  /** Whether connecting has shown {@code member} to be {@link ConnectFailure#NOT_RUNNING}. */
+  public boolean isNotRunning(String member) {
+    PeerLink link = links.get(member);
+    return link != null && link.isNotRunning();
+  }
+
+  /** The reason, if connections to {@code member} are {@link ConnectFailure#REJECTED}. */
+  public Optional<String> rejection(String member) {
+    return Optional.ofNullable(links.get(member)).flatMap(PeerLink::rejection);
+  }
+
   /** See {@link NetworkPort#ownThread}. */
   public Optional<Executor> ownThread() {
     return port.ownThread();

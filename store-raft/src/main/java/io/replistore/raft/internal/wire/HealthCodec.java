@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
+import io.replistore.core.health.MemberState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,17 +18,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** Encodes the reports of members about themselves and about the health of the cluster. */
+/**
+ * Encodes the reports of members about themselves and about the health of the cluster.
+ *
+ * <p>Format 1 is for members of 0.1.0 and 0.2.0, and omits the alarms that they do not know. The
+ * extended format has alarms and states by name, and its readers skip unknown names.
+ */
 public final class HealthCodec {
   private static final int FORMAT = 1;
+  private static final int EXTENDED = 2;
   private static final int TEXT_CHARS_MAX = 1_024;
   private static final EnumCode<Role> ROLE =
       new EnumCode<>(
           "role", List.of(Role.LEADER, Role.FOLLOWER, Role.CANDIDATE, Role.LEARNER, Role.STOPPED));
-  private static final EnumCode<Alarm> ALARM =
-      new EnumCode<>("alarm", List.of(Alarm.NO_SPACE, Alarm.NO_BACKUP));
+  private static final List<Alarm> FORMAT_1_ALARMS = List.of(Alarm.NO_SPACE, Alarm.NO_BACKUP);
+  private static final EnumCode<Alarm> ALARM = new EnumCode<>("alarm", FORMAT_1_ALARMS);
   private static final EnumCode<Condition> CONDITION =
       new EnumCode<>(
           "condition",
@@ -40,33 +47,55 @@ public final class HealthCodec {
 
   private HealthCodec() {}
 
-  public static byte[] encode(ReportResponse response) {
-    HessianWriter out = new HessianWriter(128).putInt(FORMAT);
-    writeReport(out, response.report());
-    return out.putBoolean(response.isAskerRemoved()).toByteArray();
+  /** Encodes {@code response}; {@code isExtended} only for a receiver that reads that format. */
+  public static byte[] encode(ReportResponse response, boolean isExtended) {
+    HessianWriter out = new HessianWriter(128).putInt(isExtended ? EXTENDED : FORMAT);
+    writeReport(out, response.report(), isExtended);
+    out.putBoolean(response.isAskerRemoved());
+    if (isExtended) {
+      out.putString(response.state().map(MemberState::name).orElse(""));
+    }
+    return out.toByteArray();
   }
 
   public static ReportResponse decodeResponse(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("report format", FORMAT);
-    ReportResponse response = new ReportResponse(readReport(in), in.takeBoolean("removed"));
+    boolean isExtended = readFormat(in, "report format");
+    ReportResponse response =
+        new ReportResponse(
+            readReport(in, isExtended),
+            in.takeBoolean("removed"),
+            isExtended ? named(MemberState.values(), in.takeString("state")) : Optional.empty());
     in.expectEnd("report");
     return response;
   }
 
+  /** Returns whether the format is the extended one. */
+  private static boolean readFormat(HessianReader in, String what) {
+    int format = in.takeInt(what);
+    if (format != EXTENDED) {
+      HessianReader.requireVersion(what, format, FORMAT);
+    }
+    return format == EXTENDED;
+  }
+
+  private static <E extends Enum<E>> Optional<E> named(E[] constants, String name) {
+    return Stream.of(constants).filter(constant -> constant.name().equals(name)).findFirst();
+  }
+
   /** Encodes a leader's health report, which therefore has no reason for a missing leader. */
-  public static byte[] encode(ClusterHealth health) {
-    HessianWriter out = new HessianWriter(512).putInt(FORMAT);
+  public static byte[] encode(ClusterHealth health, boolean isExtended) {
+    HessianWriter out = new HessianWriter(512).putInt(isExtended ? EXTENDED : FORMAT);
     out.putString(health.reportedBy().name()).putLong(health.term().value());
     writeOptional(out, health.leader().map(MemberId::name));
     out.putInt(health.members().size());
-    health.members().forEach(member -> writeMember(out, member));
+    health.members().forEach(member -> writeMember(out, member, isExtended));
     return out.toByteArray();
   }
 
   public static ClusterHealth decodeHealth(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("health format", FORMAT);
+    boolean isExtended = readFormat(in, "health format");
     MemberId reportedBy = MemberChangeCodec.readId(in);
     Term term = new Term(in.takeLong("term"));
     Optional<MemberId> leader =
@@ -75,13 +104,13 @@ public final class HealthCodec {
         leader.isPresent() ? Optional.empty() : Optional.of(new LeaderAbsence.Electing());
     List<MemberHealth> members = new ArrayList<>();
     for (int left = in.takeCount("members"); left > 0; left--) {
-      members.add(readMember(in));
+      members.add(readMember(in, isExtended));
     }
     in.expectEnd("health");
     return new ClusterHealth(reportedBy, leader, term, absence, members);
   }
 
-  private static void writeMember(HessianWriter out, MemberHealth health) {
+  private static void writeMember(HessianWriter out, MemberHealth health, boolean isExtended) {
     Member member = health.member();
     out.putString(member.id().name()).putString(member.address()).putBoolean(member.voter());
     CONDITION.write(out, health.condition());
@@ -89,35 +118,34 @@ public final class HealthCodec {
     health.lastContact().ifPresent(since -> out.putDuration(since));
     writeOptional(out, health.lastError());
     out.putBoolean(health.report().isPresent());
-    health.report().ifPresent(report -> writeReport(out, report));
+    health.report().ifPresent(report -> writeReport(out, report, isExtended));
   }
 
-  private static MemberHealth readMember(HessianReader in) {
+  private static MemberHealth readMember(HessianReader in, boolean isExtended) {
     return new MemberHealth(
         new Member(MemberChangeCodec.readId(in), in.takeString("address"), in.takeBoolean("voter")),
         CONDITION.read(in),
         in.takeLong("lag"),
         readContact(in),
         readOptional(in),
-        in.takeBoolean("report") ? Optional.of(readReport(in)) : Optional.empty());
+        in.takeBoolean("report") ? Optional.of(readReport(in, isExtended)) : Optional.empty());
   }
 
   private static Optional<Duration> readContact(HessianReader in) {
     return in.takeBoolean("contact") ? Optional.of(in.takeDuration()) : Optional.empty();
   }
 
-  private static void writeReport(HessianWriter out, MemberReport report) {
+  private static void writeReport(HessianWriter out, MemberReport report, boolean isExtended) {
     ROLE.write(out, report.role());
     out.putLong(report.term().value()).putLong(report.committedIndex());
     out.putLong(report.appliedIndex()).putLong(report.revision().value());
     out.putLong(report.liveBytes()).putBoolean(report.storageBytes().isPresent());
     report.storageBytes().ifPresent(out::putLong);
-    out.putInt(report.alarms().size());
-    new TreeSet<>(report.alarms()).forEach(alarm -> ALARM.write(out, alarm));
+    writeAlarms(out, report.alarms(), isExtended);
     writeOptional(out, report.failure());
   }
 
-  private static MemberReport readReport(HessianReader in) {
+  private static MemberReport readReport(HessianReader in, boolean isExtended) {
     return new MemberReport(
         ROLE.read(in),
         new Term(in.takeLong("term")),
@@ -128,14 +156,34 @@ public final class HealthCodec {
         in.takeBoolean("storage")
             ? OptionalLong.of(in.takeLong("storage bytes"))
             : OptionalLong.empty(),
-        readAlarms(in),
+        readAlarms(in, isExtended),
         readOptional(in));
   }
 
-  private static Set<Alarm> readAlarms(HessianReader in) {
+  private static void writeAlarms(HessianWriter out, Set<Alarm> alarms, boolean isExtended) {
+    List<Alarm> sent =
+        alarms.stream()
+            .filter(one -> isExtended || FORMAT_1_ALARMS.contains(one))
+            .sorted()
+            .toList();
+    out.putInt(sent.size());
+    for (Alarm alarm : sent) {
+      if (isExtended) {
+        out.putString(alarm.name());
+      } else {
+        ALARM.write(out, alarm);
+      }
+    }
+  }
+
+  private static Set<Alarm> readAlarms(HessianReader in, boolean isExtended) {
     Set<Alarm> alarms = new HashSet<>();
     for (int left = in.takeCount("alarms"); left > 0; left--) {
-      alarms.add(ALARM.read(in));
+      if (isExtended) {
+        named(Alarm.values(), in.takeString("alarm")).ifPresent(alarms::add);
+      } else {
+        alarms.add(ALARM.read(in));
+      }
     }
     return alarms;
   }

@@ -45,7 +45,7 @@ class ArrangerTest {
 
   private void add(
       String name, boolean votes, boolean answers, Duration lasting, Wish wish, Progress progress) {
-    members.add(new Known(id(name), votes, wish, "", answers, lasting, progress));
+    members.add(new Known(id(name), votes, wish, "", answers, lasting, progress, false));
   }
 
   private static MemberId id(String name) {
@@ -137,6 +137,19 @@ class ArrangerTest {
     voter("c", false, MINUTES);
     learner("d");
     assertRests("all is as it should be");
+  }
+
+  @Test
+  void next_newMemberAwaitsTheReplacementOfAVoter_waitsTenSecondsInsteadOfThePatience() {
+    Duration ten = Duration.ofSeconds(10);
+    voters("a", "b");
+    members.add(new Known(id("d"), false, Wish.MAY_VOTE, "", true, ten, Progress.CAUGHT_UP, true));
+    voter("c", false, SECONDS);
+    assertThat(next()).isInstanceOf(Step.Rest.class);
+
+    members.remove(3);
+    voter("c", false, ten);
+    assertPromotes("d");
   }
 
   @Test
@@ -279,7 +292,14 @@ class ArrangerTest {
       String zone = name.equals("d") ? "west" : "east";
       members.add(
           new Known(
-              id(name), !name.equals("d"), Wish.MAY_VOTE, zone, true, LONG, Progress.CAUGHT_UP));
+              id(name),
+              !name.equals("d"),
+              Wish.MAY_VOTE,
+              zone,
+              true,
+              LONG,
+              Progress.CAUGHT_UP,
+              false));
     }
     assertPromotes("d");
   }

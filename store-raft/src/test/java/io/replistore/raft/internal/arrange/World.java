@@ -140,7 +140,8 @@ final class World {
         one.zone,
         watch.answers(one.id),
         watch.lasting(one.id),
-        one.copyLeft > 0 ? Progress.COPYING : Progress.CAUGHT_UP);
+        one.copyLeft > 0 ? Progress.COPYING : Progress.CAUGHT_UP,
+        false);
   }
 
   private Instance get(MemberId id) {

@@ -2,14 +2,19 @@ package io.replistore.raft.internal.cluster;
 
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.context.MemberContext;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The health of a member of which nothing is known but itself. */
 final class FakeHealth {
@@ -58,12 +63,62 @@ final class FakeHealth {
 
   static HealthView view(MemberContext context) {
     MemberReports reports = reports(context, () -> 0);
+    Readiness readiness = new Readiness(context, reports, new Sources());
     HealthMonitor monitor =
-        new HealthMonitor(context, reports, () -> null, id -> false, Set::of, () -> {});
-    return new HealthView(
-        context,
-        monitor,
-        reports,
-        new Readiness(context, reports, () -> false, Set::of, () -> null));
+        new HealthMonitor(
+            context, reports, () -> null, readiness::state, id -> false, Set::of, () -> {});
+    return new HealthView(context, monitor, reports, readiness);
+  }
+
+  /** What {@link Readiness} observes, for a test to set. */
+  static final class Sources implements Readiness.Sources {
+    @Nullable StoreException failure;
+    Set<Alarm> alarms = Set.of();
+    long appliedIndex;
+    long lastIndex;
+    boolean isWaiting;
+    Set<MemberId> withData = Set.of();
+    boolean isRejected;
+    CompletableFuture<Arrangement> arrangement = new CompletableFuture<>();
+
+    @Override
+    public @Nullable StoreException failure() {
+      return failure;
+    }
+
+    @Override
+    public Set<Alarm> alarms() {
+      return alarms;
+    }
+
+    @Override
+    public long appliedIndex() {
+      return appliedIndex;
+    }
+
+    @Override
+    public long lastIndex() {
+      return lastIndex;
+    }
+
+    @Override
+    public boolean isWaiting() {
+      return isWaiting;
+    }
+
+    @Override
+    public Set<MemberId> withData() {
+      return withData;
+    }
+
+    @Override
+    public boolean isRejected() {
+      return isRejected;
+    }
+
+    @Override
+    public CompletableFuture<Arrangement> arrangement() {
+      return arrangement;
+    }
   }
 }

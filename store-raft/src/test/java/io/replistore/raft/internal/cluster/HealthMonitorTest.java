@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.health.MemberState;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -42,6 +43,7 @@ class HealthMonitorTest {
             context,
             FakeHealth.reports(context, () -> 0),
             () -> null,
+            () -> MemberState.SERVING,
             id -> false,
             Set::of,
             () -> {});
@@ -69,8 +71,15 @@ class HealthMonitorTest {
             id -> true,
             () -> {});
     HealthMonitor monitor =
-        new HealthMonitor(context, reports, () -> null, id -> false, Set::of, () -> {});
-    byte[] answer = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 5), false));
+        new HealthMonitor(
+            context,
+            reports,
+            () -> null,
+            () -> MemberState.SERVING,
+            id -> false,
+            Set::of,
+            () -> {});
+    byte[] answer = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 5), false), true);
     assertThat(reports.ask(B)).isNotDone();
     fake.calls.last().answer().complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(answer)));
 

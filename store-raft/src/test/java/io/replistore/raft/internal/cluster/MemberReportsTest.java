@@ -43,7 +43,7 @@ class MemberReportsTest {
 
   private void answer(MemberId id) {
     assertThat(reports.ask(id)).isNotDone();
-    byte[] response = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 7), false));
+    byte[] response = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 7), false), true);
     context
         .calls
         .last()

@@ -116,7 +116,7 @@ class MembershipLeaderTest {
 
   private void answer(int asked, long index) {
     byte[] response =
-        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false));
+        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
     calls
         .calls
         .get(asked)

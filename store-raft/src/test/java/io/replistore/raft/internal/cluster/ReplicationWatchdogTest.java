@@ -81,7 +81,7 @@ class ReplicationWatchdogTest {
   private void report(long index, Duration time) {
     var unused = reports.ask(B);
     byte[] response =
-        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false));
+        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
     calls.last().answer().complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(response)));
     watchdog.look();
     ticker.advance(time);

@@ -6,7 +6,9 @@ import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -30,6 +32,12 @@ public final class FakeCalls implements LeaderCalls {
   }
 
   public final List<Call> calls = new ArrayList<>();
+  public final Set<MemberId> notRunning = new HashSet<>();
+
+  @Override
+  public boolean isNotRunning(MemberId member) {
+    return notRunning.contains(member);
+  }
 
   @Override
   public CompletableFuture<RpcCodec.Answer> call(

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.wire;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Revision;
@@ -12,6 +13,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
+import io.replistore.core.health.MemberState;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -40,7 +42,7 @@ class HealthCodecTest {
   void encode_news_givesTheBytesOfTheProtocol() {
     ReportResponse response = new ReportResponse(REPORTED, true);
 
-    byte[] bytes = HealthCodec.encode(response);
+    byte[] bytes = HealthCodec.encode(response, false);
     assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("91" + REPORT + "54");
     assertThat(HealthCodec.decodeResponse(bytes)).isEqualTo(response);
   }
@@ -58,9 +60,50 @@ class HealthCodecTest {
     ClusterHealth health =
         new ClusterHealth(A, Optional.of(A), new Term(3), Optional.empty(), List.of(member));
 
-    byte[] bytes = HealthCodec.encode(health);
+    byte[] bytes = HealthCodec.encode(health, false);
     assertThat(HexFormat.of().formatHex(bytes))
         .isEqualTo("910161e3540161" + "91" + "016103683a3154" + "91e454e1924654" + REPORT);
     assertThat(HealthCodec.decodeHealth(bytes)).isEqualTo(health);
+    assertThat(HealthCodec.decodeHealth(HealthCodec.encode(health, true))).isEqualTo(health);
+  }
+
+  private static ReportResponse stalledWith(Alarm... alarms) {
+    MemberReport report =
+        new MemberReport(
+            Role.FOLLOWER,
+            new Term(3),
+            9,
+            8,
+            Revision.of(7),
+            6,
+            OptionalLong.of(5),
+            Set.of(alarms),
+            Optional.of("x"));
+    return new ReportResponse(report, true, Optional.of(MemberState.STALLED));
+  }
+
+  @Test
+  void encode_forAReleasedVersion_omitsWhatItCannotRead() {
+    byte[] bytes =
+        HealthCodec.encode(stalledWith(Alarm.NO_SPACE, Alarm.CERTIFICATE_EXPIRED), false);
+
+    assertThat(HexFormat.of().formatHex(bytes)).isEqualTo("91" + REPORT + "54");
+  }
+
+  @Test
+  void encode_extended_hasTheStateAndAllAlarms() {
+    ReportResponse response = stalledWith(Alarm.values());
+
+    assertThat(HealthCodec.decodeResponse(HealthCodec.encode(response, true))).isEqualTo(response);
+  }
+
+  @Test
+  void decodeResponse_namesOfALaterRelease_areSkipped() {
+    byte[] known = HealthCodec.encode(stalledWith(Alarm.NO_SPACE, Alarm.NO_BACKUP), true);
+    String later =
+        new String(known, ISO_8859_1).replace("STALLED", "UNKNOWN").replace("BACKUP", "FUTURE");
+
+    ReportResponse read = HealthCodec.decodeResponse(later.getBytes(ISO_8859_1));
+    assertThat(read).isEqualTo(new ReportResponse(REPORTED, true));
   }
 }

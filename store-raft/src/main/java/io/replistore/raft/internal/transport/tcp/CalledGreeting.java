@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Introduction;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
@@ -41,7 +42,7 @@ final class CalledGreeting extends GreetingHandler {
   }
 
   @Override
-  void onFailed(ChannelHandlerContext context, String reason) {
+  void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
     port.refused(context.channel(), reason);
   }
 }

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Introduction;
 import io.replistore.raft.internal.transport.RemoteMember;
@@ -44,9 +45,9 @@ final class CallerGreeting extends GreetingHandler {
   }
 
   @Override
-  void onFailed(ChannelHandlerContext context, String reason) {
+  void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
     if (!port.isClosed()) {
-      listener.onClosed(reason);
+      listener.onConnectFailed(failure, reason);
     }
   }
 }

@@ -1,17 +1,24 @@
 package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Frame;
+import io.replistore.raft.internal.transport.Introduction;
+import io.replistore.raft.shaded.netty.channel.ConnectTimeoutException;
 import io.replistore.raft.shaded.netty.handler.codec.DecoderException;
 import io.replistore.raft.shaded.netty.handler.codec.TooLongFrameException;
 import io.replistore.raft.shaded.netty.handler.ssl.NotSslRecordException;
+import io.replistore.raft.shaded.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.replistore.raft.shaded.netty.handler.timeout.ReadTimeoutException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /** Why a connection ended, in a few words. */
 final class Causes {
@@ -23,13 +30,32 @@ final class Causes {
 
   private Causes() {}
 
-  static String describe(Throwable failure) {
-    Throwable cause = failure;
-    if (cause instanceof DecoderException && cause.getCause() != null) {
-      cause = cause.getCause();
+  /** What {@code failure} of an outgoing connection reveals about the other member. */
+  static ConnectFailure classify(Throwable failure) {
+    Throwable cause = unwrap(failure);
+    if (cause instanceof ConnectTimeoutException || cause instanceof SslHandshakeTimeoutException) {
+      return ConnectFailure.INCONCLUSIVE;
+    } else if (cause instanceof ConnectException || cause instanceof UnknownHostException) {
+      return ConnectFailure.NOT_RUNNING;
+    } else if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
+      return ConnectFailure.REJECTED;
+    } else if (cause instanceof Greeting.RefusedException) {
+      return Introduction.failureOf(String.valueOf(cause.getMessage()));
     }
+    return ConnectFailure.INCONCLUSIVE;
+  }
+
+  private static Throwable unwrap(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return failure instanceof DecoderException && cause != null ? cause : failure;
+  }
+
+  static String describe(Throwable failure) {
+    Throwable cause = unwrap(failure);
     if (cause instanceof OutOfMemoryError) {
       return "this member is out of memory: " + cause.getMessage();
+    } else if (cause instanceof Greeting.RefusedException) {
+      return String.valueOf(cause.getMessage());
     } else if (cause instanceof NotSslRecordException) {
       return "no TLS, but TLS is needed";
     } else if (cause instanceof TooLongFrameException
@@ -58,6 +84,13 @@ final class Causes {
       root = root.getCause();
     }
     String message = ALERT.matcher(String.valueOf(root.getMessage())).replaceFirst("");
+    if (root instanceof CertificateExpiredException) {
+      return "the certificate of the other side has expired (" + message + ")";
+    } else if (root instanceof CertificateNotYetValidException) {
+      return "the certificate of the other side is not valid yet (" + message + ")";
+    } else if (message.endsWith("certificate_expired")) {
+      return "the certificate of this member has expired (" + message + ")";
+    }
     return message.startsWith("Extended key usage") ? message + USAGE : message;
   }
 }

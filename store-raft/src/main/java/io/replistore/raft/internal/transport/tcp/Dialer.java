@@ -35,7 +35,7 @@ final class Dialer {
     } catch (RejectedExecutionException e) {
       fail(listener, "too many connections are being made");
     } catch (OutOfMemoryError e) {
-      fail(listener, Causes.describe(e)); // the system has no thread left
+      fail(listener, e); // the system has no thread left
     }
   }
 
@@ -52,7 +52,7 @@ final class Dialer {
       }
       dial(resolved, engine, to, listener);
     } catch (IOException | RuntimeException | Error e) {
-      fail(listener, Causes.describe(e));
+      fail(listener, e);
     }
   }
 
@@ -94,11 +94,11 @@ final class Dialer {
       } else if (addresses.size() > 1) {
         dial(addresses.subList(1, addresses.size()), engine, to, listener);
       } else {
-        fail(listener, Causes.describe(connected.cause()));
+        fail(listener, connected.cause());
       }
     } catch (RuntimeException | Error e) {
       Pipelines.close(connected.channel());
-      fail(listener, Causes.describe(e));
+      fail(listener, e);
     }
   }
 
@@ -112,6 +112,12 @@ final class Dialer {
           channel.pipeline().addLast(handler);
         });
     Pipelines.plain(channel, port.limits(), new CallerGreeting(port, to, listener));
+  }
+
+  private void fail(ConnectionListener listener, Throwable cause) {
+    if (!port.isClosed()) {
+      listener.onConnectFailed(Causes.classify(cause), Causes.describe(cause));
+    }
   }
 
   private void fail(ConnectionListener listener, String reason) {

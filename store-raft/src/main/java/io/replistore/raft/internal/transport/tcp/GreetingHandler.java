@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
 import io.replistore.raft.shaded.netty.buffer.Unpooled;
@@ -33,7 +34,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
       throws Greeting.RefusedException;
 
   /** The greeting has failed, and the connection is being closed. */
-  abstract void onFailed(ChannelHandlerContext context, String reason);
+  abstract void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason);
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
@@ -73,7 +74,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
       if (handshake.isSuccess()) {
         ready(context);
       } else {
-        fail(context, Causes.describe(handshake.cause()));
+        fail(context, handshake.cause());
       }
     }
   }
@@ -86,13 +87,13 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
     try {
       onGreeting(context, (ByteBuffer) message);
     } catch (Greeting.RefusedException e) {
-      fail(context, String.valueOf(e.getMessage()));
+      fail(context, e);
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    fail(context, Causes.describe(cause));
+    fail(context, cause);
   }
 
   @Override
@@ -100,10 +101,18 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
     fail(context, "the other side has closed the connection before it was greeted");
   }
 
-  /** Ends it, once. */
+  private void fail(ChannelHandlerContext context, Throwable cause) {
+    fail(context, Causes.classify(cause), Causes.describe(cause));
+  }
+
   final void fail(ChannelHandlerContext context, String reason) {
+    fail(context, ConnectFailure.INCONCLUSIVE, reason);
+  }
+
+  /** Ends it, once. */
+  private void fail(ChannelHandlerContext context, ConnectFailure failure, String reason) {
     if (finish()) {
-      onFailed(context, reason);
+      onFailed(context, failure, reason);
       Pipelines.close(context);
     }
   }
@@ -111,7 +120,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
   /** Sends a refusal to the other side, and closes the connection. */
   final void refuse(ChannelHandlerContext context, String reason) {
     if (finish()) {
-      onFailed(context, reason);
+      onFailed(context, ConnectFailure.REJECTED, reason);
       Pipelines.send(context, framed(Greeting.refuse(reason)), ChannelFutureListener.CLOSE);
     }
   }

@@ -1,0 +1,16 @@
+package io.replistore.api.cluster;
+
+import java.time.Instant;
+
+/**
+ * The validity period of a TLS certificate that a member depends on.
+ *
+ * @param use what it is for: {@code peer} for connections between members, {@code gateway} for the
+ *     clients of an etcd gateway
+ * @param isAuthority whether it is the certificate of a CA, rather than the member's own
+ * @param subject its distinguished name
+ * @param notBefore when it became valid
+ * @param notAfter when it expires
+ */
+public record CertificateStatus(
+    String use, boolean isAuthority, String subject, Instant notBefore, Instant notAfter) {}

@@ -1,0 +1,21 @@
+package io.replistore.api.cluster;
+
+/**
+ * Readiness and health of one member, as it judges them without asking another one. The manual's
+ * page on monitoring has the table of states.
+ *
+ * <pre>{@code
+ * LocalHealth health = store.cluster().localHealth();
+ * if (!health.healthy()) {
+ *   System.err.println(health.state() + ": " + health.reason());
+ * }
+ * }</pre>
+ *
+ * @param state the name of its state, such as {@code SERVING} or {@code STALLED}. Others may be
+ *     added
+ * @param ready see {@link Cluster#isReady}
+ * @param healthy whether it is {@code SERVING} and has no {@linkplain Alarm#isCritical critical}
+ *     alarm
+ * @param reason why it is not healthy, for people; empty if it is
+ */
+public record LocalHealth(String state, boolean ready, boolean healthy, String reason) {}

@@ -1,0 +1,51 @@
+package io.replistore.micrometer;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.TimeGauge;
+import io.replistore.micrometer.Figures.Reading;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** How long the TLS certificates stay valid. */
+final class CertificateMeters {
+  private static final String NAME = "replistore.certificate.remaining";
+
+  /** Bound in advance, because a gateway may be opened later. */
+  private static final List<String> USES = List.of("peer", "gateway");
+
+  private final Figures figures;
+  private final Tags tags;
+
+  CertificateMeters(Figures figures, Tags tags) {
+    this.figures = figures;
+    this.tags = tags;
+  }
+
+  void bindTo(MeterRegistry registry) {
+    for (String use : USES) {
+      bind(registry, use, false);
+      bind(registry, use, true);
+    }
+  }
+
+  private void bind(MeterRegistry registry, String use, boolean isAuthority) {
+    Tags with = tags.and("use", use).and("kind", isAuthority ? "ca" : "own");
+    Meters.remove(registry, NAME, with);
+    TimeGauge.builder(
+            NAME, figures, TimeUnit.SECONDS, f -> f.now(r -> remaining(r, use, isAuthority)))
+        .description("until the certificate expires; negative if it has expired")
+        .tags(with)
+        .register(registry);
+  }
+
+  private static double remaining(Reading reading, String use, boolean isAuthority) {
+    return reading.certificates().stream()
+        .filter(one -> one.use().equals(use) && one.isAuthority() == isAuthority)
+        .mapToDouble(one -> Duration.between(Instant.now(), one.notAfter()).toSeconds())
+        .min()
+        .orElse(Double.NaN);
+  }
+}

@@ -1,0 +1,67 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.engine.LocalState;
+import io.replistore.raft.internal.cluster.Announcer;
+import io.replistore.raft.internal.cluster.ArrangingView;
+import io.replistore.raft.internal.cluster.Readiness;
+import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.founding.PeerFoundings;
+import io.replistore.raft.internal.jraft.JRaftNode;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Connects {@link Readiness} to the parts of a member that it observes. */
+record ReadinessSources(
+    LocalState state,
+    MemberNode node,
+    PeerFoundings others,
+    LeaderCalls calls,
+    Announcer announcer,
+    ArrangingView autopilot)
+    implements Readiness.Sources {
+  @Override
+  public @Nullable StoreException failure() {
+    return state.serving().failure();
+  }
+
+  @Override
+  public Set<Alarm> alarms() {
+    return state.alarms();
+  }
+
+  @Override
+  public long appliedIndex() {
+    return Math.max(state.machine().appliedIndex(), node.appliedIndex());
+  }
+
+  @Override
+  public long lastIndex() {
+    JRaftNode running = node.get();
+    return running == null ? 0 : running.parts().lastIndex();
+  }
+
+  @Override
+  public boolean isWaiting() {
+    return announcer.isWaiting();
+  }
+
+  @Override
+  public Set<MemberId> withData() {
+    return others.withData();
+  }
+
+  @Override
+  public boolean isRejected() {
+    return others.strangers().or(calls::rejection).isPresent();
+  }
+
+  @Override
+  public CompletableFuture<Arrangement> arrangement() {
+    return autopilot.ask();
+  }
+}
