@@ -88,6 +88,13 @@ public class ReplistoreActuatorAutoConfiguration {
       return () -> health(StoreHealth.readiness(store));
     }
 
+    @Bean
+    @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
+    org.springframework.boot.health.contributor.HealthIndicator replistoreHealthIndicator(
+        ReplicatedStore store) {
+      return () -> health(StoreHealth.overall(store));
+    }
+
     private static org.springframework.boot.health.contributor.Health health(StoreHealth health) {
       return org.springframework.boot.health.contributor.Health.status(health.status())
           .withDetails(health.details())
@@ -112,6 +119,13 @@ public class ReplistoreActuatorAutoConfiguration {
     org.springframework.boot.actuate.health.HealthIndicator replistoreReadinessHealthIndicator(
         ReplicatedStore store) {
       return () -> health(StoreHealth.readiness(store));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(name = "replistoreHealthIndicator")
+    org.springframework.boot.actuate.health.HealthIndicator replistoreHealthIndicator(
+        ReplicatedStore store) {
+      return () -> health(StoreHealth.overall(store));
     }
 
     private static org.springframework.boot.actuate.health.Health health(StoreHealth health) {

@@ -6,6 +6,7 @@ import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
@@ -44,6 +45,7 @@ public final class ReplistoreEndpoint {
     described.put("voter", member.member().voter());
     described.put("condition", member.condition().name());
     described.put("lag", member.lag());
+    member.report().ifPresent(report -> described.put("alarms", new TreeSet<>(report.alarms())));
     member.lastError().ifPresent(error -> described.put("lastError", error));
     return described;
   }

@@ -1,15 +1,17 @@
 package io.replistore.spring;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
- * The health of this member, for both versions of Spring Boot. It looks at nothing but this member,
- * so that the failure of another one takes no healthy instance down.
+ * The health of this member, for both versions of Spring Boot. It asks no other member, so it never
+ * blocks.
  *
  * @param status as Spring Boot names it
  * @param details for people
@@ -17,19 +19,23 @@ import java.util.Map;
 record StoreHealth(String status, Map<String, Object> details) {
   /** Whether a restart would help: down only if the member has stopped itself. */
   static StoreHealth liveness(ReplicatedStore store) {
-    return of(store, status -> "UP");
+    return of(store, health -> "UP");
   }
 
   /** Whether it serves; {@link io.replistore.api.cluster.Cluster#isReady} says what that means. */
   static StoreHealth readiness(ReplicatedStore store) {
-    return of(store, status -> store.cluster().isReady() ? "UP" : "OUT_OF_SERVICE");
+    return of(store, health -> health.ready() ? "UP" : "OUT_OF_SERVICE");
   }
 
-  private interface Judgement {
-    String of(StoreStatus status);
+  /**
+   * Whether it needs attention. Spring Boot leaves a status that it does not know out of the
+   * application's, so a full store does not take all instances out of service at once.
+   */
+  static StoreHealth overall(ReplicatedStore store) {
+    return of(store, health -> health.healthy() ? "UP" : "DEGRADED");
   }
 
-  private static StoreHealth of(ReplicatedStore store, Judgement unlessFailed) {
+  private static StoreHealth of(ReplicatedStore store, Function<LocalHealth, String> unlessFailed) {
     Map<String, Object> details = new LinkedHashMap<>();
     try {
       StoreStatus status = store.status();
@@ -38,8 +44,13 @@ record StoreHealth(String status, Map<String, Object> details) {
       details.put("leader", status.leader().map(MemberId::name).orElse("unknown"));
       details.put("revision", status.revision().value());
       details.put("alarms", status.alarms());
+      LocalHealth health = store.cluster().localHealth();
+      details.put("state", health.state());
+      if (!health.healthy()) {
+        details.put("reason", health.reason());
+      }
       if (status.failure().isEmpty()) {
-        return new StoreHealth(unlessFailed.of(status), details);
+        return new StoreHealth(unlessFailed.apply(health), details);
       }
       details.put("failure", StoreException.describe(status.failure().get()));
     } catch (StoreException e) {

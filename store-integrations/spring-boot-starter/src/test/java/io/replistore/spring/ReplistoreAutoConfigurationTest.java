@@ -64,6 +64,7 @@ class ReplistoreAutoConfigurationTest {
               .hasSingleBean(LeaderElections.class)
               .hasSingleBean(LiveConfigurations.class)
               .hasSingleBean(MeterBinder.class)
+              .hasBean("replistoreHealthIndicator")
               .hasBean("replistoreLivenessHealthIndicator")
               .hasBean("replistoreReadinessHealthIndicator");
           context.getBean(ReplicatedStore.class).kv().put("a", "1");
@@ -284,6 +285,9 @@ class ReplistoreAutoConfigurationTest {
               () ->
                   assertThat(StoreHealth.readiness(store).details())
                       .containsEntry("alarms", Set.of(Alarm.NO_SPACE, Alarm.NO_BACKUP)));
+      assertThat(StoreHealth.readiness(store).status()).isEqualTo("UP");
+      assertThat(StoreHealth.overall(store).status()).isEqualTo("DEGRADED");
+      assertThat(StoreHealth.overall(store).details()).containsEntry("reason", "alarms [NO_SPACE]");
     }
   }
 
