@@ -3,8 +3,11 @@ package io.replistore.gateway;
 import static io.replistore.gateway.AuthTest.assertRefused;
 import static io.replistore.gateway.shaded.etcd.PermissionPb.Permission.Type.READWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserListRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
@@ -12,6 +15,12 @@ import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** Users hold at the gateways of all members. */
@@ -72,6 +81,54 @@ class AuthClusterTest {
       here.shutdownNow();
       first.close();
     }
+  }
+
+  @Test
+  void partitionedFollower_servesNothingThatAChangeForbids() throws Exception {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try (TestCluster cluster = TestCluster.open()) {
+      TestMember follower = cluster.followers().get(0);
+      ReplicatedStore store = cluster.leader().store();
+      StaleAuthTest.fill(store);
+      try (EtcdGateway first = gateway(cluster.leader());
+          EtcdGateway second = gateway(follower)) {
+        Served there = new Served(follower.store(), second, Served.channel(second));
+        ManagedChannel here = Served.channel(first);
+        Login.enable(here);
+        for (AuthChange change : List.of(AuthChange.USER_DELETED, AuthChange.AUTH_ENABLED)) {
+          Login root = Login.of(here, "root", "r");
+          Login client = change.prepare(root, there.channel());
+          client.range("a", "");
+          cluster.network().isolate(follower);
+          change.apply(root);
+          Revision changed = store.status().revision();
+
+          long before = callsStarted(there);
+          Map<String, Future<?>> calls = new LinkedHashMap<>();
+          StaleAuthTest.requests()
+              .forEach((name, request) -> calls.put(name, threads.submit(() -> request.accept(client))));
+          await().until(() -> callsStarted(there) == before + calls.size());
+          cluster.network().heal();
+
+          calls.forEach((name, call) -> assertThatThrownBy(call::get, name).hasMessageContaining(change.rejection()));
+          assertThat(store.kv().get("a").header().revision()).isEqualTo(changed);
+        }
+        here.shutdownNow();
+        there.channel().shutdownNow();
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private static long callsStarted(Served gateway) throws Exception {
+    return gateway
+        .get("/metrics")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("grpc_server_started_total"))
+        .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
   }
 
   @Test

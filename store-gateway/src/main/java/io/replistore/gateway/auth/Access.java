@@ -66,6 +66,11 @@ public final class Access {
     return since == revision;
   }
 
+  /** Whether the user still exists, and its password was not set again. */
+  boolean hasPasswordOf(Access before) {
+    return since == before.since;
+  }
+
   /** Whether nothing has to be checked. */
   public boolean isUnlimited() {
     return isRoot;
@@ -118,6 +123,11 @@ public final class Access {
   /** All keys that the client may not change. */
   public List<KeyRange> unwritable() {
     return writable.others();
+  }
+
+  /** The smallest range that contains all keys that the client may change. */
+  public KeyRange writableSpan() {
+    return isRoot ? KeyRange.all() : writable.span();
   }
 
   private void require(Ranges permitted, KeyRange range) {

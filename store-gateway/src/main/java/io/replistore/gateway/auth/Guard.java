@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,7 @@ public final class Guard implements AutoCloseable {
   private final AsyncStore direct;
 
   private final UserStore users;
+  private final CurrentUsers current;
   private final Tokens tokens;
   private final Passwords passwords;
   private final boolean certificatesNameUsers;
@@ -77,6 +79,7 @@ public final class Guard implements AutoCloseable {
     this.tokens = new Tokens(options.tokenLifetime(), InstantSource.system());
     this.passwords = new Passwords(options.passwordRounds(), hashing);
     this.users = new UserStore(store, executor);
+    this.current = new CurrentUsers(users, direct, store.async(executor), timeout, timer);
     this.known = new Readiness(() -> users.view().ready(), timeout, timer);
     this.timer = timer;
     Subscription unused = users.view().addListener(changes);
@@ -157,9 +160,14 @@ public final class Guard implements AutoCloseable {
     return users;
   }
 
+  /** The users to authorize with when those of {@link #users} may be outdated. */
+  public CurrentUsers current() {
+    return current;
+  }
+
   /** Whether {@code view} is all of the store, and not what a certificate has selected. */
   public boolean isWhole(ReplicatedStore view) {
-    return view.equals(store);
+    return Objects.equals(view, store);
   }
 
   /** Why clients are refused, although the store may serve the application. */
@@ -193,17 +201,16 @@ public final class Guard implements AutoCloseable {
   }
 
   /**
-   * What a client may do.
+   * What a client may do according to {@code now}.
    *
    * @param token what it got for its password; counts more than a certificate
    * @throws StatusRuntimeException if the token has ended
    */
-  public Access access(Optional<String> token, List<X509Certificate> certificates) {
+  public Access access(Users now, Optional<String> token, List<X509Certificate> certificates) {
     StoreException ended = failure;
     if (ended != null) {
       throw ended.copy(); // many clients may ask at once
     }
-    Users now = users.now();
     if (!now.isOn()) {
       return Access.UNLIMITED;
     }
@@ -225,11 +232,21 @@ public final class Guard implements AutoCloseable {
         .orElseThrow(Refusal.TOKEN_INVALID::exception);
   }
 
-  /** What the same client may do now. Its token may have ended, but it was good when it came. */
-  public Access renewed(Access before, Optional<String> token, List<X509Certificate> certificates) {
+  /**
+   * What a client that was admitted with the users {@code then} may do {@code now}. Its token may
+   * have expired since, which does not end a request that is under way. A revoked token does.
+   */
+  public Access renewed(
+      Users then, Access before, Users now, Optional<String> token, List<X509Certificate> shown) {
     String name = before.name();
-    Users now = users.now();
-    return name == null || !now.isOn() ? access(token, certificates) : now.access(name);
+    if (name == null || token.isEmpty() || !now.isOn()) {
+      return access(now, token, shown);
+    }
+    Access present = now.access(name);
+    if (!present.hasPasswordOf(before) || !now.state().secret().equals(then.state().secret())) {
+      throw Refusal.TOKEN_INVALID.exception();
+    }
+    return present;
   }
 
   /** Calls {@code listener} when somebody may do more or less than before. */

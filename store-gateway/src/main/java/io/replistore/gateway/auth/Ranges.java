@@ -66,6 +66,14 @@ final class Ranges {
     return others;
   }
 
+  /** The smallest range that contains all of these. */
+  KeyRange span() {
+    Map.Entry<Bytes, KeyRange> last = byStart.lastEntry();
+    return last == null
+        ? KeyRange.none()
+        : joined(byStart.firstKey(), last.getValue().endExclusive());
+  }
+
   /** Whether all keys of {@code range} are here. */
   boolean contains(KeyRange range) {
     Map.Entry<Bytes, KeyRange> before = byStart.floorEntry(range.start());

@@ -63,7 +63,7 @@ final class Readiness {
       ask();
     }
     if (!turn.isDone()) {
-      limit(turn);
+      limit(turn, () -> giveUp(turn), timeout, timer);
     }
     return turn;
   }
@@ -76,12 +76,17 @@ final class Readiness {
     }
   }
 
-  private void limit(CompletableFuture<Boolean> turn) {
+  /** Runs {@code giveUp} unless {@code future} completes within {@code timeout}. */
+  static void limit(
+      CompletableFuture<?> future,
+      Runnable giveUp,
+      Duration timeout,
+      ScheduledExecutorService timer) {
     // The thread by which futures end after a time themselves stays for ever, and keeps the classes
     // of the application that was the first to need it.
     try {
-      Future<?> end = timer.schedule(() -> giveUp(turn), timeout.toMillis(), TimeUnit.MILLISECONDS);
-      CompletableFuture<?> unused = turn.whenComplete((done, failure) -> end.cancel(false));
+      Future<?> end = timer.schedule(giveUp, timeout.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture<?> unused = future.whenComplete((done, failure) -> end.cancel(false));
     } catch (RejectedExecutionException e) {
       // The gateway is being closed, which ends all calls.
     }

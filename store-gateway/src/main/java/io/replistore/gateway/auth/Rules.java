@@ -3,7 +3,10 @@ package io.replistore.gateway.auth;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthRoleGetRequest;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthRoleListRequest;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthStatusRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserGetRequest;
+import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserListRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthenticateRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.CampaignRequest;
@@ -27,8 +30,11 @@ import io.replistore.gateway.shaded.etcd.LockPb.LockRequest;
 import io.replistore.gateway.shaded.etcd.LockPb.UnlockRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest.AlarmAction;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DefragmentRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.HashKVRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.HashRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
@@ -43,12 +49,14 @@ import java.util.Set;
 /** What a client must be allowed to do for each request. Those that are not here are for root. */
 public final class Rules {
   private static final Map<Class<?>, Rule<Message>> RULES = new HashMap<>();
+  private static final Map<Class<?>, Timing> TIMINGS = new HashMap<>();
 
   static {
     forUsers();
     forKeys();
     forLeases();
     forLocks();
+    timings();
   }
 
   private final Access access;
@@ -92,6 +100,65 @@ public final class Rules {
         || request instanceof AlarmRequest
         || request instanceof HashRequest
         || request instanceof HashKVRequest;
+  }
+
+  /** When a request is authorized against users that are known to be current. */
+  public enum Timing {
+    /** After the read and before the response, against users at least as new as the read. */
+    AFTER_READ,
+    /** By its handler: atomically with a write, or before each response of a stream. */
+    BY_HANDLER,
+    /** Before it begins, after a read barrier: the store cannot make it conditional. */
+    AFTER_BARRIER,
+    /** Never: it exposes no keys and must not wait, so the users of this member decide. */
+    LOCALLY
+  }
+
+  /** The timing for {@code request}. One that is not listed gets the barrier, which is safe. */
+  public static Timing timing(Message request) {
+    return request instanceof MemberListRequest list && !list.getLinearizable()
+        ? Timing.LOCALLY
+        : TIMINGS.getOrDefault(request.getClass(), Timing.AFTER_BARRIER);
+  }
+
+  private static void timings() {
+    timing(
+        Timing.AFTER_READ,
+        RangeRequest.class,
+        LeaderRequest.class,
+        LeaseTimeToLiveRequest.class,
+        LeaseLeasesRequest.class,
+        HashRequest.class,
+        HashKVRequest.class,
+        AuthStatusRequest.class,
+        AuthUserGetRequest.class,
+        AuthUserListRequest.class,
+        AuthRoleGetRequest.class,
+        AuthRoleListRequest.class);
+    timing(
+        Timing.BY_HANDLER,
+        PutRequest.class,
+        DeleteRangeRequest.class,
+        TxnRequest.class,
+        LockRequest.class,
+        UnlockRequest.class,
+        CampaignRequest.class,
+        ProclaimRequest.class,
+        ResignRequest.class,
+        SnapshotRequest.class);
+    timing(
+        Timing.LOCALLY,
+        StatusRequest.class,
+        AlarmRequest.class,
+        DefragmentRequest.class,
+        DowngradeRequest.class,
+        LeaseKeepAliveRequest.class);
+  }
+
+  private static void timing(Timing timing, Class<?>... types) {
+    for (Class<?> type : types) {
+      TIMINGS.put(type, timing);
+    }
   }
 
   /** Throws the refusal that the client is told if it may not make this request. */

@@ -4,7 +4,6 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.Header;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Keeps users and roles in the store, where the gateways of all members follow them. Each change
@@ -33,6 +33,14 @@ public final class UserStore implements AutoCloseable {
   public interface Edit {
     /** May throw why the change cannot be made. It is asked again if the users have changed. */
     Change of(Users now);
+
+    /** The same edit, made only if {@code check} does not throw for the users that it changes. */
+    default Edit after(Consumer<Users> check) {
+      return now -> {
+        check.accept(now);
+        return of(now);
+      };
+    }
   }
 
   /**
@@ -112,7 +120,7 @@ public final class UserStore implements AutoCloseable {
     List<Op> ops = new ArrayList<>(change.ops());
     Bytes state = StoredForm.of(change.state());
     ops.add(Op.put(Users.STATE, state));
-    return TxnRequest.when(Compare.modRevision(Users.STATE).isEqualTo(before.stateRevision()))
+    return TxnRequest.when(before.areUnchanged())
         .then(ops.toArray(Op[]::new));
   }
 

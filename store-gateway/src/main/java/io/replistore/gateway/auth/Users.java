@@ -3,7 +3,9 @@ package io.replistore.gateway.auth;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.kv.Compare;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
 import io.replistore.gateway.translate.OwnKeys;
@@ -22,6 +24,8 @@ public final class Users {
 
   private final ViewSnapshot entries;
   private final AuthState state;
+  private final long stateRevision;
+  private final Revision asOf;
 
   /** What has been asked for already. */
   private final Map<String, Access> access = new ConcurrentHashMap<>();
@@ -39,6 +43,35 @@ public final class Users {
             .get(STATE)
             .map(entry -> StoredForm.state(entry.value()))
             .orElse(before.isOn() ? before : AuthState.NEW);
+    this.stateRevision = entries.get(STATE).map(entry -> entry.modRevision().value()).orElse(0L);
+    this.asOf = entries.revision();
+  }
+
+  private Users(ViewSnapshot entries, AuthState state, long stateRevision, Revision asOf) {
+    this.entries = entries;
+    this.state = state;
+    this.stateRevision = stateRevision;
+    this.asOf = asOf;
+  }
+
+  /** With a newer state that disables auth. Only for authorizing: users and roles are outdated. */
+  Users disabled(AuthState newer, long writtenAt, Revision readAt) {
+    return new Users(entries, newer, writtenAt, readAt);
+  }
+
+  /** The revision of the store that these users were read at. */
+  public Revision asOf() {
+    return asOf;
+  }
+
+  /** Whether no auth change lies between this and {@code other}: each one rewrites the state. */
+  public boolean isSameAs(Users other) {
+    return stateRevision == other.stateRevision;
+  }
+
+  /** Holds in a transaction if no auth change was committed after these users. */
+  public Compare areUnchanged() {
+    return Compare.modRevision(STATE).isEqualTo(stateRevision);
   }
 
   static Bytes userKey(String name) {
@@ -68,7 +101,7 @@ public final class Users {
 
   /** The revision at which the state was written last; 0 if it never was. */
   long stateRevision() {
-    return entries.get(STATE).map(entry -> entry.modRevision().value()).orElse(0L);
+    return stateRevision;
   }
 
   /** Whether users are in force, although the store does not say so any more. */

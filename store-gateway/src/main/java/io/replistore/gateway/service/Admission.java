@@ -12,12 +12,14 @@ import io.replistore.gateway.translate.Refusal;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Lets requests pass whose clients may make them. */
+/**
+ * Authorizes requests. The first check uses the users that this member knows, which may be
+ * outdated; {@link Rules.Timing} says how each kind of request is checked against current ones.
+ */
 public final class Admission {
-  private static final CompletableFuture<Boolean> DONE = CompletableFuture.completedFuture(true);
-
   private final Home home;
   private final Guard guard;
 
@@ -28,14 +30,38 @@ public final class Admission {
   }
 
   /**
-   * What {@code action} answers, or the refusal. What it throws is a failure of the future too. If
-   * that is cancelled before the request has passed, nothing more is done.
+   * The result of {@code action}, which gets the caller with its permit, or the rejection. What it
+   * throws is a failure of the future too. If that is cancelled before the request is admitted,
+   * nothing more is done.
    */
   <A> CompletableFuture<A> pass(
+      Message request, Caller caller, Function<Caller, CompletableFuture<A>> action) {
+    Permit permit = permit(request, caller);
+    return whenAdmitted(
+        request,
+        caller,
+        permit,
+        () -> {
+          CompletableFuture<A> result = action.apply(caller.with(permit));
+          return Rules.timing(request) == Rules.Timing.AFTER_READ ? permit.after(result) : result;
+        });
+  }
+
+  /** The same for a request of a stream, which confirms its own permit before it sends keys. */
+  <A> CompletableFuture<A> passInStream(
       Message request, Caller caller, Supplier<CompletableFuture<A>> action) {
+    return whenAdmitted(request, caller, permit(request, caller), action);
+  }
+
+  private Permit permit(Message request, Caller caller) {
+    return new Permit(guard, caller, access -> check(request, caller, access));
+  }
+
+  private <A> CompletableFuture<A> whenAdmitted(
+      Message request, Caller caller, Permit permit, Supplier<CompletableFuture<A>> action) {
     try {
-      CompletableFuture<Boolean> admitted = admit(request, caller);
-      if (admitted == DONE) {
+      CompletableFuture<Boolean> admitted = admit(request, caller, permit);
+      if (admitted == Permit.GRANTED) {
         return action.get();
       }
       Steps<A> answer = Steps.of(admitted).then(passed -> action.get());
@@ -46,25 +72,55 @@ public final class Admission {
     }
   }
 
-  private CompletableFuture<Boolean> admit(Message request, Caller caller) {
+  private CompletableFuture<Boolean> admit(Message request, Caller caller, Permit permit) {
     if (Rules.isOpen(request)) {
-      return DONE;
+      return Permit.GRANTED;
     }
     return guard.isReady()
-        ? check(request, caller)
-        : guard.ready(!Rules.isLocal(request)).thenCompose(known -> check(request, caller));
+        ? authorize(request, caller, permit)
+        : guard
+            .ready(!Rules.isLocal(request))
+            .thenCompose(known -> authorize(request, caller, permit));
   }
 
-  private CompletableFuture<Boolean> check(Message request, Caller caller) {
+  private CompletableFuture<Boolean> authorize(Message request, Caller caller, Permit permit) {
     if (request instanceof WatchRequest) {
       // Its stream knows better, and tells the client in an answer, after which clients log in
       // again.
-      return DONE;
+      return Permit.GRANTED;
     }
-    Access access = guard.access(caller.token(), caller.certificates());
-    if (access.isUnlimited()) {
-      return DONE;
+    if (Rules.timing(request) == Rules.Timing.AFTER_BARRIER) {
+      return permit.refresh(caller.timeout());
     }
+    CompletableFuture<Boolean> first = permit.check(guard.users().now());
+    if (first == Permit.GRANTED) {
+      return first;
+    }
+    Steps<Boolean> second = Steps.always(first, granted -> again(first, request, caller, permit));
+    second.cancelWith(first);
+    return second;
+  }
+
+  /**
+   * After a look at leases this member has caught up, and may know newer users. A rejection may be
+   * outdated as well: the client may have got its token or its role at another member just now.
+   */
+  private CompletableFuture<Boolean> again(
+      CompletableFuture<Boolean> first, Message request, Caller caller, Permit permit) {
+    return first
+        .thenCompose(granted -> permit.confirm())
+        .exceptionallyCompose(
+            failure -> {
+              if (!Permit.isRejection(failure)) {
+                return CompletableFuture.failedFuture(failure);
+              }
+              return Rules.isLocal(request)
+                  ? guard.current().applied().thenCompose(permit::check)
+                  : permit.refresh(caller.timeout());
+            });
+  }
+
+  private CompletableFuture<Boolean> check(Message request, Caller caller, Access access) {
     Rules.Leases leases = Rules.check(request, access);
     if (!leases.written().isEmpty()) {
       return each(leases.written(), caller, access.unwritable());
@@ -81,7 +137,7 @@ public final class Admission {
 
   private static CompletableFuture<Boolean> each(
       Collection<Long> leases, Caller caller, List<KeyRange> forbidden) {
-    return leases.isEmpty() ? DONE : Steps.each(leases, lease -> check(lease, caller, forbidden));
+    return leases.isEmpty() ? Permit.GRANTED : Steps.each(leases, lease -> check(lease, caller, forbidden));
   }
 
   private static CompletableFuture<Boolean> check(

@@ -35,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Users and roles. That the client may make the call has been checked before. */
+/** Users and roles. Each call was admitted before. */
 final class AuthCalls {
   /** So that no transaction is too long. */
   private static final int USERS_AT_A_TIME = 100;
@@ -118,9 +118,14 @@ final class AuthCalls {
         (request, caller) -> {
           requireWhole(caller);
           return edit.apply(request)
-              .thenCompose(guard.users()::change)
+              .thenCompose(made -> apply(made, caller))
               .thenApply(header -> answer(method, header));
         });
+  }
+
+  /** A change commits only if the users are unchanged, so this authorizes it atomically. */
+  private CompletableFuture<Header> apply(Edit edit, Caller caller) {
+    return guard.users().change(edit.after(caller.permit()::require));
   }
 
   /** Who sees a part of the store only could otherwise lock out everybody else. */
@@ -211,9 +216,7 @@ final class AuthCalls {
 
   private CompletableFuture<Header> deleteRole(AuthRoleDeleteRequest request, Caller caller) {
     requireWhole(caller);
-    return guard
-        .users()
-        .change(UserChanges.deleteRole(request.getRole(), USERS_AT_A_TIME))
+    return apply(UserChanges.deleteRole(request.getRole(), USERS_AT_A_TIME), caller)
         .thenCompose(
             header ->
                 guard.users().now().role(request.getRole()).isPresent()

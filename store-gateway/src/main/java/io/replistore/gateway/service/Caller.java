@@ -3,15 +3,15 @@ package io.replistore.gateway.service;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.CompactOptions;
-import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.GetOptions;
-import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnOptions;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who makes a call, and what they ask of it.
@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param needsLeader whether the call has no sense for the client while nobody leads
  * @param token what the client got for its name and password
  * @param certificates those that the client has shown, its own first
+ * @param admitted the authorization of a unary request; null until it is admitted, and in streams
  */
 public record Caller(
     ReplicatedStore store,
@@ -34,10 +35,20 @@ public record Caller(
     Duration patience,
     boolean needsLeader,
     Optional<String> token,
-    List<X509Certificate> certificates) {
+    List<X509Certificate> certificates,
+    @Nullable Permit admitted) {
   /** Makes a caller; {@code certificates} is copied if it can change. */
   public Caller {
     certificates = List.copyOf(certificates);
+  }
+
+  Caller with(Permit permit) {
+    return new Caller(
+        store, async, direct, timeout, patience, needsLeader, token, certificates, permit);
+  }
+
+  Permit permit() {
+    return Objects.requireNonNull(admitted, "the request was not admitted");
   }
 
   GetOptions limited(GetOptions options) {
@@ -45,14 +56,6 @@ public record Caller(
   }
 
   RangeOptions limited(RangeOptions options) {
-    return options.timeout(timeout);
-  }
-
-  PutOptions limited(PutOptions options) {
-    return options.timeout(timeout);
-  }
-
-  DeleteOptions limited(DeleteOptions options) {
     return options.timeout(timeout);
   }
 

@@ -74,7 +74,8 @@ public final class Callers {
         patience,
         needsLeader,
         token.map(shown -> BEARER.matcher(shown).replaceFirst("")),
-        certificates);
+        certificates,
+        null);
   }
 
   private Known known(ReplicatedStore store) {

@@ -15,11 +15,15 @@ import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.WatchMessages;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,7 @@ final class ClientWatch {
   private final Term term;
   private final long id;
   private final BooleanSupplier isFull;
+  private final Function<Revision, CompletableFuture<Boolean>> authorization;
   private final Consumer<ClientWatch> onEnd;
 
   // Guarded by this object. It is held while an answer is queued, so that none follows the last
@@ -50,6 +55,7 @@ final class ClientWatch {
    *
    * @param term the one in which it was created
    * @param isFull whether the stream takes nothing more for now
+   * @param authorization completes if the client may read the events up to a revision
    * @param onEnd told of it when it has ended, whatever the reason; perhaps twice
    */
   ClientWatch(
@@ -58,12 +64,14 @@ final class ClientWatch {
       Term term,
       long id,
       BooleanSupplier isFull,
+      Function<Revision, CompletableFuture<Boolean>> authorization,
       Consumer<ClientWatch> onEnd) {
     this.home = home;
     this.answers = answers;
     this.term = term;
     this.id = id;
     this.isFull = isFull;
+    this.authorization = authorization;
     this.onEnd = onEnd;
   }
 
@@ -139,6 +147,10 @@ final class ClientWatch {
   private void fail(Throwable cause) {
     if (Failures.known(cause).getCode() == Status.Code.UNAVAILABLE) {
       endStream(cause);
+    } else if (Failures.unwrapped(cause) instanceof StatusRuntimeException rejection) {
+      end(
+          WatchResponse.newBuilder().setCancelReason(WatchMessages.reason(rejection)),
+          Revision.ZERO);
     } else {
       end(
           WatchResponse.newBuilder().setCancelReason(StoreException.describe(cause)),
@@ -257,12 +269,29 @@ final class ClientWatch {
     @Override
     public void onEvents(WatchSignal.Events events) {
       room.close();
-      if (!send(events)) {
+      CompletableFuture<Boolean> authorized = authorization.apply(events.revision());
+      if (!authorized.isDone() || authorized.isCompletedExceptionally()) {
+        resumeWhen(authorized, events.events().get(0).revision());
+      } else if (!send(events)) {
         // While the watcher is open: if it is compacted, the client has yet to be told.
         Revision first = events.events().get(0).revision();
         leave();
         answers.awaitRoom(kept -> follow(new Stretch(store, request, first, kept)));
       }
+    }
+
+    /** The users have changed. The events wait in the history until the watch is checked again. */
+    private void resumeWhen(CompletableFuture<Boolean> authorized, Revision first) {
+      leave();
+      Outcomes.of(
+          authorized,
+          (granted, failure) -> {
+            if (failure == null) {
+              follow(new Stretch(store, request, first, () -> {}));
+            } else {
+              fail(failure);
+            }
+          });
     }
 
     /** Returns false if there is no room. */

@@ -62,7 +62,7 @@ final class ElectionCalls {
   private static CompletableFuture<?> withValue(Place place, Bytes value, Caller caller) {
     return place.value().equals(value)
         ? CompletableFuture.completedFuture(place)
-        : caller.async().txn(proclamation(place, value));
+        : FencedWrite.commit(caller, proclamation(place, value));
   }
 
   private static TxnRequest proclamation(Place place, Bytes value) {
@@ -84,9 +84,7 @@ final class ElectionCalls {
 
   private CompletableFuture<ProclaimResponse> proclaim(ProclaimRequest request, Caller caller) {
     Place place = place(request.hasLeader(), request.getLeader());
-    return caller
-        .async()
-        .txn(proclamation(place, Wire.bytes(request.getValue())))
+    return FencedWrite.commit(caller, proclamation(place, Wire.bytes(request.getValue())))
         .thenApply(
             result -> {
               requireLeader(result);
@@ -102,8 +100,7 @@ final class ElectionCalls {
 
   private CompletableFuture<ResignResponse> resign(ResignRequest request, Caller caller) {
     Place place = place(request.hasLeader(), request.getLeader());
-    return new KeyQueue(Wire.key(request.getLeader().getName()), caller)
-        .leave(place)
+    return FencedWrite.commit(caller, place.removal())
         .thenApply(
             result -> ResignResponse.newBuilder().setHeader(home.header(result.header())).build());
   }

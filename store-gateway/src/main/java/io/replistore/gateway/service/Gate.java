@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ public final class Gate implements AutoCloseable {
         answerLike(
             request,
             caller,
-            () -> call.action().answer(request, caller),
+            admitted -> call.action().answer(request, admitted),
             failure ->
                 running.end(
                     failure == null
@@ -68,13 +69,13 @@ public final class Gate implements AutoCloseable {
   /** Does {@code action}, which answers in its own way, for who may make {@code request}. */
   public <A> CompletableFuture<A> answerLike(
       Message request, Caller caller, Supplier<CompletableFuture<A>> action) {
-    return answerLike(request, caller, action, failure -> {});
+    return answerLike(request, caller, admitted -> action.get(), failure -> {});
   }
 
   private <A> CompletableFuture<A> answerLike(
       Message request,
       Caller caller,
-      Supplier<CompletableFuture<A>> action,
+      Function<Caller, CompletableFuture<A>> action,
       Consumer<@Nullable Throwable> onOver) {
     try {
       enter(caller, requests);
@@ -154,7 +155,7 @@ public final class Gate implements AutoCloseable {
     @Override
     public CompletableFuture<?> next(Q request) {
       return admission
-          .pass(request, caller, () -> requests.next(request).thenApply(done -> true))
+          .passInStream(request, caller, () -> requests.next(request).thenApply(done -> true))
           .exceptionally(
               failure -> {
                 answers.fail(failure);

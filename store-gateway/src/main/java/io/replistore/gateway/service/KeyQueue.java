@@ -46,6 +46,11 @@ final class KeyQueue {
     Compare isKept() {
       return Compare.createRevision(key).isEqualTo(created);
     }
+
+    /** Gives up the place, if it is still there. */
+    TxnRequest removal() {
+      return TxnRequest.when(isKept()).then(Op.delete(key));
+    }
   }
 
   KeyRange range() {
@@ -65,7 +70,7 @@ final class KeyQueue {
         TxnRequest.when(Compare.notExists(key))
             .then(Op.put(key, value, o -> o.lease(lease)))
             .orElse(Op.get(key));
-    return caller.async().txn(request).thenApply(result -> place(result, key, lease, value));
+    return FencedWrite.commit(caller, request).thenApply(result -> place(result, key, lease, value));
   }
 
   private static Place place(TxnResult result, Bytes key, LeaseId lease, Bytes value) {
@@ -105,8 +110,8 @@ final class KeyQueue {
         .thenApply(result -> Optional.of(result.header()).filter(header -> result.succeeded()));
   }
 
-  /** Gives up the place, if it is still there. */
+  /** Gives up the place on behalf of the gateway, whatever the client may do by now. */
   CompletableFuture<TxnResult> leave(Place place) {
-    return caller.async().txn(TxnRequest.when(place.isKept()).then(Op.delete(place.key())));
+    return caller.async().txn(place.removal());
   }
 }

@@ -1,12 +1,13 @@
 package io.replistore.gateway.service;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactResult;
+import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.TxnOptions;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.CompactionRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.CompactionResponse;
@@ -25,6 +26,7 @@ import io.replistore.gateway.translate.Transactions;
 import io.replistore.gateway.translate.Wire;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Reads, changes and transactions. */
 final class KeyValueCalls {
@@ -60,38 +62,29 @@ final class KeyValueCalls {
   }
 
   private CompletableFuture<PutResponse> put(PutRequest request, Caller caller) {
-    Bytes key = Changes.key(request);
-    AsyncKeyValueStore kv = changing(caller, request.getPrevKv());
-    CompletableFuture<PutResult> put =
-        request.getIgnoreValue()
-            ? kv.touch(key, o -> caller.limited(Changes.options(request, o)))
-            : kv.put(
-                key,
-                Wire.bytes(request.getValue()),
-                o -> caller.limited(Changes.options(request, o)));
-    return put.thenApply(result -> Changes.answer(result, home.header(result.header())));
+    return FencedWrite.commit(caller, Changes.op(request), request.getPrevKv())
+        .thenApply(result -> Changes.answer((PutResult) result, home.header(result.header())));
   }
 
   private CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request, Caller caller) {
-    return changing(caller, request.getPrevKv())
-        .delete(Changes.range(request), o -> caller.limited(Changes.options(request, o)))
-        .thenApply(result -> Changes.answer(result, home.header(result.header())));
-  }
-
-  /** Another thread for an answer of a few bytes would cost more than the answer. */
-  private static AsyncKeyValueStore changing(Caller caller, boolean returnsPrevious) {
-    return (returnsPrevious ? caller.async() : caller.direct()).kv();
+    return FencedWrite.commit(caller, Changes.op(request), request.getPrevKv())
+        .thenApply(result -> Changes.answer((DeleteResult) result, home.header(result.header())));
   }
 
   private CompletableFuture<TxnResponse> txn(TxnRequest request, Caller caller) {
+    io.replistore.api.kv.TxnRequest txn =
+        Transactions.request(request, () -> caller.store().status().compactRevision().isPresent());
+    Function<TxnResult, TxnResponse> response =
+        result -> Transactions.answer(request, result, home.header(result.header()));
+    if (!txn.onlyReads()) {
+      return FencedWrite.commit(caller, txn).thenApply(response);
+    }
     TxnOptions options = caller.limited(TxnOptions.DEFAULT);
-    return caller
-        .async()
-        .txn(
-            Transactions.request(
-                request, () -> caller.store().status().compactRevision().isPresent()),
-            o -> Transactions.isSerializable(request) ? options.serializable() : options)
-        .thenApply(result -> Transactions.answer(request, result, home.header(result.header())));
+    CompletableFuture<TxnResult> read =
+        caller
+            .async()
+            .txn(txn, o -> Transactions.isSerializable(request) ? options.serializable() : options);
+    return caller.permit().after(read).thenApply(response);
   }
 
   private CompletableFuture<CompactionResponse> compact(CompactionRequest request, Caller caller) {

@@ -1,10 +1,12 @@
 package io.replistore.gateway.service;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseList;
+import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.shaded.etcd.LeaseGrpc;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseGrantRequest;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseGrantResponse;
@@ -69,7 +71,8 @@ final class LeaseCalls {
     return caller
         .async()
         .leases()
-        .revoke(LeaseId.of(request.getID()))
+        // Atomic with the revocation, unlike the look at its keys when it was admitted.
+        .revoke(LeaseId.of(request.getID()), caller.permit().access().writableSpan())
         .thenApply(
             revoked ->
                 LeaseRevokeResponse.newBuilder().setHeader(home.header(revoked.header())).build());
@@ -107,7 +110,12 @@ final class LeaseCalls {
             .async()
             .leases()
             .timeToLive(LeaseId.of(request.getID()))
-            .thenApply(status -> known(request, status)),
+            .thenCompose(
+                status ->
+                    caller
+                        .permit()
+                        .confirm()
+                        .thenApply(granted -> known(request, status, caller.permit().access()))),
         () ->
             home.position(caller)
                 .thenApply(
@@ -120,7 +128,7 @@ final class LeaseCalls {
   }
 
   private LeaseTimeToLiveResponse known(
-      LeaseTimeToLiveRequest request, io.replistore.api.lease.LeaseStatus status) {
+      LeaseTimeToLiveRequest request, io.replistore.api.lease.LeaseStatus status, Access access) {
     LeaseTimeToLiveResponse.Builder answer =
         LeaseTimeToLiveResponse.newBuilder()
             .setHeader(home.header(status.header()))
@@ -128,6 +136,8 @@ final class LeaseCalls {
             .setTTL(status.remaining().toSeconds()) // 0 in its last second
             .setGrantedTTL(seconds(status.granted()));
     if (request.getKeys()) {
+      // A key may have been attached since the request was admitted.
+      status.keys().forEach(key -> access.requireRead(KeyRange.single(key)));
       status.keys().forEach(key -> answer.addKeys(Wire.bytes(key)));
     }
     return answer.build();

@@ -1,7 +1,7 @@
 package io.replistore.gateway.service;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
+import io.replistore.api.kv.Op;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.shaded.etcd.LockGrpc;
 import io.replistore.gateway.shaded.etcd.LockPb.LockRequest;
@@ -42,10 +42,7 @@ final class LockCalls {
   }
 
   private CompletableFuture<UnlockResponse> unlock(UnlockRequest request, Caller caller) {
-    return caller
-        .async()
-        .kv()
-        .delete(KeyRange.single(Wire.key(request.getKey())), o -> o)
+    return FencedWrite.commit(caller, Op.delete(Wire.key(request.getKey())), false)
         .thenApply(
             result -> UnlockResponse.newBuilder().setHeader(home.header(result.header())).build());
   }

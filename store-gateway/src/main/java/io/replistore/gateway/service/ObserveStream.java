@@ -11,6 +11,7 @@ import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderResponse;
 import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.Wire;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,6 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   private final Home home;
   private final Answers<LeaderResponse> answers;
   private final Caller caller;
-  private final ReadPermit permit;
 
   /** Not 0 while the leader is being read; more than 1 if it has to be read once more. */
   private final AtomicInteger looks = new AtomicInteger();
@@ -31,6 +31,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   /** Whether there is no watcher: not yet, or because changes were compacted before it saw them. */
   private volatile boolean isBlind = true;
 
+  private volatile @Nullable Permit permit;
   private volatile @Nullable Watcher watcher;
   private volatile boolean isClosed;
   private Revision told = Revision.ZERO; // of the look that is under way
@@ -39,14 +40,15 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
     this.home = home;
     this.answers = answers;
     this.caller = caller;
-    this.permit = new ReadPermit(home.guard(), caller);
   }
 
   @Override
   public CompletableFuture<?> next(LeaderRequest request) {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
-    permit.require(queue.range());
-    permit.whenRefused(answers::fail);
+    Permit granted =
+        Permit.granted(home.guard(), caller, access -> access.requireRead(queue.range()));
+    permit = granted;
+    granted.whenRevoked(answers::fail);
     look(queue);
     return CompletableFuture.completedFuture(null);
   }
@@ -77,7 +79,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
       return;
     }
     Outcomes.of(
-        queue.first(),
+        Objects.requireNonNull(permit).after(queue.first()),
         (result, failure) -> {
           if (failure != null) {
             answers.fail(failure);
@@ -116,7 +118,10 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   @Override
   public void onClosed() {
     isClosed = true;
-    permit.close();
+    Permit granted = permit;
+    if (granted != null) {
+      granted.close();
+    }
     Watcher opened = watcher;
     if (opened != null) {
       opened.close();

@@ -1,5 +1,6 @@
 package io.replistore.gateway.service;
 
+import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotResponse;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
@@ -10,6 +11,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * Sends a backup. It ends as etcd's does: the length is filled up to a multiple of 512, and the
@@ -32,10 +34,11 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
 
   @Override
   public CompletableFuture<?> next(SnapshotRequest request) {
+    Permit permit = Permit.granted(home.guard(), caller, Access::requireRoot);
     return Home.on(
             home.backups(),
             () -> {
-              send();
+              send(permit);
               return true;
             })
         .exceptionally(
@@ -45,8 +48,8 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
             });
   }
 
-  private void send() {
-    Blobs blobs = new Blobs();
+  private void send(Permit permit) {
+    Blobs blobs = new Blobs(permit);
     caller.store().maintenance().backup(blobs, options -> options);
     blobs.finish();
     answers.end();
@@ -90,9 +93,11 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
 
   private final class Blobs extends OutputStream {
     private final MessageDigest digest;
+    private final Permit permit;
     private long length;
 
-    Blobs() {
+    Blobs(Permit permit) {
+      this.permit = permit;
       try {
         this.digest = MessageDigest.getInstance("SHA-256");
       } catch (NoSuchAlgorithmException e) {
@@ -108,10 +113,21 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
       room.await();
+      confirm();
       digest.update(bytes, offset, count);
       length += count;
       // How much follows is not known, but that something does.
       blob(ByteString.copyFrom(bytes, offset, count), 1);
+    }
+
+    /** The backup's revision is fixed before its first byte, so the users are at least as new. */
+    private void confirm() throws IOException {
+      try {
+        permit.confirm().join();
+      } catch (CompletionException e) {
+        answers.fail(e); // The store would report the exception below as a storage failure.
+        throw new IOException("the client is no longer authorized", e);
+      }
     }
 
     void finish() {

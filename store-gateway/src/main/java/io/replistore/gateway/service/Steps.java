@@ -3,7 +3,9 @@ package io.replistore.gateway.service;
 import io.replistore.gateway.translate.Outcomes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A future that cancels what it waits for when it is cancelled itself. Those of the JDK leave that
@@ -33,6 +35,17 @@ final class Steps<T> extends CompletableFuture<T> {
     return whole;
   }
 
+  /**
+   * The result of {@code next}, which is called when {@code source} has completed: with its result,
+   * or with null if it has failed. Cancelling this does not cancel {@code source}.
+   */
+  static <T, R> Steps<R> always(
+      CompletableFuture<T> source, Function<@Nullable T, CompletableFuture<R>> next) {
+    Steps<R> whole = new Steps<>();
+    Outcomes.of(source, (answer, failure) -> whole.followResultOf(() -> next.apply(answer)));
+    return whole;
+  }
+
   /** The same answer in another form. */
   <R> Steps<R> map(Function<? super T, R> function) {
     Steps<R> mapped = new Steps<>();
@@ -52,12 +65,8 @@ final class Steps<T> extends CompletableFuture<T> {
         (answer, failure) -> {
           if (failure != null) {
             whole.completeExceptionally(failure);
-            return;
-          }
-          try {
-            whole.follow(next.apply(answer));
-          } catch (RuntimeException e) {
-            whole.completeExceptionally(e);
+          } else {
+            whole.followResultOf(() -> next.apply(answer));
           }
         });
     return whole;
@@ -70,6 +79,14 @@ final class Steps<T> extends CompletableFuture<T> {
     mapped.take(
         exceptionallyCompose(failure -> CompletableFuture.failedFuture(function.apply(failure))));
     return mapped;
+  }
+
+  private void followResultOf(Supplier<CompletableFuture<T>> step) {
+    try {
+      follow(step.get());
+    } catch (RuntimeException e) {
+      completeExceptionally(e);
+    }
   }
 
   private void follow(CompletableFuture<T> source) {

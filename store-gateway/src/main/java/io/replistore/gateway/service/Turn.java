@@ -10,6 +10,7 @@ import io.replistore.api.watch.Watcher;
 import io.replistore.gateway.service.KeyQueue.Place;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.Outcomes;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -46,8 +47,23 @@ final class Turn extends CompletableFuture<Header> {
       opened.close();
     }
     if (isCancelled()) {
-      Outcomes.of(queue.leave(place), (result, failure) -> {});
+      leave();
     }
+  }
+
+  private void leave() {
+    Outcomes.of(queue.leave(place), (result, failure) -> {});
+  }
+
+  /** A client that lost its permission while it waited must neither win nor block the others. */
+  private CompletableFuture<Optional<Header>> checkPlace() {
+    return Outcomes.after(
+        caller.permit().after(queue.check(place)),
+        (header, failure) -> {
+          if (failure != null && Permit.isRejection(failure)) {
+            leave();
+          }
+        });
   }
 
   private void look() {
@@ -58,7 +74,7 @@ final class Turn extends CompletableFuture<Header> {
     KeyValue other = before.first();
     if (other == null) {
       follow(
-          queue.check(place),
+          checkPlace(),
           header ->
               header.ifPresentOrElse(this::complete, () -> completeExceptionally(lost.get())));
     } else if (!isDone()) {

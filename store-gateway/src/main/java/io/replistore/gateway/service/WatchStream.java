@@ -68,12 +68,35 @@ final class WatchStream implements Call.Requests<WatchRequest> {
   private void create(WatchCreateRequest request, Header now) {
     WatchResponse.Builder created =
         WatchResponse.newBuilder().setHeader(home.header(now)).setCreated(true);
-    ReadPermit permit = new ReadPermit(home.guard(), caller);
-    String refusal = refusal(request, permit);
-    if (!refusal.isEmpty()) {
-      answers.send(created.setWatchId(NO_ID).setCanceled(true).setCancelReason(refusal).build());
+    if (request.getStartRevision() < 0) {
+      reject(created, Refusal.COMPACTED.text());
       return;
     }
+    Permit permit;
+    try {
+      KeyRange range = WatchMessages.range(request);
+      if (range.isEmpty()) {
+        reject(created, "mvcc: watcher range is empty");
+        return;
+      }
+      permit = Permit.granted(home.guard(), caller, access -> access.requireRead(range));
+    } catch (StatusRuntimeException e) {
+      reject(created, WatchMessages.reason(e));
+      return;
+    }
+    if (request.getWatchId() != 0 && watches.containsKey(request.getWatchId())) {
+      reject(created, "mvcc: duplicate watch ID provided on the WatchStream");
+      return;
+    }
+    open(request, now, created, permit);
+  }
+
+  private void reject(WatchResponse.Builder created, String reason) {
+    answers.send(created.setWatchId(NO_ID).setCanceled(true).setCancelReason(reason).build());
+  }
+
+  private void open(
+      WatchCreateRequest request, Header now, WatchResponse.Builder created, Permit permit) {
     long id = request.getWatchId() == 0 ? freeId() : request.getWatchId();
     ClientWatch watch =
         new ClientWatch(
@@ -82,6 +105,7 @@ final class WatchStream implements Call.Requests<WatchRequest> {
             now.term(),
             id,
             () -> isFull,
+            permit::confirm,
             ended -> {
               watches.remove(id, ended); // The number may be that of another one by now.
               permit.close();
@@ -90,7 +114,7 @@ final class WatchStream implements Call.Requests<WatchRequest> {
     // Before the first event can come.
     answers.send(created.setWatchId(id).build());
     watch.open(caller.store(), request, now.revision());
-    permit.whenRefused(
+    permit.whenRevoked(
         reason -> {
           watches.remove(id, watch);
           watch.cancel(home.header(caller), WatchMessages.reason(reason));
@@ -105,25 +129,6 @@ final class WatchStream implements Call.Requests<WatchRequest> {
       nextId++;
     }
     return nextId++;
-  }
-
-  /** Why there cannot be such a watch; empty if there can. */
-  private String refusal(WatchCreateRequest request, ReadPermit permit) {
-    if (request.getStartRevision() < 0) {
-      return Refusal.COMPACTED.text();
-    }
-    try {
-      KeyRange range = WatchMessages.range(request);
-      if (range.isEmpty()) {
-        return "mvcc: watcher range is empty";
-      }
-      permit.require(range);
-    } catch (StatusRuntimeException e) {
-      return WatchMessages.reason(e);
-    }
-    return request.getWatchId() != 0 && watches.containsKey(request.getWatchId())
-        ? "mvcc: duplicate watch ID provided on the WatchStream"
-        : "";
   }
 
   private void cancel(long id) {

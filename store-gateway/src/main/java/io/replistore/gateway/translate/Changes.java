@@ -1,10 +1,10 @@
 package io.replistore.gateway.translate;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.LeaseId;
@@ -31,14 +31,24 @@ public final class Changes {
     }
   }
 
-  /** The key that is put. */
-  public static Bytes key(PutRequest request) {
+  /** The put that is requested. */
+  public static Op op(PutRequest request) {
     check(request);
-    return Wire.key(request.getKey());
+    Bytes key = Wire.key(request.getKey());
+    return request.getIgnoreValue()
+        ? Op.touch(key, defaults -> options(request, defaults))
+        : new Op.Put(key, Wire.bytes(request.getValue()), options(request, PutOptions.DEFAULT));
+  }
+
+  /** The delete that is requested. */
+  public static Op op(DeleteRangeRequest request) {
+    return new Op.Delete(
+        Wire.range(request.getKey(), request.getRangeEnd()),
+        request.getPrevKv() ? DeleteOptions.DEFAULT.withPrevious() : DeleteOptions.DEFAULT);
   }
 
   /** What a put does with the lease, and whether it returns the entry before it. */
-  public static PutOptions options(PutRequest request, PutOptions defaults) {
+  private static PutOptions options(PutRequest request, PutOptions defaults) {
     PutOptions options =
         request.getIgnoreLease()
             ? defaults.keepLease()
@@ -54,16 +64,6 @@ public final class Changes {
       answer.setPrevKv(Wire.keyValue(previous));
     }
     return answer.build();
-  }
-
-  /** The keys that are deleted. */
-  public static KeyRange range(DeleteRangeRequest request) {
-    return Wire.range(request.getKey(), request.getRangeEnd());
-  }
-
-  /** Whether a delete returns what it has deleted. */
-  public static DeleteOptions options(DeleteRangeRequest request, DeleteOptions defaults) {
-    return request.getPrevKv() ? defaults.withPrevious() : defaults;
   }
 
   /** The answer to a delete. */

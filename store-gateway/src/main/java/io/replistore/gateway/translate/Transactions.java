@@ -1,14 +1,11 @@
 package io.replistore.gateway.translate;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.Compare;
-import io.replistore.api.kv.DeleteOptions;
 import io.replistore.api.kv.DeleteResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.OpResult;
-import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
@@ -18,7 +15,6 @@ import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import io.replistore.gateway.shaded.etcd.KvPb;
 import io.replistore.gateway.shaded.etcd.KvPb.Compare.CompareResult;
 import io.replistore.gateway.shaded.etcd.KvPb.Compare.CompareTarget;
-import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RequestOp;
 import io.replistore.gateway.shaded.etcd.KvPb.ResponseOp;
@@ -126,11 +122,8 @@ public final class Transactions {
   private Op op(RequestOp op) {
     return switch (op.getRequestCase()) {
       case REQUEST_RANGE -> range(op.getRequestRange());
-      case REQUEST_PUT -> put(op.getRequestPut());
-      case REQUEST_DELETE_RANGE ->
-          new Op.Delete(
-              Changes.range(op.getRequestDeleteRange()),
-              Changes.options(op.getRequestDeleteRange(), DeleteOptions.DEFAULT));
+      case REQUEST_PUT -> Changes.op(op.getRequestPut());
+      case REQUEST_DELETE_RANGE -> Changes.op(op.getRequestDeleteRange());
       case REQUEST_TXN -> new Op.Nested(unchecked(op.getRequestTxn()));
       case REQUEST_NOT_SET -> throw Refusal.KEY_NOT_FOUND.exception();
     };
@@ -143,14 +136,6 @@ public final class Transactions {
     boolean isCompactedAway = revision < -1 || (revision == -1 && isCompacted.getAsBoolean());
     return new Op.Range(
         Reads.range(request), isCompactedAway ? options.atRevision(BELOW_ALL) : options);
-  }
-
-  private static Op put(PutRequest request) {
-    Bytes key = Changes.key(request);
-    return request.getIgnoreValue()
-        ? Op.touch(key, defaults -> Changes.options(request, defaults))
-        : new Op.Put(
-            key, Wire.bytes(request.getValue()), Changes.options(request, PutOptions.DEFAULT));
   }
 
   /** Whether the answer may be stale: there are operations, and all are reads that allow it. */

@@ -54,7 +54,7 @@ class GuardTest {
   }
 
   private Access access() {
-    return guard.access(Optional.empty(), List.of());
+    return guard.access(guard.users().now(), Optional.empty(), List.of());
   }
 
   private <E extends StoreException> E refused(Class<E> reason) {

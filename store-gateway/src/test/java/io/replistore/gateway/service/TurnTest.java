@@ -8,26 +8,48 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
+import io.replistore.gateway.GatewayAuth;
 import io.replistore.gateway.TestWatches;
+import io.replistore.gateway.auth.Access;
+import io.replistore.gateway.auth.Guard;
 import io.replistore.gateway.service.KeyQueue.Place;
 import io.replistore.gateway.translate.Refusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TurnTest {
-  private static KeyQueue queue(ReplicatedStore store) {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final ReplicatedStore users = InMemoryStore.create();
+  private final Guard guard =
+      new Guard(users, GatewayAuth.DEFAULT, true, TIMEOUT, timer, Runnable::run, Runnable::run);
+
+  @AfterEach
+  void close() {
+    guard.close();
+    users.close();
+    timer.shutdownNow();
+  }
+
+  private KeyQueue queue(ReplicatedStore store) {
     return new KeyQueue(Bytes.utf8("lock"), caller(store));
   }
 
-  private static Caller caller(ReplicatedStore store) {
-    return new Callers(shown -> store, Runnable::run, Duration.ofMinutes(1))
-        .of(Optional.empty(), false, Optional.empty(), List.of());
+  private Caller caller(ReplicatedStore store) {
+    Caller caller =
+        new Callers(shown -> store, Runnable::run, TIMEOUT)
+            .of(Optional.empty(), false, Optional.empty(), List.of());
+    return caller.with(Permit.granted(guard, caller, Access::requireUser));
   }
 
-  private static Place join(ReplicatedStore store) {
+  private Place join(ReplicatedStore store) {
     return queue(store).join(LeaseId.NONE, Bytes.empty()).join();
   }
 

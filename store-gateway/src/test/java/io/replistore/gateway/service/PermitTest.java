@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Permits of watches, which may end at any moment. */
-class ReadPermitTest {
+class PermitTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -34,7 +34,7 @@ class ReadPermitTest {
             new Guard(
                 store, GatewayAuth.DEFAULT, true, TIMEOUT, timer, Runnable::run, Runnable::run)) {
       Callers callers = new Callers(shown -> store, Runnable::run, TIMEOUT);
-      WeakReference<ReadPermit> permit =
+      WeakReference<Permit> permit =
           closed(guard, callers.of(Optional.empty(), false, Optional.empty(), List.of()));
       await()
           .until(
@@ -45,11 +45,10 @@ class ReadPermitTest {
     }
   }
 
-  private static WeakReference<ReadPermit> closed(Guard guard, Caller caller) {
-    ReadPermit permit = new ReadPermit(guard, caller);
-    permit.require(KeyRange.all());
+  private static WeakReference<Permit> closed(Guard guard, Caller caller) {
+    Permit permit = Permit.granted(guard, caller, access -> access.requireRead(KeyRange.all()));
     permit.close();
-    permit.whenRefused(refusal -> {});
+    permit.whenRevoked(refusal -> {});
     return new WeakReference<>(permit);
   }
 }

@@ -1,0 +1,182 @@
+package io.replistore.gateway.service;
+
+import io.replistore.api.Result;
+import io.replistore.api.Revision;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.gateway.auth.Access;
+import io.replistore.gateway.auth.Guard;
+import io.replistore.gateway.auth.Users;
+import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
+import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
+import io.replistore.gateway.translate.Failures;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The authorization of one request or watch. It remembers the users that it was granted with, and
+ * is checked again whenever newer ones differ.
+ */
+final class Permit implements AutoCloseable {
+  /** The result of a check that had nothing to wait for. */
+  static final CompletableFuture<Boolean> GRANTED = CompletableFuture.completedFuture(true);
+
+  private final Guard guard;
+  private final Caller caller;
+  private final Rule rule;
+
+  // Written with the lock of this object.
+  private volatile @Nullable Grant grant;
+  private @Nullable Subscription changes;
+  private boolean isClosed;
+
+  /** What a client must be allowed to do. */
+  @FunctionalInterface
+  interface Rule {
+    /** Throws the rejection, or fails with it if it has to look at leases. */
+    CompletableFuture<Boolean> check(Access access);
+  }
+
+  private record Grant(Users users, Access access) {}
+
+  Permit(Guard guard, Caller caller, Rule rule) {
+    this.guard = guard;
+    this.caller = caller;
+    this.rule = rule;
+  }
+
+  /** Grants a permit for {@code rule}, which needs no lease, or throws the rejection. */
+  static Permit granted(Guard guard, Caller caller, Consumer<Access> rule) {
+    Permit permit =
+        new Permit(
+            guard,
+            caller,
+            access -> {
+              rule.accept(access);
+              return GRANTED;
+            });
+    permit.require(guard.users().now());
+    return permit;
+  }
+
+  /** Whether {@code failure} rejects the client, unlike a check that could not be completed. */
+  static boolean isRejection(Throwable failure) {
+    return Failures.unwrapped(failure) instanceof StatusRuntimeException rejection
+        && rejection.getStatus().getCode() != Status.Code.UNAVAILABLE;
+  }
+
+  /** Checks the rule against {@code users}, unless it was checked against newer ones. */
+  CompletableFuture<Boolean> check(Users users) {
+    try {
+      return apply(users);
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** The same for a rule that needs no lease; throws the rejection. */
+  void require(Users users) {
+    if (!apply(users).isDone()) {
+      throw new IllegalStateException("this rule has to wait for the store");
+    }
+  }
+
+  private synchronized CompletableFuture<Boolean> apply(Users users) {
+    Grant before = grant;
+    Users newest =
+        before != null && users.asOf().isBefore(before.users().asOf()) ? before.users() : users;
+    Access access =
+        before == null
+            ? guard.access(newest, caller.token(), caller.certificates())
+            : guard.renewed(
+                before.users(), before.access(), newest, caller.token(), caller.certificates());
+    CompletableFuture<Boolean> checked = access.isUnlimited() ? GRANTED : rule.check(access);
+    grant = new Grant(newest, access);
+    return checked;
+  }
+
+  /** The users of the last check. */
+  Users users() {
+    return Objects.requireNonNull(grant).users();
+  }
+
+  /** What they let the client do. */
+  Access access() {
+    return Objects.requireNonNull(grant).access();
+  }
+
+  /** Whether the client uses the store that has the users, and not a view of {@code viewFor}. */
+  boolean seesUsers() {
+    return guard.isWhole(caller.store());
+  }
+
+  /** Checks against all that the cluster has committed. */
+  CompletableFuture<Boolean> refresh(Duration timeout) {
+    return Steps.of(guard.current().committed(timeout)).then(this::check);
+  }
+
+  /** Checks against all that this member has applied, and so against all that was read here. */
+  CompletableFuture<Boolean> confirm() {
+    return guard.current().applied().thenCompose(this::checkIfChanged);
+  }
+
+  /** The same for what was read at {@code revision}, which is often known without a lookup. */
+  CompletableFuture<Boolean> confirm(Revision revision) {
+    // A view could be another store, with other revisions.
+    return seesUsers()
+        ? guard.current().through(revision).thenCompose(this::checkIfChanged)
+        : confirm();
+  }
+
+  private CompletableFuture<Boolean> checkIfChanged(Users users) {
+    return users.isSameAs(users()) ? GRANTED : check(users);
+  }
+
+  /** The outcome of {@code read} once the permit is confirmed. An error reveals something, too. */
+  <T> CompletableFuture<T> after(CompletableFuture<T> read) {
+    Steps<T> confirmed =
+        Steps.always(read, result -> confirmRead(result).thenCompose(granted -> read));
+    confirmed.cancelWith(read);
+    return confirmed;
+  }
+
+  private CompletableFuture<Boolean> confirmRead(@Nullable Object result) {
+    if (result instanceof RangeResponse range) {
+      return confirm(Revision.of(range.getHeader().getRevision()));
+    }
+    return result instanceof Result read ? confirm(read.header().revision()) : confirm();
+  }
+
+  /** Calls {@code action} when an auth change takes the permit away. */
+  void whenRevoked(Consumer<StatusRuntimeException> action) {
+    Subscription made = guard.onChange(() -> onChange(action));
+    synchronized (this) {
+      changes = made;
+      if (isClosed) {
+        made.close();
+      }
+    }
+    // Something may have changed before.
+    onChange(action);
+  }
+
+  private void onChange(Consumer<StatusRuntimeException> action) {
+    try {
+      require(guard.users().now());
+    } catch (StatusRuntimeException e) {
+      close();
+      action.accept(e);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    if (changes != null) {
+      changes.close();
+    }
+  }
+}
