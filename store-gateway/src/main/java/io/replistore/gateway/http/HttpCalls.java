@@ -1,6 +1,8 @@
 package io.replistore.gateway.http;
 
 import io.replistore.gateway.service.Callers;
+import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.service.UploadLimits;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpDecoderConfig;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpServerCodec;
@@ -19,7 +21,7 @@ public final class HttpCalls {
   private final Pages pages;
   private final Browsers browsers;
   private final Callers callers;
-  private final int requestBytesMax;
+  private final UploadLimits uploads;
 
   /**
    * Serves connections.
@@ -28,15 +30,15 @@ public final class HttpCalls {
    * @param pages everything else
    * @param browsers which pages may use them
    * @param callers who calls
-   * @param requestBytesMax the largest request, which is longer as JSON
+   * @param uploads the limits of a request that is still arriving
    */
   public HttpCalls(
-      JsonCalls json, Pages pages, Browsers browsers, Callers callers, int requestBytesMax) {
+      JsonCalls json, Pages pages, Browsers browsers, Callers callers, UploadLimits uploads) {
     this.json = json;
     this.pages = pages;
     this.browsers = browsers;
     this.callers = callers;
-    this.requestBytesMax = requestBytesMax;
+    this.uploads = uploads;
   }
 
   /**
@@ -44,20 +46,24 @@ public final class HttpCalls {
    *
    * @param session that of TLS
    * @param takesCalls whether the client may use the store, or only see health and metrics
+   * @param connection the accounts of the connection
    */
-  public ChannelHandler[] handlers(@Nullable SSLSession session, boolean takesCalls) {
+  public ChannelHandler[] handlers(@Nullable SSLSession session, boolean takesCalls, Connection connection) {
+    WholeRequests requests = new WholeRequests(uploads, connection.requests());
     return new ChannelHandler[] {
+      requests.beforeCodec(),
       new HttpServerCodec(
           new HttpDecoderConfig()
               .setMaxInitialLineLength(HEAD_BYTES_MAX)
               .setMaxHeaderSize(HEAD_BYTES_MAX)),
-      new WholeRequests((int) Math.min(Integer.MAX_VALUE, requestBytesMax * 3L / 2)),
+      requests,
       new HttpConnection(
           takesCalls ? json : null,
           takesCalls ? pages : pages.forMonitoring(),
           browsers,
           callers,
-          session)
+          session,
+          connection)
     };
   }
 }

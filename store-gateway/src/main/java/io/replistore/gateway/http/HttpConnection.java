@@ -1,11 +1,12 @@
 package io.replistore.gateway.http;
 
+import io.replistore.gateway.http.WholeRequests.Request;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Callers;
+import io.replistore.gateway.service.Connection;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandlerContext;
 import io.replistore.gateway.shaded.netty.channel.SimpleChannelInboundHandler;
-import io.replistore.gateway.shaded.netty.handler.codec.http.FullHttpRequest;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpHeaderNames;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMethod;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpResponseStatus;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /** Answers the requests of one connection, one after the other. */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
-final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
 
   /** How many requests may come before the first one is answered. */
@@ -36,9 +37,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
   private final Callers callers;
   private final List<X509Certificate> certificates;
   private final boolean isEncrypted;
+  private final Connection connection;
 
   // Of the thread of this connection.
-  private final Queue<FullHttpRequest> waiting = new ArrayDeque<>();
+  private final Queue<Request> waiting = new ArrayDeque<>();
   private @Nullable Exchange present;
 
   HttpConnection(
@@ -46,7 +48,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
       Pages pages,
       Browsers browsers,
       Callers callers,
-      @Nullable SSLSession session) {
+      @Nullable SSLSession session,
+      Connection connection) {
+    this.connection = connection;
     this.json = json;
     this.pages = pages;
     this.browsers = browsers;
@@ -56,31 +60,37 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
   }
 
   @Override
-  protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+  protected void channelRead0(ChannelHandlerContext context, Request request) {
     if (present == null) {
       handle(context, request);
     } else if (waiting.size() < WAITING_MAX) {
-      waiting.add(request.retain());
+      request.retain();
+      waiting.add(request);
     } else {
+      request.free();
       context.close();
     }
   }
 
-  private void handle(ChannelHandlerContext context, FullHttpRequest request) {
+  private void handle(ChannelHandlerContext context, Request request) {
     Exchange exchange = new Exchange(context, request, browsers, () -> next(context));
     present = exchange;
+    exchange.whenOver(request::free);
     exchange.attempt(() -> route(exchange, request));
   }
 
-  private void route(Exchange exchange, FullHttpRequest request) {
+  private void route(Exchange exchange, Request request) {
     String path = exchange.path();
+    Status rejection = request.rejection();
     if (request.decoderResult().isFailure()) {
       HttpResponseStatus problem = problem(request.decoderResult().cause());
       exchange.answer(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
     } else if (!browsers.admits(request.headers(), isEncrypted || json == null)) {
       exchange.fail(Status.PERMISSION_DENIED.withDescription("this host or origin is not allowed"));
-    } else if (request instanceof WholeRequests.TooLarge) {
+    } else if (Refusal.TOO_LARGE.status().equals(rejection)) {
       exchange.answer(413, "application/json", ErrorText.of(Refusal.TOO_LARGE.status()));
+    } else if (rejection != null) {
+      exchange.fail(rejection);
     } else if (request.method().equals(HttpMethod.OPTIONS)) {
       exchange.answer(200, "text/plain", "");
     } else if (json != null && path.startsWith("/v3")) {
@@ -100,18 +110,19 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         : HttpResponseStatus.BAD_REQUEST;
   }
 
-  private Caller caller(FullHttpRequest request) {
+  private Caller caller(Request request) {
     return callers.of(
         Optional.empty(),
         "true".equals(request.headers().get("Grpc-Metadata-hasleader")),
         Optional.ofNullable(request.headers().get("Grpc-Metadata-Token"))
             .or(() -> Optional.ofNullable(request.headers().get(HttpHeaderNames.AUTHORIZATION))),
-        certificates);
+        certificates,
+        connection);
   }
 
   private void next(ChannelHandlerContext context) {
     present = null;
-    FullHttpRequest request = waiting.poll();
+    Request request = waiting.poll();
     if (request != null) {
       try {
         handle(context, request);
@@ -130,7 +141,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    waiting.forEach(FullHttpRequest::release);
+    waiting.forEach(Request::free);
+    waiting.forEach(Request::release);
     waiting.clear();
     if (present != null) {
       present.onOver();

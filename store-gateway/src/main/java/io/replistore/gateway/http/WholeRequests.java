@@ -1,46 +1,229 @@
 package io.replistore.gateway.http;
 
+import io.replistore.gateway.service.MemoryBudget;
+import io.replistore.gateway.service.MemoryBudget.Account.Reservation;
+import io.replistore.gateway.service.UploadLimits;
+import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
+import io.replistore.gateway.shaded.netty.buffer.ByteBuf;
+import io.replistore.gateway.shaded.netty.buffer.Unpooled;
+import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandlerContext;
-import io.replistore.gateway.shaded.netty.channel.ChannelPipeline;
+import io.replistore.gateway.shaded.netty.channel.ChannelInboundHandlerAdapter;
+import io.replistore.gateway.shaded.netty.channel.SimpleChannelInboundHandler;
 import io.replistore.gateway.shaded.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMessage;
-import io.replistore.gateway.shaded.netty.handler.codec.http.HttpObjectAggregator;
+import io.replistore.gateway.shaded.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.replistore.gateway.shaded.netty.handler.codec.http.HttpContent;
+import io.replistore.gateway.shaded.netty.handler.codec.http.HttpObject;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpRequest;
+import io.replistore.gateway.shaded.netty.handler.codec.http.HttpResponseStatus;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpUtil;
+import io.replistore.gateway.shaded.netty.handler.codec.http.HttpVersion;
+import io.replistore.gateway.shaded.netty.handler.codec.http.LastHttpContent;
+import io.replistore.gateway.shaded.netty.util.concurrent.Future;
+import io.replistore.gateway.translate.Refusal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the parts of each request together. Of one that is too large it drops the body, and hands on
- * the rest: Netty would refuse it without a text, and ahead of the answers that are still due.
+ * Assembles each request within the memory of its connection. Of one that is too large, too slow or
+ * over the budget it drops the body and passes on the rest, so that the rejection has a text and
+ * follows the responses that are still due.
  */
-final class WholeRequests extends HttpObjectAggregator {
-  /** A request without its body. */
-  static final class TooLarge extends DefaultFullHttpRequest {
-    private TooLarge(HttpRequest request) {
-      super(request.protocolVersion(), request.method(), request.uri());
-      headers().set(request.headers());
+@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+final class WholeRequests extends SimpleChannelInboundHandler<HttpObject> {
+  /** The heap that a parsed header takes without its text. */
+  private static final int HEADER_BYTES = 128;
+
+  /** A connection with so few undecoded bytes counts as idle: some clients send stray line ends. */
+  private static final int IDLE_BYTES = 16;
+
+  private final int bytesMax;
+  private final Duration timeout;
+  private final MemoryBudget.Account account;
+
+  // Of the thread of this connection.
+  private final Reservation undecodedMemory;
+  private long undecoded;
+  private @Nullable Request present;
+  private @Nullable Future<?> tooLate;
+
+  /** A request, and the memory that it holds until {@link #free} is called. */
+  static final class Request extends DefaultFullHttpRequest {
+    private final Reservation memory;
+    private final long headBytes;
+    private @Nullable Status rejection;
+
+    private Request(HttpRequest head, Reservation memory) {
+      super(head.protocolVersion(), head.method(), head.uri(), Unpooled.buffer(0));
+      headers().set(head.headers());
+      setDecoderResult(head.decoderResult());
+      this.memory = memory;
+      long bytes = head.uri().length();
+      for (Map.Entry<String, String> header : head.headers()) {
+        bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
+      }
+      this.headBytes = bytes;
+    }
+
+    /** Why it has no body; null if it is complete. */
+    @Nullable Status rejection() {
+      return rejection;
+    }
+
+    void free() {
+      memory.close();
     }
   }
 
-  WholeRequests(int bytesMax) {
-    super(bytesMax);
+  WholeRequests(UploadLimits limits, MemoryBudget.Account account) {
+    // Base64 and names make JSON longer.
+    this.bytesMax = (int) Math.min(Integer.MAX_VALUE, limits.bytesMax() * 3L / 2);
+    this.timeout = limits.timeout();
+    this.account = account;
+    this.undecodedMemory = account.reserve(0);
+  }
+
+  /** The handler to put before the codec, which buffers a head until it is complete. */
+  ChannelHandler beforeCodec() {
+    return new Undecoded();
+  }
+
+  private final class Undecoded extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+      undecoded += ((ByteBuf) bytes).readableBytes();
+      context.fireChannelRead(bytes);
+      try {
+        undecodedMemory.resize(undecoded);
+      } catch (StatusRuntimeException e) {
+        context.close(); // There is no request to respond to yet.
+      }
+    }
   }
 
   @Override
-  protected @Nullable Object newContinueResponse(
-      HttpMessage start, int bytesMax, ChannelPipeline pipeline) {
-    return isContentLengthInvalid(start, bytesMax)
-        ? null
-        : super.newContinueResponse(start, bytesMax, pipeline);
+  protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+    undecoded = 0;
+    if (part instanceof HttpRequest head) {
+      begin(context, head);
+    }
+    Request request = present;
+    if (request != null && part instanceof HttpContent content) {
+      append(context, request, content);
+    }
   }
 
-  @Override
-  protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage start) {
-    TooLarge request = new TooLarge((HttpRequest) start);
-    if (HttpUtil.is100ContinueExpected(start)) {
-      // The body may follow or not, so nobody knows where the next request begins.
+  private void begin(ChannelHandlerContext context, HttpRequest head) {
+    Request request = new Request(head, account.reserve(0));
+    present = request;
+    if (head.decoderResult().isFailure()) {
+      passOn(context, request);
+      return;
+    }
+    boolean asksFirst = HttpUtil.is100ContinueExpected(head);
+    long length = HttpUtil.getContentLength(head, 0L);
+    Status rejection = reserve(request, length);
+    if (rejection != null) {
+      // If it asked first, the body may follow or not, so the next request cannot be found.
+      reject(context, request, rejection, asksFirst);
+    } else if (asksFirst) {
+      context.writeAndFlush(
+          new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+  }
+
+  private void append(ChannelHandlerContext context, Request request, HttpContent part) {
+    ByteBuf body = request.content();
+    long length =
+        Math.max(
+            HttpUtil.getContentLength(request, 0L),
+            (long) body.readableBytes() + part.content().readableBytes());
+    Status rejection = reserve(request, length);
+    if (rejection != null) {
+      reject(context, request, rejection, false);
+      return;
+    }
+    body.ensureWritable((int) length - body.readableBytes()).writeBytes(part.content());
+    if (part.decoderResult().isFailure()) {
+      request.setDecoderResult(part.decoderResult());
+      passOn(context, request);
+    } else if (part instanceof LastHttpContent) {
+      passOn(context, request);
+    }
+  }
+
+  /** Returns why there is no space for a body of {@code length} bytes; null if there is. */
+  private @Nullable Status reserve(Request request, long length) {
+    if (length > bytesMax) {
+      return Refusal.TOO_LARGE.status();
+    }
+    try {
+      request.memory.resize(request.headBytes + length);
+      return null;
+    } catch (StatusRuntimeException e) {
+      return e.getStatus();
+    }
+  }
+
+  private void reject(
+      ChannelHandlerContext context, Request request, Status status, boolean closes) {
+    request.rejection = status;
+    request.content().clear().capacity(0);
+    request.free();
+    if (closes) {
       HttpUtil.setKeepAlive(request, false);
     }
+    passOn(context, request);
+  }
+
+  /** What remains of its body is dropped from now on. */
+  private void passOn(ChannelHandlerContext context, Request request) {
+    present = null;
+    cancelTimeout();
     context.fireChannelRead(request);
+  }
+
+  /** Most requests arrive in one read, and need no timer. */
+  @Override
+  public void channelReadComplete(ChannelHandlerContext context) {
+    if (present == null && undecoded <= IDLE_BYTES) {
+      cancelTimeout();
+    } else if (tooLate == null) {
+      tooLate =
+          context
+              .executor()
+              .schedule(() -> onTimeout(context), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    context.fireChannelReadComplete();
+  }
+
+  private void onTimeout(ChannelHandlerContext context) {
+    if (present == null) {
+      context.close();
+    } else {
+      reject(context, present, Refusal.UPLOAD_TIMED_OUT.status(), true);
+    }
+  }
+
+  private void cancelTimeout() {
+    if (tooLate != null) {
+      tooLate.cancel(false);
+      tooLate = null;
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    cancelTimeout();
+    undecoded = 0;
+    undecodedMemory.close();
+    if (present != null) {
+      present.free();
+      present = null;
+    }
+    context.fireChannelInactive();
   }
 }

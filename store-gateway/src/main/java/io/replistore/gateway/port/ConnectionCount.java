@@ -1,13 +1,19 @@
 package io.replistore.gateway.port;
 
+import io.replistore.gateway.service.LogThrottle;
 import io.replistore.gateway.shaded.netty.channel.Channel;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Counts the connections, and closes those that are too many. */
 @SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
 final class ConnectionCount {
+  private static final Logger log = LoggerFactory.getLogger(ConnectionCount.class);
+
   private final int max;
   private final AtomicInteger open = new AtomicInteger();
+  private final LogThrottle warnings = new LogThrottle();
 
   ConnectionCount(int max) {
     this.max = max;
@@ -22,6 +28,12 @@ final class ConnectionCount {
     connection.closeFuture().addListener(closed -> open.decrementAndGet());
     if (isTooMany) {
       connection.close();
+      if (warnings.isDue()) {
+        log.warn(
+            "closing new client connections (logged once a minute): connectionsMax={} are open;"
+                + " close unused ones, or raise the limit, whose default depends on the heap",
+            max);
+      }
     }
   }
 }

@@ -2,7 +2,9 @@ package io.replistore.gateway.port;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.replistore.gateway.http.HttpCalls;
+import io.replistore.gateway.rpc.GrpcCallers;
+import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.shaded.grpc.Attributes;
 import io.replistore.gateway.shaded.grpc.Grpc;
 import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.replistore.gateway.shaded.grpc.netty.InternalProtocolNegotiationEvent;
@@ -36,10 +38,11 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
   private static final int PATIENCE_SECONDS = 30;
 
   private final GrpcHttp2ConnectionHandler grpc;
-  private final HttpCalls http;
+  private final Protocols protocols;
   private final Optional<ServerTls> tls;
   private final List<Listener> listeners;
   private final ConnectionCount count;
+  private final Connection connection;
 
   // Of the thread of this connection.
   private ByteBuf read = Unpooled.EMPTY_BUFFER;
@@ -48,15 +51,16 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
 
   FirstBytes(
       GrpcHttp2ConnectionHandler grpc,
-      HttpCalls http,
+      Protocols protocols,
       Optional<ServerTls> tls,
       List<Listener> listeners,
       ConnectionCount count) {
     this.grpc = grpc;
-    this.http = http;
+    this.protocols = protocols;
     this.tls = tls;
     this.listeners = listeners;
     this.count = count;
+    this.connection = protocols.connections().get();
   }
 
   @Override
@@ -105,10 +109,11 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         ByteBufUtil.equals(read, read.readerIndex(), Unpooled.wrappedBuffer(PREFACE), 0, length);
     boolean takesCalls = Listener.of(listeners, context.channel().localAddress()).takesCalls();
     if (!isPreface) {
-      handOver(context, http.handlers(session(context), takesCalls));
+      handOver(context, protocols.http().handlers(session(context), takesCalls, connection));
     } else if (!takesCalls) {
       context.close();
     } else if (length == PREFACE.length) {
+      protocols.grpcLimits().accept(grpc, connection);
       handOver(context, InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
       // The handler that was just added has taken its place now.
     }
@@ -127,7 +132,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
       pipeline.addAfter(after, name, handler);
       after = name;
     }
-    context.fireUserEventTriggered(withSession(event, session(context)));
+    context.fireUserEventTriggered(described(session(context)));
     ByteBuf all = read;
     read = Unpooled.EMPTY_BUFFER;
     context.fireChannelRead(all);
@@ -135,15 +140,14 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
     pipeline.remove(this);
   }
 
-  private static ProtocolNegotiationEvent withSession(
-      ProtocolNegotiationEvent known, @Nullable SSLSession session) {
-    return session == null
-        ? known
-        : InternalProtocolNegotiationEvent.withAttributes(
-            known,
-            InternalProtocolNegotiationEvent.getAttributes(known).toBuilder()
-                .set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session)
-                .build());
+  private ProtocolNegotiationEvent described(@Nullable SSLSession session) {
+    Attributes.Builder attributes =
+        InternalProtocolNegotiationEvent.getAttributes(event).toBuilder()
+            .set(GrpcCallers.CONNECTION, connection);
+    if (session != null) {
+      attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
+    }
+    return InternalProtocolNegotiationEvent.withAttributes(event, attributes.build());
   }
 
   @Override

@@ -18,12 +18,13 @@ import io.replistore.gateway.http.Pages;
 import io.replistore.gateway.http.StoreTimes;
 import io.replistore.gateway.rpc.GrpcCallers;
 import io.replistore.gateway.rpc.GrpcServices;
-import io.replistore.gateway.rpc.StreamShares;
+import io.replistore.gateway.rpc.GrpcUploads;
 import io.replistore.gateway.service.Admission;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.CallCounts;
 import io.replistore.gateway.service.Callers;
 import io.replistore.gateway.service.Calls;
+import io.replistore.gateway.service.Connection;
 import io.replistore.gateway.service.Gate;
 import io.replistore.gateway.service.Home;
 import io.replistore.gateway.service.Invitations;
@@ -32,9 +33,11 @@ import io.replistore.gateway.service.LeaderAbsence;
 import io.replistore.gateway.service.MemberNotes;
 import io.replistore.gateway.service.MemberUrls;
 import io.replistore.gateway.service.SendBudget;
+import io.replistore.gateway.service.UploadLimits;
 import io.replistore.gateway.shaded.grpc.Server;
 import io.replistore.gateway.shaded.grpc.netty.NettyServerBuilder;
 import io.replistore.gateway.shaded.netty.channel.socket.nio.NioServerSocketChannel;
+import io.replistore.gateway.shaded.netty.util.internal.PlatformDependent;
 import io.replistore.gateway.translate.Identity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,6 +50,7 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +65,12 @@ public final class Port implements AutoCloseable {
   private static final long UNREAD_SECONDS = 30;
 
   private static final int HANDSHAKE_DAYS = 365;
+
+  /** A request may take this many request timeouts to arrive. */
+  private static final int UPLOAD_TIMEOUTS = 10;
+
+  /** With its copies, the largest request needs a budget of this many times its size. */
+  private static final long LARGEST_REQUESTS = 8;
 
   private final GatewayThreads threads;
   private final Gate gate;
@@ -151,6 +161,9 @@ public final class Port implements AutoCloseable {
             .timer()
             .scheduleWithFixedDelay(
                 budget::giveUpInVain, UNREAD_SECONDS, UNREAD_SECONDS, TimeUnit.SECONDS);
+    UploadLimits uploads =
+        new UploadLimits(
+            limits.requestBytesMax(), limits.requestTimeout().multipliedBy(UPLOAD_TIMEOUTS));
     HttpCalls http =
         new HttpCalls(
             new JsonCalls(calls, gate, budget, limits.connectionCallsMax()),
@@ -165,12 +178,12 @@ public final class Port implements AutoCloseable {
                 config.hasConsole() ? Optional.of(console(store, home)) : Optional.empty()),
             browsers,
             callers,
-            limits.requestBytesMax());
+            uploads);
     NettyServerBuilder builder = builder(listeners, limits);
     builder.addStreamTracerFactory(traffic);
     builder.protocolNegotiator(
         new PortNegotiator(
-            http,
+            new Protocols(http, GrpcUploads.installer(calls, uploads), accounts(limits)),
             config
                 .tls()
                 .map(tls -> new ServerTls(tls, config.certificatesNameUsers(), threads.answers())),
@@ -179,9 +192,7 @@ public final class Port implements AutoCloseable {
     new GrpcServices(
             gate,
             new GrpcCallers(callers),
-            budget,
-            // One connection alone cannot keep out the others.
-            new StreamShares(Math.max(1, limits.callsMax() / 2)))
+            budget)
         .of(calls)
         .forEach(builder::addService);
     this.server = builder.build();
@@ -208,6 +219,13 @@ public final class Port implements AutoCloseable {
       parts.close();
       throw e;
     }
+  }
+
+  private static Supplier<Connection> accounts(GatewayLimits limits) {
+    // Uploads of gRPC lie in direct memory, which may be limited to less than the heap.
+    long pending = Math.min(limits.pendingBytesMax(), PlatformDependent.maxDirectMemory() / 2);
+    return Connection.sharing(
+        Math.max(pending, LARGEST_REQUESTS * limits.requestBytesMax()), limits.watchBytesMax());
   }
 
   private NettyServerBuilder builder(List<Listener> listeners, GatewayLimits limits) {

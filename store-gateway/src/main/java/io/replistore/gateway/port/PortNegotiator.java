@@ -1,6 +1,5 @@
 package io.replistore.gateway.port;
 
-import io.replistore.gateway.http.HttpCalls;
 import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.replistore.gateway.shaded.grpc.netty.InternalProtocolNegotiator;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
@@ -13,14 +12,14 @@ import java.util.Optional;
  * upgrade changes it.
  */
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
-  private final HttpCalls http;
+  private final Protocols protocols;
   private final Optional<ServerTls> tls;
   private final List<Listener> listeners;
   private final ConnectionCount count;
 
   PortNegotiator(
-      HttpCalls http, Optional<ServerTls> tls, List<Listener> listeners, ConnectionCount count) {
-    this.http = http;
+      Protocols protocols, Optional<ServerTls> tls, List<Listener> listeners, ConnectionCount count) {
+    this.protocols = protocols;
     this.tls = tls;
     this.listeners = listeners;
     this.count = count;
@@ -33,7 +32,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-    return new FirstBytes(grpc, http, tls, listeners, count);
+    return new FirstBytes(grpc, protocols, tls, listeners, count);
   }
 
   @Override

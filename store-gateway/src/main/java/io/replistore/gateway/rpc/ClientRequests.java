@@ -12,14 +12,11 @@ final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
   private final Call.Requests<Q> requests;
   private final Answers<A> answers;
   private final ServerCallStreamObserver<A> client;
-  private final Runnable onClosed;
 
   ClientRequests(
       Call.Requests<Q> requests,
       Answers<A> answers,
-      ServerCallStreamObserver<A> client,
-      Runnable onClosed) {
-    this.onClosed = onClosed;
+      ServerCallStreamObserver<A> client) {
     this.requests = requests;
     this.answers = answers;
     this.client = client;
@@ -30,7 +27,6 @@ final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
 
   private void close() {
     answers.close();
-    onClosed.run();
     requests.onClosed();
   }
 

@@ -2,17 +2,23 @@ package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Callers;
+import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.shaded.grpc.Attributes;
 import io.replistore.gateway.shaded.grpc.Context;
 import io.replistore.gateway.shaded.grpc.Deadline;
 import io.replistore.gateway.shaded.grpc.Grpc;
 import io.replistore.gateway.shaded.grpc.Metadata;
 import io.replistore.gateway.shaded.grpc.ServerCall;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads from a call of gRPC who makes it. */
 public final class GrpcCallers {
+  /** The attribute of a transport that has its connection. */
+  public static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
+
   private static final Metadata.Key<String> NEEDS_LEADER = key("hasleader");
   private static final Metadata.Key<String> TOKEN = key("token");
 
@@ -36,7 +42,8 @@ public final class GrpcCallers {
         "true".equals(headers.get(NEEDS_LEADER)),
         Optional.ofNullable(headers.get(TOKEN))
             .or(() -> Optional.ofNullable(headers.get(AUTHORIZATION))),
-        Callers.certificates(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
+        Callers.certificates(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
+        Objects.requireNonNull(call.getAttributes().get(CONNECTION)));
   }
 
   private static Optional<Duration> timeout() {

@@ -7,7 +7,6 @@ import io.replistore.gateway.service.Gate;
 import io.replistore.gateway.service.Pending;
 import io.replistore.gateway.service.SendBudget;
 import io.replistore.gateway.shaded.google.protobuf.Message;
-import io.replistore.gateway.shaded.grpc.Grpc;
 import io.replistore.gateway.shaded.grpc.ServerCallHandler;
 import io.replistore.gateway.shaded.grpc.ServerServiceDefinition;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
@@ -16,7 +15,6 @@ import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import io.replistore.gateway.translate.Failures;
 import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.Refusal;
-import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +26,12 @@ public final class GrpcServices {
   private final Gate gate;
   private final GrpcCallers callers;
   private final SendBudget budget;
-  private final StreamShares shares;
 
   /** Services whose calls pass {@code gate}. */
-  public GrpcServices(Gate gate, GrpcCallers callers, SendBudget budget, StreamShares shares) {
+  public GrpcServices(Gate gate, GrpcCallers callers, SendBudget budget) {
     this.gate = gate;
     this.callers = callers;
     this.budget = budget;
-    this.shares = shares;
   }
 
   /** One service for each that {@code calls} name. */
@@ -98,12 +94,10 @@ public final class GrpcServices {
   private <Q extends Message, A extends Message> ServerCallHandler<Q, A> streamed(
       Call.Streamed<Q, A> call) {
     return (transport, headers) -> {
-      SocketAddress connection =
-          Objects.requireNonNull(transport.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
       Caller caller = callers.of(transport, headers);
       ServerCallHandler<Q, A> handler =
           ServerCalls.asyncBidiStreamingCall(
-              client -> open(call, caller, connection, (ServerCallStreamObserver<A>) client));
+              client -> open(call, caller, (ServerCallStreamObserver<A>) client));
       return handler.startCall(transport, headers);
     };
   }
@@ -111,19 +105,14 @@ public final class GrpcServices {
   private <Q extends Message, A extends Message> StreamObserver<Q> open(
       Call.Streamed<Q, A> call,
       Caller caller,
-      SocketAddress connection,
       ServerCallStreamObserver<A> client) {
     Answers<A> answers = new Answers<>(new ClientSink<>(client), budget);
     client.disableAutoRequest();
     client.setOnReadyHandler(answers::drain);
     try {
-      if (!shares.enter(connection)) {
-        throw gate.refuse(call, Refusal.TOO_MANY_REQUESTS);
-      }
       Call.Requests<Q> requests = gate.open(call, answers, caller);
-      return new ClientRequests<>(requests, answers, client, () -> shares.leave(connection));
+      return new ClientRequests<>(requests, answers, client);
     } catch (RuntimeException e) {
-      shares.leave(connection);
       client.onError(Failures.status(e).asRuntimeException());
       return new Ignored<>();
     }

@@ -8,6 +8,7 @@ import io.replistore.gateway.translate.Refusal;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -53,6 +54,7 @@ public final class Answers<A extends Message> {
   private long takenBytes;
 
   private boolean isClosed;
+  private @Nullable CompletableFuture<Boolean> read;
   private @Nullable Status end;
 
   private volatile Flow flow = isFull -> {};
@@ -151,10 +153,31 @@ public final class Answers<A extends Message> {
 
   /** The sink takes answers again. */
   public void drain() {
+    CompletableFuture<Boolean> awaited = null;
     synchronized (lock) {
       sendWhatFits();
+      if (waiting.size() <= WAITING_MAX) {
+        awaited = read;
+        read = null;
+      }
     }
     tellFlow();
+    if (awaited != null) {
+      awaited.complete(true);
+    }
+  }
+
+  /** Completes when the client has read enough for its next request to be handled. */
+  CompletableFuture<Boolean> whenRead() {
+    synchronized (lock) {
+      if (waiting.size() <= 2 * WAITING_MAX) {
+        return CompletableFuture.completedFuture(true);
+      }
+      if (read == null) {
+        read = new CompletableFuture<>();
+      }
+      return read;
+    }
   }
 
   /** Drops all answers: nobody reads them any more. */

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsLeader whether the call has no sense for the client while nobody leads
  * @param token what the client got for its name and password
  * @param certificates those that the client has shown, its own first
+ * @param connection what the connection of the client holds
  * @param admitted the authorization of a unary request; null until it is admitted, and in streams
  */
 public record Caller(
@@ -36,6 +37,7 @@ public record Caller(
     boolean needsLeader,
     Optional<String> token,
     List<X509Certificate> certificates,
+    Connection connection,
     @Nullable Permit admitted) {
   /** Makes a caller; {@code certificates} is copied if it can change. */
   public Caller {
@@ -44,7 +46,7 @@ public record Caller(
 
   Caller with(Permit permit) {
     return new Caller(
-        store, async, direct, timeout, patience, needsLeader, token, certificates, permit);
+        store, async, direct, timeout, patience, needsLeader, token, certificates, connection, permit);
   }
 
   Permit permit() {

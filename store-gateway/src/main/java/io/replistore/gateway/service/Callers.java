@@ -63,7 +63,8 @@ public final class Callers {
       Optional<Duration> timeout,
       boolean needsLeader,
       Optional<String> token,
-      List<X509Certificate> certificates) {
+      List<X509Certificate> certificates,
+      Connection connection) {
     Known store = known(stores.apply(certificates));
     Duration patience = limited(timeout.orElse(PATIENCE_MAX), PATIENCE_MAX);
     return new Caller(
@@ -75,6 +76,7 @@ public final class Callers {
         needsLeader,
         token.map(shown -> BEARER.matcher(shown).replaceFirst("")),
         certificates,
+        connection,
         null);
   }
 

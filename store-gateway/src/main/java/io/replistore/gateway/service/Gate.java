@@ -2,12 +2,15 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.shaded.etcd.ElectionGrpc;
+import io.replistore.gateway.shaded.etcd.ElectionPb.CampaignRequest;
 import io.replistore.gateway.shaded.etcd.LockGrpc;
+import io.replistore.gateway.shaded.etcd.LockPb.LockRequest;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.translate.Failures;
 import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.Refusal;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,19 +27,26 @@ public final class Gate implements AutoCloseable {
   private static final Set<String> WITHOUT_CODES =
       Set.of(LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME);
 
+  // The heap that each takes without its request, rounded up.
+  private static final int CALL_BYTES = 2 << 10;
+  private static final int STREAM_BYTES = 4 << 10;
+  private static final int WAITER_BYTES = 6 << 10;
+
   private final int callsMax;
   private final LeaderAbsence absence;
   private final CallCounts counts;
   private final Admission admission;
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger streams = new AtomicInteger();
+  private final AtomicInteger waiters = new AtomicInteger();
   private final Set<Answers<?>> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /**
    * Makes a gate.
    *
-   * @param callsMax how many streams may be open at a time, and how many other calls
+   * @param callsMax how many streams may be open at a time, how many lock waiters, and how many
+   *     other calls
    * @param absence ends the calls that need a leader
    * @param counts counts what passes
    * @param admission refuses what the client may not do
@@ -77,8 +87,9 @@ public final class Gate implements AutoCloseable {
       Caller caller,
       Function<Caller, CompletableFuture<A>> action,
       Consumer<@Nullable Throwable> onOver) {
+    Subscription place;
     try {
-      enter(caller, requests);
+      place = enter(caller, request);
     } catch (RuntimeException e) {
       onOver.accept(e);
       return CompletableFuture.failedFuture(e);
@@ -87,24 +98,18 @@ public final class Gate implements AutoCloseable {
     return Outcomes.after(
         admission.pass(request, caller, action),
         (result, failure) -> {
-          requests.decrementAndGet();
+          place.close();
           onOver.accept(failure);
         });
-  }
-
-  /** Counts a call that whatever carries it has no room for; returns what to tell the client. */
-  public RuntimeException refuse(Call<?, ?> call, Refusal reason) {
-    RuntimeException refusal = reason.exception();
-    counts.begin(call).end(Failures.known(refusal));
-    return refusal;
   }
 
   /** Begins a stream. */
   public <Q extends Message, A extends Message> Call.Requests<Q> open(
       Call.Streamed<Q, A> call, Answers<A> answers, Caller caller) {
     CallCounts.Running running = counts.begin(call);
+    Subscription place;
     try {
-      enter(caller, streams);
+      place = enterForLong(caller, streams, STREAM_BYTES);
     } catch (RuntimeException e) {
       running.end(Failures.known(e));
       throw e;
@@ -113,7 +118,8 @@ public final class Gate implements AutoCloseable {
         caller.needsLeader() ? absence.onAbsence(() -> answers.fail(noLeader())) : () -> {};
     Call.Requests<Q> requests = call.opener().open(answers, caller);
     open.add(answers);
-    return new Counted<>(new Admitted<>(requests, answers, caller), answers, need, running);
+    return new Counted<>(
+ new Admitted<>(requests, answers, caller), answers, List.of(place, need), running);
   }
 
   /**
@@ -127,14 +133,54 @@ public final class Gate implements AutoCloseable {
     open.forEach(answers -> answers.fail(Refusal.STOPPED.exception()));
   }
 
-  private void enter(Caller caller, AtomicInteger open) {
+  /** Takes a place for a unary call; closing the result frees it. */
+  private Subscription enter(Caller caller, Message request) {
+    // The request, and the store's copy of its keys and values.
+    long bytes = 2L * request.getSerializedSize();
+    return request instanceof LockRequest || request instanceof CampaignRequest
+        ? enterForLong(caller, waiters, WAITER_BYTES + bytes)
+        : enter(caller, requests, caller.connection().requests(), CALL_BYTES + bytes);
+  }
+
+  /** One connection gets half of the places at most, so that a leak does not keep out others. */
+  private Subscription enterForLong(Caller caller, AtomicInteger open, long bytes) {
+    AtomicInteger own = caller.connection().streams();
+    count(own, Math.max(1, callsMax / 2));
+    try {
+      Subscription place = enter(caller, open, caller.connection().watches(), bytes);
+      return () -> {
+        place.close();
+        own.decrementAndGet();
+      };
+    } catch (RuntimeException e) {
+      own.decrementAndGet();
+      throw e;
+    }
+  }
+
+  private Subscription enter(
+      Caller caller, AtomicInteger open, MemoryBudget.Account account, long bytes) {
     if (closed) {
       throw Refusal.STOPPED.exception();
     }
     if (caller.needsLeader() && caller.store().cluster().leader().isEmpty()) {
       throw noLeader();
     }
-    if (open.incrementAndGet() > callsMax) {
+    count(open, callsMax);
+    try {
+      Subscription memory = account.reserve(bytes);
+      return () -> {
+        memory.close();
+        open.decrementAndGet();
+      };
+    } catch (RuntimeException e) {
+      open.decrementAndGet();
+      throw e;
+    }
+  }
+
+  private static void count(AtomicInteger open, int max) {
+    if (open.incrementAndGet() > max) {
       open.decrementAndGet();
       throw Refusal.TOO_MANY_REQUESTS.exception();
     }
@@ -160,7 +206,9 @@ public final class Gate implements AutoCloseable {
               failure -> {
                 answers.fail(failure);
                 return false;
-              });
+              })
+          // A client that sends without reading would fill the heap with responses.
+          .thenCompose(done -> answers.whenRead());
     }
 
     @Override
@@ -181,18 +229,18 @@ public final class Gate implements AutoCloseable {
   private final class Counted<Q> implements Call.Requests<Q> {
     private final Call.Requests<Q> requests;
     private final Answers<?> answers;
-    private final Subscription need;
+    private final List<Subscription> held;
     private final CallCounts.Running running;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     Counted(
         Call.Requests<Q> requests,
         Answers<?> answers,
-        Subscription need,
+        List<Subscription> held,
         CallCounts.Running running) {
       this.requests = requests;
       this.answers = answers;
-      this.need = need;
+      this.held = held;
       this.running = running;
     }
 
@@ -209,10 +257,9 @@ public final class Gate implements AutoCloseable {
     @Override
     public void onClosed() {
       if (isClosed.compareAndSet(false, true)) {
-        streams.decrementAndGet();
+        held.forEach(Subscription::close);
         open.remove(answers);
         running.end(answers.ending());
-        need.close();
         requests.onClosed();
       }
     }

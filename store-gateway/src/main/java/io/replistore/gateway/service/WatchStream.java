@@ -2,6 +2,7 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.Header;
 import io.replistore.api.KeyRange;
+import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
@@ -19,6 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class WatchStream implements Call.Requests<WatchRequest> {
   /** In an answer about a watch that does not exist. */
   private static final long NO_ID = -1;
+
+  /** The heap that an idle watch takes here and in the store, without its keys, rounded up. */
+  private static final int WATCH_BYTES = 1536;
+
+  /** The request, the range of the permit and the range of the watcher, with both of its ends. */
+  private static final int KEY_COPIES = 5;
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -88,7 +95,15 @@ final class WatchStream implements Call.Requests<WatchRequest> {
       reject(created, "mvcc: duplicate watch ID provided on the WatchStream");
       return;
     }
-    open(request, now, created, permit);
+    Subscription memory;
+    try {
+      long bytes = WATCH_BYTES + (long) KEY_COPIES * request.getSerializedSize();
+      memory = caller.connection().watches().reserve(bytes);
+    } catch (StatusRuntimeException e) {
+      reject(created, WatchMessages.reason(e));
+      return;
+    }
+    open(request, now, created, permit, memory);
   }
 
   private void reject(WatchResponse.Builder created, String reason) {
@@ -96,7 +111,7 @@ final class WatchStream implements Call.Requests<WatchRequest> {
   }
 
   private void open(
-      WatchCreateRequest request, Header now, WatchResponse.Builder created, Permit permit) {
+      WatchCreateRequest request, Header now, WatchResponse.Builder created, Permit permit, Subscription memory) {
     long id = request.getWatchId() == 0 ? freeId() : request.getWatchId();
     ClientWatch watch =
         new ClientWatch(
@@ -109,6 +124,7 @@ final class WatchStream implements Call.Requests<WatchRequest> {
             ended -> {
               watches.remove(id, ended); // The number may be that of another one by now.
               permit.close();
+              memory.close();
             });
     watches.put(id, watch);
     // Before the first event can come.

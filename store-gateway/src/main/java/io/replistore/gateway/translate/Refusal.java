@@ -39,6 +39,10 @@ public enum Refusal {
   NO_SPACE(Status.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"),
   /** More requests wait than may. */
   TOO_MANY_REQUESTS(Status.RESOURCE_EXHAUSTED, "etcdserver: too many requests"),
+  /** A request was begun but not completed. */
+  UPLOAD_TIMED_OUT(
+      Status.DEADLINE_EXCEEDED,
+      "the request did not arrive completely within 10 times requestTimeout and was not executed"),
   /** An answer that does not fit; etcd has no such limit. */
   ANSWER_TOO_LARGE(
       Status.RESOURCE_EXHAUSTED, "the answer is too large; set a limit, and ask for several pages"),

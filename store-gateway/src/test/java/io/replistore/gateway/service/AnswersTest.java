@@ -8,6 +8,7 @@ import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,24 @@ class AnswersTest {
     isReady.set(true);
     others.drain();
     assertThat(budget.isScarce()).isFalse();
+  }
+
+  @Test
+  void manyUnreadResponses_holdBackTheNextRequest_untilHalfAreRead() {
+    AtomicBoolean isReady = new AtomicBoolean();
+    Answers<WatchResponse> answers = new Answers<>(takingOne(isReady), budget);
+    for (int i = 0; i <= 2 * Answers.WAITING_MAX; i++) {
+      assertThat(answers.whenRead()).isDone();
+      send(answers, 1);
+    }
+
+    CompletableFuture<Boolean> read = answers.whenRead();
+    for (int i = 0; i <= Answers.WAITING_MAX; i++) {
+      assertThat(read).isNotDone();
+      isReady.set(true);
+      answers.drain();
+    }
+    assertThat(read).isDone();
   }
 
   private static Answers.Sink<WatchResponse> takingOne(AtomicBoolean isReady) {

@@ -34,7 +34,7 @@ class CallersTest {
   private static Caller caller(Optional<Duration> wanted) {
     try (ReplicatedStore store = InMemoryStore.create()) {
       return new Callers(shown -> store, Runnable::run, MAX)
-          .of(wanted, false, Optional.empty(), List.of());
+          .of(wanted, false, Optional.empty(), List.of(), Connection.sharing(1, 1).get());
     }
   }
 }

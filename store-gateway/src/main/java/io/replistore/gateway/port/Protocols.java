@@ -1,0 +1,19 @@
+package io.replistore.gateway.port;
+
+import io.replistore.gateway.http.HttpCalls;
+import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * What serves a connection once its protocol is known.
+ *
+ * @param http makes the handlers of HTTP/1
+ * @param grpcLimits installs the limits of uploads in the handler of gRPC
+ * @param connections makes the accounts of a new connection
+ */
+record Protocols(
+    HttpCalls http,
+    BiConsumer<GrpcHttp2ConnectionHandler, Connection> grpcLimits,
+    Supplier<Connection> connections) {}
