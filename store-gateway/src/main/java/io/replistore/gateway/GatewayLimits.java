@@ -14,8 +14,8 @@ import java.time.Duration;
  * @param requestTimeout how long a request may take; clients may want less, but not more
  * @param connectionCallsMax calls and streams at a time of one connection, or of all clients of
  *     HTTP/1 together; further ones wait until one of them is over
- * @param watchBytesMax memory for watches (about 1.7 KiB each), streams (4 KiB) and lock waiters
- *     (6 KiB), of all connections together; one connection gets at most as much as stays free
+ * @param watchBytesMax memory for watches (about 1.7 KiB each), streams (4 KiB) and lock waiters (6
+ *     KiB), of all connections together; one connection gets at most as much as stays free
  * @param pendingBytesMax memory for requests, from their first byte until their response, shared in
  *     the same way. The gateway uses at most half of the JVM's direct memory limit, and at least 8
  *     times {@code requestBytesMax}
@@ -40,7 +40,11 @@ public record GatewayLimits(
    */
   public static final GatewayLimits DEFAULT =
       new GatewayLimits(
-          2 << 20, (int) Math.min(10_000, QUARTER_OF_HEAP / CONNECTION_BYTES), 20_000, QUARTER_OF_HEAP, Duration.ofSeconds(7));
+          2 << 20,
+          (int) Math.min(10_000, QUARTER_OF_HEAP / CONNECTION_BYTES),
+          20_000,
+          QUARTER_OF_HEAP,
+          Duration.ofSeconds(7));
 
   /**
    * Makes limits.
@@ -66,7 +70,15 @@ public record GatewayLimits(
       long answerBytesMax,
       Duration requestTimeout,
       int connectionCallsMax) {
-    this(requestBytesMax, connectionsMax, callsMax, answerBytesMax, requestTimeout, connectionCallsMax, QUARTER_OF_HEAP, QUARTER_OF_HEAP);
+    this(
+        requestBytesMax,
+        connectionsMax,
+        callsMax,
+        answerBytesMax,
+        requestTimeout,
+        connectionCallsMax,
+        QUARTER_OF_HEAP,
+        QUARTER_OF_HEAP);
   }
 
   /** Makes limits without one for the calls of a connection. */
@@ -94,46 +106,104 @@ public record GatewayLimits(
   /** The same with another size of requests. */
   public GatewayLimits withRequestBytesMax(int bytes) {
     return new GatewayLimits(
-        bytes, connectionsMax, callsMax, answerBytesMax, requestTimeout, connectionCallsMax, watchBytesMax, pendingBytesMax);
+        bytes,
+        connectionsMax,
+        callsMax,
+        answerBytesMax,
+        requestTimeout,
+        connectionCallsMax,
+        watchBytesMax,
+        pendingBytesMax);
   }
 
   /** The same with another number of connections. */
   public GatewayLimits withConnectionsMax(int connections) {
     return new GatewayLimits(
-        requestBytesMax, connections, callsMax, answerBytesMax, requestTimeout, connectionCallsMax, watchBytesMax, pendingBytesMax);
+        requestBytesMax,
+        connections,
+        callsMax,
+        answerBytesMax,
+        requestTimeout,
+        connectionCallsMax,
+        watchBytesMax,
+        pendingBytesMax);
   }
 
   /** The same with another number of calls. */
   public GatewayLimits withCallsMax(int calls) {
     return new GatewayLimits(
-        requestBytesMax, connectionsMax, calls, answerBytesMax, requestTimeout, connectionCallsMax, watchBytesMax, pendingBytesMax);
+        requestBytesMax,
+        connectionsMax,
+        calls,
+        answerBytesMax,
+        requestTimeout,
+        connectionCallsMax,
+        watchBytesMax,
+        pendingBytesMax);
   }
 
   /** The same with another size of answers. */
   public GatewayLimits withAnswerBytesMax(long bytes) {
     return new GatewayLimits(
-        requestBytesMax, connectionsMax, callsMax, bytes, requestTimeout, connectionCallsMax, watchBytesMax, pendingBytesMax);
+        requestBytesMax,
+        connectionsMax,
+        callsMax,
+        bytes,
+        requestTimeout,
+        connectionCallsMax,
+        watchBytesMax,
+        pendingBytesMax);
   }
 
   /** The same with another timeout. */
   public GatewayLimits withRequestTimeout(Duration timeout) {
     return new GatewayLimits(
-        requestBytesMax, connectionsMax, callsMax, answerBytesMax, timeout, connectionCallsMax, watchBytesMax, pendingBytesMax);
+        requestBytesMax,
+        connectionsMax,
+        callsMax,
+        answerBytesMax,
+        timeout,
+        connectionCallsMax,
+        watchBytesMax,
+        pendingBytesMax);
   }
 
   /** The same with another number of calls of one connection. */
   public GatewayLimits withConnectionCallsMax(int calls) {
     return new GatewayLimits(
-        requestBytesMax, connectionsMax, callsMax, answerBytesMax, requestTimeout, calls, watchBytesMax, pendingBytesMax);
+        requestBytesMax,
+        connectionsMax,
+        callsMax,
+        answerBytesMax,
+        requestTimeout,
+        calls,
+        watchBytesMax,
+        pendingBytesMax);
   }
 
   /** The same with another budget for watches, streams and lock waiters. */
   public GatewayLimits withWatchBytesMax(long bytes) {
-    return new GatewayLimits(requestBytesMax, connectionsMax, callsMax, answerBytesMax, requestTimeout, connectionCallsMax, bytes, pendingBytesMax);
+    return new GatewayLimits(
+        requestBytesMax,
+        connectionsMax,
+        callsMax,
+        answerBytesMax,
+        requestTimeout,
+        connectionCallsMax,
+        bytes,
+        pendingBytesMax);
   }
 
   /** The same with another budget for requests that are arriving or waiting for their response. */
   public GatewayLimits withPendingBytesMax(long bytes) {
-    return new GatewayLimits(requestBytesMax, connectionsMax, callsMax, answerBytesMax, requestTimeout, connectionCallsMax, watchBytesMax, bytes);
+    return new GatewayLimits(
+        requestBytesMax,
+        connectionsMax,
+        callsMax,
+        answerBytesMax,
+        requestTimeout,
+        connectionCallsMax,
+        watchBytesMax,
+        bytes);
   }
 }

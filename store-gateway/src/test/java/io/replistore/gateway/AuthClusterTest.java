@@ -106,11 +106,14 @@ class AuthClusterTest {
           long before = callsStarted(there);
           Map<String, Future<?>> calls = new LinkedHashMap<>();
           StaleAuthTest.requests()
-              .forEach((name, request) -> calls.put(name, threads.submit(() -> request.accept(client))));
+              .forEach(
+                  (name, request) -> calls.put(name, threads.submit(() -> request.accept(client))));
           await().until(() -> callsStarted(there) == before + calls.size());
           cluster.network().heal();
 
-          calls.forEach((name, call) -> assertThatThrownBy(call::get, name).hasMessageContaining(change.rejection()));
+          calls.forEach(
+              (name, call) ->
+                  assertThatThrownBy(call::get, name).hasMessageContaining(change.rejection()));
           assertThat(store.kv().get("a").header().revision()).isEqualTo(changed);
         }
         here.shutdownNow();

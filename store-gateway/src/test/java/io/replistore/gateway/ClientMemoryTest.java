@@ -198,7 +198,9 @@ class ClientMemoryTest {
   }
 
   private static String upload(int length) {
-    return "POST /v3/kv/put HTTP/1.1\r\nConnection: close\r\nContent-Length: " + length + "\r\n\r\n";
+    return "POST /v3/kv/put HTTP/1.1\r\nConnection: close\r\nContent-Length: "
+        + length
+        + "\r\n\r\n";
   }
 
   private static String response(Socket client) throws IOException {

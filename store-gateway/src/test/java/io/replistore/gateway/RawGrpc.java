@@ -43,7 +43,11 @@ final class RawGrpc implements AutoCloseable {
     ByteBuf block = Unpooled.buffer();
     encoder.encodeHeaders(id, headers, block);
     write(HEADERS, END_HEADERS, id, block);
-    write(DATA, 0, id, Unpooled.buffer().writeByte(0).writeInt(length).writeZero(Math.min(9, length)));
+    write(
+        DATA,
+        0,
+        id,
+        Unpooled.buffer().writeByte(0).writeInt(length).writeZero(Math.min(9, length)));
     return id;
   }
 

@@ -93,7 +93,8 @@ class StaleAuthTest {
     all.put("attach", client -> client.kv().put(PUT.toBuilder().setLease(LEASE).build()));
     all.put(
         "delete",
-        client -> client.kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes("a")).build()));
+        client ->
+            client.kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes("a")).build()));
     all.put("txn", client -> txn(client, puts(1).addCompare(EXISTS)));
     all.put("failing txn", client -> txn(client, puts(1).addCompare(MISSING)));
     all.put("else branch", client -> txn(client, orElse(puts(1).addCompare(MISSING))));
@@ -102,7 +103,8 @@ class StaleAuthTest {
     all.put("largest put", client -> client.kv().put(largestPut()));
     all.put(
         "revoke",
-        client -> client.leases().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
+        client ->
+            client.leases().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
     all.put(
         "keys of a lease",
         client ->
@@ -125,7 +127,8 @@ class StaleAuthTest {
         "campaign",
         client ->
             ElectionGrpc.newBlockingStub(client.channel())
-                .campaign(CampaignRequest.newBuilder().setName(bytes("a2")).setLease(LEASE).build()));
+                .campaign(
+                    CampaignRequest.newBuilder().setName(bytes("a2")).setLease(LEASE).build()));
     all.put(
         "proclaim",
         client ->
@@ -384,7 +387,8 @@ class StaleAuthTest {
 
   @Test
   void clientWithANamespace_isRejectedToo() {
-    try (LaggingUsers scoped = new LaggingUsers(o -> o.viewFor((all, shown) -> all.namespace("n/")))) {
+    try (LaggingUsers scoped =
+        new LaggingUsers(o -> o.viewFor((all, shown) -> all.namespace("n/")))) {
       Login nobody = Login.nobody(scoped.lagging().channel());
       nobody.put("a");
       scoped.freeze();

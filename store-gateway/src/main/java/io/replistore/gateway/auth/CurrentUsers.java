@@ -84,7 +84,10 @@ public final class CurrentUsers {
   private CompletableFuture<Users> awaitView(Revision revision) {
     CompletableFuture<Users> reached = users.view().await(revision).thenApply(view -> users.now());
     Readiness.limit(
-        reached, () -> reached.completeExceptionally(Refusal.NO_LEADER.exception()), timeout, timer);
+        reached,
+        () -> reached.completeExceptionally(Refusal.NO_LEADER.exception()),
+        timeout,
+        timer);
     return reached;
   }
 }

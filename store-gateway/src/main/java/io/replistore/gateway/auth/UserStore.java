@@ -120,8 +120,7 @@ public final class UserStore implements AutoCloseable {
     List<Op> ops = new ArrayList<>(change.ops());
     Bytes state = StoredForm.of(change.state());
     ops.add(Op.put(Users.STATE, state));
-    return TxnRequest.when(before.areUnchanged())
-        .then(ops.toArray(Op[]::new));
+    return TxnRequest.when(before.areUnchanged()).then(ops.toArray(Op[]::new));
   }
 
   private CompletableFuture<Header> applied(TxnResult result) {

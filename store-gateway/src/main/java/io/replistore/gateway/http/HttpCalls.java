@@ -48,7 +48,8 @@ public final class HttpCalls {
    * @param takesCalls whether the client may use the store, or only see health and metrics
    * @param connection the accounts of the connection
    */
-  public ChannelHandler[] handlers(@Nullable SSLSession session, boolean takesCalls, Connection connection) {
+  public ChannelHandler[] handlers(
+      @Nullable SSLSession session, boolean takesCalls, Connection connection) {
     WholeRequests requests = new WholeRequests(uploads, connection.requests());
     return new ChannelHandler[] {
       requests.beforeCodec(),

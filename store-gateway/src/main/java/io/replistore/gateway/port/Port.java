@@ -189,12 +189,7 @@ public final class Port implements AutoCloseable {
                 .map(tls -> new ServerTls(tls, config.certificatesNameUsers(), threads.answers())),
             listeners,
             connections));
-    new GrpcServices(
-            gate,
-            new GrpcCallers(callers),
-            budget)
-        .of(calls)
-        .forEach(builder::addService);
+    new GrpcServices(gate, new GrpcCallers(callers), budget).of(calls).forEach(builder::addService);
     this.server = builder.build();
     server.start();
     parts.add(server::shutdownNow);

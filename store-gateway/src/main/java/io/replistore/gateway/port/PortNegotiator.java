@@ -18,7 +18,10 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
   private final ConnectionCount count;
 
   PortNegotiator(
-      Protocols protocols, Optional<ServerTls> tls, List<Listener> listeners, ConnectionCount count) {
+      Protocols protocols,
+      Optional<ServerTls> tls,
+      List<Listener> listeners,
+      ConnectionCount count) {
     this.protocols = protocols;
     this.tls = tls;
     this.listeners = listeners;

@@ -14,9 +14,7 @@ final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
   private final ServerCallStreamObserver<A> client;
 
   ClientRequests(
-      Call.Requests<Q> requests,
-      Answers<A> answers,
-      ServerCallStreamObserver<A> client) {
+      Call.Requests<Q> requests, Answers<A> answers, ServerCallStreamObserver<A> client) {
     this.requests = requests;
     this.answers = answers;
     this.client = client;

@@ -103,9 +103,7 @@ public final class GrpcServices {
   }
 
   private <Q extends Message, A extends Message> StreamObserver<Q> open(
-      Call.Streamed<Q, A> call,
-      Caller caller,
-      ServerCallStreamObserver<A> client) {
+      Call.Streamed<Q, A> call, Caller caller, ServerCallStreamObserver<A> client) {
     Answers<A> answers = new Answers<>(new ClientSink<>(client), budget);
     client.disableAutoRequest();
     client.setOnReadyHandler(answers::drain);

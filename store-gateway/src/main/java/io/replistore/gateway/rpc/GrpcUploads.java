@@ -181,7 +181,8 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
     grpc.encoder().writeHeaders(context, stream.id(), trailers, 0, true, context.newPromise());
     // Stops the upload. If unread responses hold the trailers back, clients take this code for
     // RESOURCE_EXHAUSTED.
-    grpc.resetStream(context, stream.id(), Http2Error.ENHANCE_YOUR_CALM.code(), context.newPromise());
+    grpc.resetStream(
+        context, stream.id(), Http2Error.ENHANCE_YOUR_CALM.code(), context.newPromise());
     grpc.flush(context);
   }
 

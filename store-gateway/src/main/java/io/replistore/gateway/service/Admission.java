@@ -137,7 +137,9 @@ public final class Admission {
 
   private static CompletableFuture<Boolean> each(
       Collection<Long> leases, Caller caller, List<KeyRange> forbidden) {
-    return leases.isEmpty() ? Permit.GRANTED : Steps.each(leases, lease -> check(lease, caller, forbidden));
+    return leases.isEmpty()
+        ? Permit.GRANTED
+        : Steps.each(leases, lease -> check(lease, caller, forbidden));
   }
 
   private static CompletableFuture<Boolean> check(

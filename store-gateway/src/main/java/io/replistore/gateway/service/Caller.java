@@ -46,7 +46,16 @@ public record Caller(
 
   Caller with(Permit permit) {
     return new Caller(
-        store, async, direct, timeout, patience, needsLeader, token, certificates, connection, permit);
+        store,
+        async,
+        direct,
+        timeout,
+        patience,
+        needsLeader,
+        token,
+        certificates,
+        connection,
+        permit);
   }
 
   Permit permit() {

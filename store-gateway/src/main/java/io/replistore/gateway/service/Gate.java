@@ -119,7 +119,7 @@ public final class Gate implements AutoCloseable {
     Call.Requests<Q> requests = call.opener().open(answers, caller);
     open.add(answers);
     return new Counted<>(
- new Admitted<>(requests, answers, caller), answers, List.of(place, need), running);
+        new Admitted<>(requests, answers, caller), answers, List.of(place, need), running);
   }
 
   /**

@@ -70,7 +70,8 @@ final class KeyQueue {
         TxnRequest.when(Compare.notExists(key))
             .then(Op.put(key, value, o -> o.lease(lease)))
             .orElse(Op.get(key));
-    return FencedWrite.commit(caller, request).thenApply(result -> place(result, key, lease, value));
+    return FencedWrite.commit(caller, request)
+        .thenApply(result -> place(result, key, lease, value));
   }
 
   private static Place place(TxnResult result, Bytes key, LeaseId lease, Bytes value) {

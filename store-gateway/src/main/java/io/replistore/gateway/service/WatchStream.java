@@ -111,7 +111,11 @@ final class WatchStream implements Call.Requests<WatchRequest> {
   }
 
   private void open(
-      WatchCreateRequest request, Header now, WatchResponse.Builder created, Permit permit, Subscription memory) {
+      WatchCreateRequest request,
+      Header now,
+      WatchResponse.Builder created,
+      Permit permit,
+      Subscription memory) {
     long id = request.getWatchId() == 0 ? freeId() : request.getWatchId();
     ClientWatch watch =
         new ClientWatch(

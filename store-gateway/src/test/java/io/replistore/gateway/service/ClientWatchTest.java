@@ -57,7 +57,8 @@ class ClientWatchTest {
 
   private static void watch(
       ReplicatedStore store, Answers<WatchResponse> answers, WatchCreateRequest.Builder request) {
-    new ClientWatch(HOME, answers, new Term(1), 7, () -> false, revision -> Permit.GRANTED, ended -> {})
+    new ClientWatch(
+            HOME, answers, new Term(1), 7, () -> false, revision -> Permit.GRANTED, ended -> {})
         .open(
             store,
             request

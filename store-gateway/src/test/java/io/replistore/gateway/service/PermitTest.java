@@ -35,7 +35,14 @@ class PermitTest {
                 store, GatewayAuth.DEFAULT, true, TIMEOUT, timer, Runnable::run, Runnable::run)) {
       Callers callers = new Callers(shown -> store, Runnable::run, TIMEOUT);
       WeakReference<Permit> permit =
-          closed(guard, callers.of(Optional.empty(), false, Optional.empty(), List.of(), Connection.sharing(1, 1).get()));
+          closed(
+              guard,
+              callers.of(
+                  Optional.empty(),
+                  false,
+                  Optional.empty(),
+                  List.of(),
+                  Connection.sharing(1, 1).get()));
       await()
           .until(
               () -> {

@@ -45,7 +45,12 @@ class TurnTest {
   private Caller caller(ReplicatedStore store) {
     Caller caller =
         new Callers(shown -> store, Runnable::run, TIMEOUT)
-            .of(Optional.empty(), false, Optional.empty(), List.of(), Connection.sharing(1, 1).get());
+            .of(
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                List.of(),
+                Connection.sharing(1, 1).get());
     return caller.with(Permit.granted(guard, caller, Access::requireUser));
   }
 
