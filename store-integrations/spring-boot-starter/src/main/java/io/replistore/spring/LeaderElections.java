@@ -71,6 +71,11 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
     }
   }
 
+  /** The names of the application's elections, sorted. Never blocks. */
+  List<String> names() {
+    return names.stream().sorted().toList();
+  }
+
   private Candidacy stand(String election) {
     String self = store.cluster().self().name();
     return store.coordination().election(election).join(self, new Publisher(election));
