@@ -183,7 +183,7 @@ class ArrangingClusterTest {
       TestMember b = cluster.join("b");
       await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
       assertThat(arrangement(cluster).heldBy()).contains(MemberId.of("a"));
-      await().atMost(LONG).until(() -> arrangement(cluster).reason().contains("held by a"));
+      await().atMost(LONG).until(() -> arrangement(cluster).reason().contains("paused by a"));
       assertThat(b.store().cluster().isReady()).isFalse();
 
       cluster.leader().store().cluster().membership().resumeArranging();

@@ -14,41 +14,45 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Keeps the wished number of voters. It plans nothing ahead: it looks at the cluster as it is, and
- * names one step, or the reason to rest. So a new leader simply goes on. The first line that is
- * true counts:
+ * The autopilot's rules, which maintain the configured number of voters. It does not plan ahead: it
+ * examines the current state and returns one step, or the reason to do nothing, so a new leader
+ * simply continues. The first matching row applies:
  *
  * <pre>
- * what it sees                                      what it does
+ * condition                                         action
  * ------------------------------------------------  -----------------------------------------------
- * too many voters                                   forgets one that is silent for a pause;
- *                                                   otherwise makes one a learner: who does not want
- *                                                   to vote, then who answers only now and then,
- *                                                   then the last by {@link Preference}
- * a voter leaves, does not want to vote any more,   lets the learner vote; by the line above the
- *   or is silent for the patience; a ready learner    other one then loses its vote
- * a voter leaves, and nobody will be ready          forgets it
- * too few voters, enough ready learners to make     lets them vote, one after the other
- *   their number odd
- * for the patience all is well, but another voter   lets that one vote
- *   would be better by {@link Preference}
+ * too many voters                                   forget one that is unreachable for a pause;
+ *                                                   otherwise demote one: a permanent learner, then
+ *                                                   one that responds only intermittently, then the
+ *                                                   last by {@link Preference}
+ * a voter is leaving, has become a permanent        promote the learner; the row above then removes
+ *   learner, or is unreachable for the patience;      the other voter
+ *   a learner is ready
+ * a voter is leaving, and no learner will be ready  forget it
+ * too few voters, and enough ready learners to      promote them, one at a time
+ *   make their number odd
+ * stable for the patience, but a learner is better  promote that learner
+ *   than a voter by {@link Preference}
  * ------------------------------------------------  -----------------------------------------------
- * a learner leaves, or is silent for the patience   forgets it
- * a newcomer, and no room, but a learner that is    forgets the learner
- *   silent for a pause
- * a newcomer, and room                              takes it in, if nobody else gets a first copy
+ * a learner is leaving, or is unreachable for the   forget it
+ *   patience
+ * a newcomer, no free slot, and a learner that is   forget the learner
+ *   unreachable for a pause
+ * a newcomer and a free slot                        admit it, unless an initial sync is in progress
  * </pre>
  *
- * <p>A <em>pause</em> is a fifteenth of the patience. A learner is <em>ready</em> when it has
- * caught up, has answered for a pause, and may vote.
+ * <p>A <em>pause</em> is 1/15 of the patience. A learner is <em>ready</em> when it has caught up,
+ * has responded for a pause, and may vote.
  *
- * <p>While a member that has just started waits for a silent voter to be replaced, a rolling update
- * is waiting too. A pause is then 10 seconds at most, and is all the patience that voters get. A
- * silent voter among an even number is then forgotten, which never lowers the fault tolerance.
+ * <p>While a member that has just started waits for an unreachable voter to be replaced, a rolling
+ * update is waiting too. A pause is then at most 10 seconds, and is all the patience that voters
+ * get. An unreachable voter among an even number is then forgotten, which never lowers the fault
+ * tolerance.
  *
- * <p><b>Never</b> does it act without a quorum of voters that answer, before and after the step. A
- * silent voter is otherwise only removed when another one is in its place, or harmless failures
- * would add up to a fatal one. How many members are alive does not decide how many should vote.
+ * <p>It <b>never</b> acts without a quorum of reachable voters, both before and after the step.
+ * Apart from the case above, an unreachable voter is only removed once it has been replaced, or
+ * harmless failures would add up to a fatal one. The number of live members does not determine the
+ * target number of voters.
  */
 public final class Arranger {
   private static final Comparator<Known> LONGEST_FIRST =
@@ -73,7 +77,7 @@ public final class Arranger {
     }
     long answering = voters.stream().filter(Known::answers).count();
     if (answering < quorum(voters.size())) {
-      return rest("only " + answering + " of " + voters.size() + " voters answer");
+      return rest("only " + answering + " of " + voters.size() + " voters are reachable");
     }
     Step ofVoters = safely(stepOfVoters());
     return ofVoters instanceof Step.Rest ? stepOfLearners().orElse(ofVoters) : ofVoters;
@@ -87,7 +91,7 @@ public final class Arranger {
     return voters / 2 + 1;
   }
 
-  /** The step, unless too few of those that vote afterwards answer. */
+  /** The step, unless too few of the resulting voters are reachable. */
   private Step safely(Step step) {
     MemberId changed;
     int more;
@@ -109,7 +113,8 @@ public final class Arranger {
     int after = voters.size() + more;
     return after > 0 && answering >= quorum(after)
         ? step
-        : rest("only " + answering + " of " + after + " voters would answer without " + changed);
+        : rest(
+            "only " + answering + " of " + after + " voters would be reachable without " + changed);
   }
 
   private Step stepOfVoters() {
@@ -125,7 +130,7 @@ public final class Arranger {
     return replaceVoter()
         .or(this::addVoter)
         .or(this::improve)
-        .orElseGet(() -> rest("all is as it should be"));
+        .orElseGet(() -> rest("no change is needed"));
   }
 
   private static boolean isShorter(Duration one, Duration other) {
@@ -137,12 +142,12 @@ public final class Arranger {
     if (silent.isPresent()) {
       MemberId id = silent.get().id();
       return silent.get().isSilentFor(now.pause())
-          ? new Step.Forget(id, "it does not answer, and there are enough other voters")
-          : rest("there is a voter too many, and " + id + " may be gone");
+          ? new Step.Forget(id, "it is unreachable, and there are enough other voters")
+          : rest("there is one voter too many, and " + id + " may be down");
     }
     Optional<Known> leaving = first(voters, one -> one.wish() == Wish.LEAVES);
     if (leaving.isPresent()) {
-      return new Step.Forget(leaving.get().id(), "it leaves");
+      return new Step.Forget(leaving.get().id(), "it is leaving");
     }
     List<Known> lastFirst = new ArrayList<>(Preference.sort(voters));
     Collections.reverse(lastFirst);
@@ -170,9 +175,9 @@ public final class Arranger {
   private Step replace(Known voter) {
     String why =
         switch (voter.wish()) {
-          case LEAVES -> " leaves";
-          case NEVER_VOTES -> " does not want to vote";
-          case MAY_VOTE -> " does not answer";
+          case LEAVES -> " is leaving";
+          case NEVER_VOTES -> " is configured with neverVotes";
+          case MAY_VOTE -> " is unreachable";
         };
     Optional<Known> ready = bestReady();
     if (ready.isPresent()) {
@@ -181,8 +186,8 @@ public final class Arranger {
     boolean isHopeless =
         now.learners().stream().noneMatch(one -> one.isEligible() && one.answers());
     return voter.wish() == Wish.LEAVES && isHopeless
-        ? new Step.Forget(voter.id(), "it leaves, and nobody can take its place")
-        : rest("voter " + voter.id() + why + ", and no learner is ready to take its place");
+        ? new Step.Forget(voter.id(), "it is leaving, and no learner can replace it")
+        : rest("voter " + voter.id() + why + ", and no learner is ready to replace it");
   }
 
   private Optional<Known> bestReady() {
@@ -195,11 +200,12 @@ public final class Arranger {
     }
     int ready = now.readyLearners().size();
     int needed = voters.size() % 2 == 0 ? 1 : 2;
-    String reason = now.votersWanted() + " are to vote, and only " + voters.size() + " can";
+    String reason =
+        "the target is " + now.votersWanted() + " voters, but there are only " + voters.size();
     return Optional.of(
         ready >= needed
             ? new Step.Promote(bestReady().orElseThrow().id(), reason)
-            : rest(reason + "; of " + needed + " more that it takes, " + ready + " are ready"));
+            : rest(reason + "; learners needed: " + needed + ", ready: " + ready));
   }
 
   private Optional<Step> improve() {
@@ -218,17 +224,17 @@ public final class Arranger {
         .limit(now.votersWanted())
         .filter(one -> !one.votes())
         .findFirst()
-        .map(better -> new Step.Promote(better.id(), "the voters are then spread better"));
+        .map(better -> new Step.Promote(better.id(), "this improves the spread of the voters"));
   }
 
-  /** Learners count for no quorum, so their steps wait for nothing but room. */
+  /** Learners do not count toward a quorum, so their steps only wait for a free slot. */
   private Optional<Step> stepOfLearners() {
     List<Known> learners = now.learners();
     Optional<Step> leaving =
         first(learners, one -> one.wish() == Wish.LEAVES)
-            .map(one -> new Step.Forget(one.id(), "it leaves"));
+            .map(one -> new Step.Forget(one.id(), "it is leaving"));
     return leaving
-        .or(() -> forgetSilent(learners, now.patience(), "it does not answer"))
+        .or(() -> forgetSilent(learners, now.patience(), "it is unreachable"))
         .or(() -> takeIn(learners));
   }
 
@@ -246,9 +252,9 @@ public final class Arranger {
     }
     Newcomer newcomer = now.newcomers().get(0);
     if (learners.size() >= now.learnersMax()) {
-      String reason = "it does not answer, and " + newcomer.id() + " needs its place";
+      String reason = "it is unreachable, and " + newcomer.id() + " needs its slot";
       return forgetSilent(learners, now.pause(), reason)
-          .or(() -> Optional.of(rest("there is no room for " + newcomer.id())));
+          .or(() -> Optional.of(rest("learnersMax leaves no slot for " + newcomer.id())));
     }
     Optional<Known> copying =
         first(
@@ -259,7 +265,11 @@ public final class Arranger {
                     && !one.isSteadyFor(now.patience()));
     return Optional.of(
         copying.isPresent()
-            ? rest(newcomer.id() + " waits until " + copying.get().id() + " has its first copy")
+            ? rest(
+                newcomer.id()
+                    + " waits until "
+                    + copying.get().id()
+                    + " has finished its initial sync")
             : new Step.TakeIn(newcomer.id(), newcomer.address(), "it wants to join"));
   }
 }

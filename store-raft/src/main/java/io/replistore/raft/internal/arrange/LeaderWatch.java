@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * For how long members have answered this leader, or have not. Time only passes while the leader
- * asks: each round of questions counts for the time since the one before, but for {@link #stepMax}
- * at most. So nothing follows from a leader that was paused, or from a machine that slept: by its
- * clock, everybody else would have been silent for too long. A new leader begins at zero.
+ * Tracks how long each member has been reachable or unreachable for this leader. Time only advances
+ * while the leader polls: each round counts for the time since the previous one, but at most {@link
+ * #stepMax}. So a paused leader or a suspended machine triggers nothing, although by its clock all
+ * other members would have been silent for too long. A new leader starts at zero.
  *
- * <p>Not safe for use by several threads at once.
+ * <p>Not thread-safe.
  */
 public final class LeaderWatch {
   private final Duration stepMax;
@@ -22,19 +22,19 @@ public final class LeaderWatch {
   private Duration votersChanged = Duration.ZERO;
   private Set<MemberId> voters = Set.of();
 
-  /** Since when a member has answered, or has not. */
+  /** Since when a member has been reachable, or unreachable. */
   private record Seen(boolean answers, Duration since) {}
 
   /**
-   * Makes it.
+   * Creates the tracker.
    *
-   * @param stepMax how much a round can count for
+   * @param stepMax the maximum time that one round counts for
    */
   public LeaderWatch(Duration stepMax) {
     this.stepMax = stepMax;
   }
 
-  /** This member has begun to lead. */
+  /** Called when this member becomes the leader. */
   public void begin() {
     seen.clear();
     time = Duration.ZERO;
@@ -43,12 +43,12 @@ public final class LeaderWatch {
   }
 
   /**
-   * All members were asked.
+   * Records a polling round.
    *
    * @param sinceLast the time since the last round
-   * @param present the members
-   * @param answering those that have answered
-   * @param voting those that vote
+   * @param present all members
+   * @param answering the members that responded
+   * @param voting the voters
    */
   public void onRound(
       Duration sinceLast,
@@ -70,7 +70,7 @@ public final class LeaderWatch {
     }
   }
 
-  /** How long this member has led. */
+  /** How long this member has been the leader. */
   public Duration leading() {
     return time;
   }
@@ -80,13 +80,13 @@ public final class LeaderWatch {
     return time.minus(votersChanged);
   }
 
-  /** Whether {@code id} has answered the last question. */
+  /** Whether {@code id} responded to the last poll. */
   public boolean answers(MemberId id) {
     Seen last = seen.get(id);
     return last != null && last.answers();
   }
 
-  /** For how long that has been so. */
+  /** How long {@code id} has been reachable, or unreachable. */
   public Duration lasting(MemberId id) {
     Seen last = seen.get(id);
     return last == null ? Duration.ZERO : time.minus(last.since());

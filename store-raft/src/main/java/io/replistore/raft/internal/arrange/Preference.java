@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Who should rather vote: of each zone the first one by name, then of each the second one, and so
- * on. So the voters are spread over as many zones as there are. Low numbers go first, because a
- * deployment that becomes smaller loses its highest.
+ * The order of preference for voters: the first member by name of each zone, then the second of
+ * each zone, and so on. This spreads the voters over all zones. Low numbers come first, because
+ * scaling down a deployment removes its highest.
  *
- * <p>Whoever is among the best of all is also among the best of any part of them that it is in. So
- * members that take the place of others one by one come to an end.
+ * <p>A member that is among the best of all is also among the best of any subset that contains it.
+ * So replacing voters one at a time terminates.
  */
 final class Preference {
   private static final Comparator<Known> BY_NAME =

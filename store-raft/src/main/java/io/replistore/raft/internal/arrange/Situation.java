@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a leader knows when it decides on the next step. All times are those that it has watched
- * itself; see {@link LeaderWatch}.
+ * The leader's inputs for its next step. All durations are those that it has observed itself; see
+ * {@link LeaderWatch}.
  *
- * @param votersWanted how many members are to vote; odd
- * @param patience how long a member may be silent before another one takes its place
- * @param learnersMax how many learners there can be
- * @param obstacle why nothing may be done now, whatever else is known; empty if there is no reason
- * @param sinceVotersChanged how long the voters have been the same, and the leader too
- * @param members those of the cluster, this one among them
- * @param newcomers those that want to be taken in, and are reached where they say; in the order in
- *     which they came
+ * @param votersWanted the target number of voters; odd
+ * @param patience how long a member may be unreachable before it is replaced
+ * @param learnersMax the maximum number of learners
+ * @param obstacle a reason that blocks every step; empty if there is none
+ * @param sinceVotersChanged the time since the voters or the leader last changed
+ * @param members the cluster's members, including this one
+ * @param newcomers the instances that want to join and are reachable at their addresses, in arrival
+ *     order
  */
 public record Situation(
     int votersWanted,
@@ -27,7 +27,7 @@ public record Situation(
     Duration sinceVotersChanged,
     List<Known> members,
     List<Newcomer> newcomers) {
-  /** How often the time of all shorter waits fits into the patience: a minute in 15. */
+  /** The ratio of the patience to a pause: 15 minutes of patience give a pause of one minute. */
   private static final int PAUSES_IN_PATIENCE = 15;
 
   /** The longest pause while a rolling update waits. */
@@ -37,13 +37,13 @@ public record Situation(
    * A member of the cluster.
    *
    * @param id its name
-   * @param votes whether it votes now
-   * @param wish what it wants to be
-   * @param zone where it runs; empty if it does not say
-   * @param answers whether it has answered the last question
-   * @param lasting for how long that has been so
+   * @param votes whether it is a voter now
+   * @param wish the role that it requests
+   * @param zone its zone; empty if not set
+   * @param answers whether it responded to the last poll
+   * @param lasting how long {@code answers} has had this value
    * @param progress how much of the data it has
-   * @param awaitsReplacement whether it is not ready until a silent voter has been replaced
+   * @param awaitsReplacement whether it is not ready until an unreachable voter has been replaced
    */
   public record Known(
       MemberId id,
@@ -54,12 +54,12 @@ public record Situation(
       Duration lasting,
       Progress progress,
       boolean awaitsReplacement) {
-    /** Whether it has not answered for as long as {@code patience}. */
+    /** Whether it has been unreachable for at least {@code patience}. */
     boolean isSilentFor(Duration patience) {
       return !answers && lasting.compareTo(patience) >= 0;
     }
 
-    /** Whether it has answered each time for as long as {@code patience}. */
+    /** Whether it has responded to every poll for at least {@code patience}. */
     boolean isSteadyFor(Duration patience) {
       return answers && lasting.compareTo(patience) >= 0;
     }
@@ -70,41 +70,41 @@ public record Situation(
     }
   }
 
-  /** What a member wants to be. */
+  /** The role that a member requests. */
   public enum Wish {
-    /** A voter or a learner, as the cluster needs it. */
+    /** A voter or a learner, as the cluster needs. */
     MAY_VOTE,
     /** A learner. */
     NEVER_VOTES,
-    /** Nothing any more: its application goes for good. */
+    /** None: its application is leaving permanently. */
     LEAVES
   }
 
   /** How much of the data a member has. */
   public enum Progress {
-    /** It is getting the first copy. */
+    /** It is in its initial sync. */
     COPYING,
-    /** It has data, but lacks what came later. */
+    /** It has data, but is lagging. */
     BEHIND,
-    /** It has nearly all. */
+    /** It has nearly all data. */
     CAUGHT_UP
   }
 
   /**
-   * One that wants to become a member.
+   * An instance that wants to join.
    *
    * @param id its name
    * @param address where it was reached
    */
   public record Newcomer(MemberId id, String address) {}
 
-  /** Makes it; collections are copied. */
+  /** Copies the collections. */
   public Situation {
     members = List.copyOf(members);
     newcomers = List.copyOf(newcomers);
   }
 
-  /** How long to wait and see whenever something has changed. */
+  /** The stabilization time after any change. */
   public static Duration pause(Duration patience) {
     return patience.dividedBy(PAUSES_IN_PATIENCE);
   }

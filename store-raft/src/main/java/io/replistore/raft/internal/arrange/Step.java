@@ -4,21 +4,21 @@ import io.replistore.api.cluster.MemberId;
 
 /** What the leader does next. */
 public sealed interface Step {
-  /** Why, for people. */
+  /** A human-readable reason. */
   String reason();
 
-  /** Lets a learner vote. */
+  /** Promotes a learner to a voter. */
   record Promote(MemberId member, String reason) implements Step {}
 
-  /** Takes the vote from a member, which stays as a learner. */
+  /** Demotes a voter to a learner. */
   record Demote(MemberId member, String reason) implements Step {}
 
-  /** Removes a member, which may come back. */
+  /** Removes a member, which may rejoin. */
   record Forget(MemberId member, String reason) implements Step {}
 
-  /** Takes in a new member, as a learner. */
+  /** Admits a new member as a learner. */
   record TakeIn(MemberId member, String address, String reason) implements Step {}
 
-  /** Nothing. */
+  /** Does nothing. */
   record Rest(String reason) implements Step {}
 }

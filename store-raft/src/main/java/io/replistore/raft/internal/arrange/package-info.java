@@ -1,6 +1,6 @@
 /**
- * Which members should vote, and what to do about it: rules without a thread, a clock or a message.
- * {@code Arranger} says what the next step is, {@code LeaderWatch} what the leader has seen.
+ * The autopilot's rules for choosing voters, free of threads, clocks and messages. {@code Arranger}
+ * decides the next step; {@code LeaderWatch} tracks what the leader has observed.
  */
 @NullMarked
 package io.replistore.raft.internal.arrange;

@@ -13,7 +13,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the application where members may be: often while there is no leader, else seldom. */
+/**
+ * Polls the application's discovery for member addresses: often without a leader, rarely with one.
+ */
 public final class AddressLookup {
   private static final Logger log = LoggerFactory.getLogger(AddressLookup.class);
   private static final Duration WITHOUT_LEADER = Duration.ofSeconds(5);
@@ -27,9 +29,9 @@ public final class AddressLookup {
   private volatile boolean isFailing;
 
   /**
-   * Makes it.
+   * Creates the lookup.
    *
-   * @param executor for code of the application, which may block
+   * @param executor runs application code, which may block
    */
   public AddressLookup(MemberContext context, Executor executor) {
     this.context = context;
@@ -37,7 +39,7 @@ public final class AddressLookup {
     askedNanos = context.ticker().nanos() - WITH_LEADER.toNanos();
   }
 
-  /** To be called now and then. */
+  /** Must be called periodically. */
   public void look() {
     if (context.config().discovery().isEmpty()) {
       return;
@@ -59,11 +61,10 @@ public final class AddressLookup {
       context.members().addresses().onDiscovered(found.stream().filter(this::isUsable).toList());
       isFailing = false;
     } catch (IOException | RuntimeException e) {
-      // Once is enough, until it works again.
+      // Log only once until discovery succeeds again.
       if (!isFailing) {
         log.warn(
-            "the discovery of members fails, and they are looked for where they were store={}"
-                + " member={}",
+            "member discovery failed; using the last known addresses store={} member={}",
             context.members().cluster(),
             context.members().self(),
             e);

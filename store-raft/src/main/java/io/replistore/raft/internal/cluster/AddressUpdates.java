@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the addresses in the replicated table true. Each member tells the leader, or all others if
- * there is none, who is not where the table says: itself, and those that it has heard of, as not
- * every member that has moved finds the leader. Only what the leader has seen for itself gets into
- * the table: a member may be configured with an address where nobody reaches it.
+ * Keeps the addresses in the replicated table current. Each member reports outdated addresses to
+ * the leader, or to all members if there is none: its own, and those it has learned of, because a
+ * member that has moved may not find the leader. Only addresses that the leader has verified enter
+ * the table, because a member may be configured with an unreachable one.
  */
 public final class AddressUpdates {
   private final MemberContext context;
@@ -33,24 +33,24 @@ public final class AddressUpdates {
     this.reports = reports;
   }
 
-  /** To be called now and then. */
+  /** Must be called periodically. */
   public void look() {
     SortedMap<MemberId, String> news = members.addresses().rumours(members.others());
-    // Without a leader, what this member has of the table may be old.
+    // Without a leader, this member's copy of the table may be stale.
     if (!members.isAtKnownAddress() || context.leadership().view().leader() == null) {
       news.put(members.self(), members.selfAddress());
     }
     listeners().forEach(to -> news.forEach((id, address) -> tell(to, id, address)));
     if (context.leadership().view().isLeading()) {
       newcomers().forEach(to -> tell(to, members.self(), members.selfAddress()));
-      // Members of older releases do not know the change. They are gone when there is an id.
+      // Older releases do not know this change. A cluster ID proves that none is left.
       if (members.table().founding() != 0) {
         write();
       }
     }
   }
 
-  /** The leader tells itself too: so it finds out whether there is a way to it. */
+  /** The leader includes itself, to verify that its own address is reachable. */
   private List<MemberId> listeners() {
     LeaderTracker.View view = context.leadership().view();
     if (view.isLeading()) {
@@ -60,8 +60,8 @@ public final class AddressUpdates {
   }
 
   /**
-   * Those that have nothing yet. If they get a snapshot, they have to fetch it here, and may have
-   * been told of other members only.
+   * The learners without data. They must fetch any snapshot from this member, and may only know the
+   * addresses of others.
    */
   private List<MemberId> newcomers() {
     return members.learners().stream()

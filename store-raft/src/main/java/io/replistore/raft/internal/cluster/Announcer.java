@@ -18,14 +18,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Tells the leader what this instance wishes to be. One that knows no leader asks whomever it finds
- * to pass it on: it is not a member yet, or was forgotten while it was away.
+ * Reports this instance's cluster settings to the leader. An instance that knows no leader, because
+ * it is not a member yet or was forgotten while it was down, asks any member to forward them.
  */
 public final class Announcer {
-  /** A leader that knows the wishes is told again after so many rounds, to be sure. */
+  /** As a precaution, the settings are resent to the same leader after this many rounds. */
   private static final int ROUNDS_BETWEEN = 10;
 
-  /** How many others are asked at a time, while there is no leader. */
+  /** How many peers are contacted at a time while there is no leader. */
   private static final int ASKED_AT_ONCE = 3;
 
   private final RaftStoreConfig config;
@@ -44,9 +44,9 @@ public final class Announcer {
   private volatile boolean isWaiting;
 
   /**
-   * Makes it.
+   * Creates the announcer.
    *
-   * @param isServing whether this member has not stopped itself
+   * @param isServing whether this member has not failed
    */
   public Announcer(MemberContext context, BooleanSupplier isServing) {
     this.isServing = isServing;
@@ -58,7 +58,7 @@ public final class Announcer {
     told = leadership.view();
   }
 
-  /** What this instance wishes to be. */
+  /** This instance's settings. */
   Wishes own() {
     return new Wishes(
         members.self(),
@@ -70,12 +70,12 @@ public final class Announcer {
         isLeaving);
   }
 
-  /** From now on, it wishes to be no member any more, or to be one again. */
+  /** Sets whether this instance wants to leave the cluster. */
   void setLeaving(boolean leaves) {
     isLeaving = leaves;
   }
 
-  /** To be called now and then. */
+  /** Must be called periodically. */
   public void look() {
     boolean hasWishes = config.voters().isPresent() || config.neverVotes();
     if (!hasWishes || isLeaving || !isServing.getAsBoolean() || leadership.view().isLeading()) {
@@ -97,12 +97,12 @@ public final class Announcer {
                 });
   }
 
-  /** Whether there is a leader, and it has not taken this instance in yet. */
+  /** Whether there is a leader that has not admitted this instance yet. */
   public boolean isWaiting() {
     return isWaiting;
   }
 
-  /** Tells the leader, and completes with whether this instance is a member. */
+  /** Sends the settings to the leader; completes with whether this instance is a member. */
   CompletableFuture<Boolean> tell() {
     byte[] wishes = ArrangingCodec.encode(own());
     MemberId leader = leadership.view().leader();
@@ -140,7 +140,7 @@ public final class Announcer {
   }
 
   /**
-   * Passes the wishes of another instance on to the leader.
+   * Forwards another instance's settings to the leader.
    *
    * @return whether it is a member; fails with {@link NotLeaderSignal} if no leader is known
    */

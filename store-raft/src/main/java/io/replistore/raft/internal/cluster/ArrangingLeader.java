@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Arranges the members while this member leads: asks the {@link Arranger} after each round of
- * questions, and has its steps made like changes that people ask for.
+ * Runs the autopilot while this member is the leader: consults the {@link Arranger} after each
+ * polling round, and executes its steps like manual membership changes.
  */
 public final class ArrangingLeader {
   private static final Logger log = LoggerFactory.getLogger(ArrangingLeader.class);
@@ -55,7 +55,7 @@ public final class ArrangingLeader {
   private long done;
   private long failed;
 
-  /** A step as a change of the members, in the term in which it was decided. */
+  /** A step as a membership change, with the term in which it was decided. */
   private record Running(Action action, MemberChange change, long term, String reason) {}
 
   public ArrangingLeader(
@@ -73,9 +73,10 @@ public final class ArrangingLeader {
   }
 
   /**
-   * An instance has told what it wishes.
+   * Handles an instance's announcement.
    *
-   * @return whether it is a member; fails with {@link NotLeaderSignal} if this member does not lead
+   * @return whether it is a member; fails with {@link NotLeaderSignal} if this member is not the
+   *     leader
    */
   public CompletableFuture<Boolean> onWishes(Wishes told) {
     MemberTable table = members.table();
@@ -86,9 +87,7 @@ public final class ArrangingLeader {
     return CompletableFuture.completedFuture(table.get(told.member()).isPresent());
   }
 
-  /**
-   * Where an instance says that it is which wants to become a member; empty if it has not asked.
-   */
+  /** The address announced by an instance that wants to join; empty if it has not announced one. */
   public Optional<String> waitingAt(MemberId id) {
     return survey.wishes().newcomers(members.table()).stream()
         .filter(one -> one.member().equals(id))
@@ -96,7 +95,7 @@ public final class ArrangingLeader {
         .findFirst();
   }
 
-  /** All members were asked how they are doing. */
+  /** Called after each polling round. */
   public void onRound() {
     Running next = decide();
     if (next != null) {
@@ -116,7 +115,8 @@ public final class ArrangingLeader {
     }
     survey.onRound();
     if (config.voters().isEmpty()) {
-      reason = "the leader is configured without voters, so only calls change the members";
+      reason =
+          "autopilot is off because the leader is configured without voters; membership changes are manual";
     } else if (running == null) {
       Step next = Arranger.next(survey.situation(config.voters().getAsInt(), recentFailure()));
       explain(survey.excluded().map(more -> next.reason() + "; " + more).orElse(next.reason()));
@@ -140,11 +140,11 @@ public final class ArrangingLeader {
 
   private Optional<String> recentFailure() {
     return failure != null && survey.time().minus(failedAt).compareTo(pause) < 0
-        ? Optional.of("the last step has failed: " + failure)
+        ? Optional.of("the last step failed: " + failure)
         : Optional.empty();
   }
 
-  /** Has the log say why nothing is done, once that has lasted for a while. */
+  /** Logs why no step is taken, once the reason has persisted for a while. */
   private void explain(String now) {
     if (!now.equals(reason)) {
       reason = now;
@@ -153,7 +153,7 @@ public final class ArrangingLeader {
         && survey.time().minus(reasonSince).compareTo(pause) >= 0) {
       loggedReason = now;
       log.info(
-          "the cluster leaves its members as they are store={} member={} because={}",
+          "autopilot is idle store={} member={} because={}",
           members.cluster(),
           members.self(),
           now);
@@ -179,7 +179,7 @@ public final class ArrangingLeader {
 
   private CompletableFuture<MemberTable> make(Running step) {
     log.info(
-        "the cluster changes its members store={} member={} step={} other={} because={}",
+        "autopilot is changing membership store={} member={} step={} other={} because={}",
         members.cluster(),
         members.self(),
         step.action(),
@@ -202,18 +202,18 @@ public final class ArrangingLeader {
     }
     Throwable cause = Futures.cause(error);
     if (cause instanceof IndeterminateException || cause instanceof NotLeaderSignal) {
-      return; // it goes on, or another leader decides anew
+      return; // the change continues, or the next leader decides again
     }
     failed++;
     failure = StoreException.describe(cause);
     failedAt = survey.time();
     if (step.action() == Action.TAKE_IN) {
-      // It will ask again, and then come after all others.
+      // It will announce itself again, and then be last in the queue.
       survey.wishes().remove(step.change().member());
     }
   }
 
-  /** What this leader sees and does; empty if this member does not lead. */
+  /** The autopilot status; empty if this member is not the leader. */
   public synchronized Optional<Arrangement> arrangement() {
     if (!leadership.view().isLeading()) {
       return Optional.empty();

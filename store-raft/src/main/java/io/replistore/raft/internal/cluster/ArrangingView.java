@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** What an application can ask of a cluster that arranges itself. Calls block. */
+/** The application's interface to the autopilot. Calls block. */
 public final class ArrangingView {
   private static final Duration LOOK_EVERY = Duration.ofMillis(50);
 
@@ -32,7 +32,7 @@ public final class ArrangingView {
     this.announcer = announcer;
   }
 
-  /** What the leader sees and does. */
+  /** The leader's autopilot status. */
   Arrangement arrangement() {
     long deadline = context.timing().deadlines().after(context.config().requestTimeout());
     Optional<Arrangement> told = untilAnswered(this::ask, deadline, () -> false);
@@ -40,10 +40,10 @@ public final class ArrangingView {
         () ->
             context.leadership().view().leader() == null
                 ? context.leadership().noLeader()
-                : new UnavailableException("the leader did not answer in time"));
+                : new UnavailableException("the leader did not respond in time"));
   }
 
-  /** The same as one attempt, which does not block. */
+  /** One non-blocking attempt to get the status. */
   public CompletableFuture<Arrangement> ask() {
     MemberId other = context.leadership().view().leader();
     Optional<Arrangement> own = leader.arrangement();
@@ -66,12 +66,12 @@ public final class ArrangingView {
   }
 
   /**
-   * Tells the leader that this member leaves, until it is none any more; returns whether that is
-   * so.
+   * Announces to the leader that this member is leaving, until it has been removed; returns whether
+   * it was.
    *
-   * @param isOver whether there is no sense in waiting any longer
-   * @throws IndeterminateException if the thread is interrupted: it stays, unless it is gone
-   *     already
+   * @param isOver whether waiting longer is pointless
+   * @throws IndeterminateException if the thread is interrupted; the member stays unless it was
+   *     already removed
    */
   boolean leave(Duration timeout, BooleanSupplier isOver) {
     announcer.setLeaving(true);
@@ -84,7 +84,7 @@ public final class ArrangingView {
     }
   }
 
-  /** Completes if this member is none any more when the leader has heard of it, and else fails. */
+  /** Completes if the leader responds that this member has been removed; fails otherwise. */
   private CompletableFuture<Boolean> beGone() {
     return tell()
         .thenCompose(
@@ -100,7 +100,7 @@ public final class ArrangingView {
         : announcer.tell();
   }
 
-  /** It stays after all, which the leader has to hear before it acts. */
+  /** Cancels leaving; the leader must be notified before it acts. */
   void stay() {
     announcer.setLeaving(false);
     CompletableFuture<?> unused = tell();

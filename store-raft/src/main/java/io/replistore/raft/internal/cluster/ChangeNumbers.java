@@ -3,8 +3,8 @@ package io.replistore.raft.internal.cluster;
 import java.security.SecureRandom;
 
 /**
- * The numbers that identify changes of the members. Those that a leader makes by itself are
- * negative, so that whoever leads can tell them from those that an application asks for.
+ * The numbers that identify membership changes. Changes that a leader initiates have negative
+ * numbers, so that any leader can distinguish them from those requested by an application.
  */
 final class ChangeNumbers {
   private static final SecureRandom RANDOM = new SecureRandom();

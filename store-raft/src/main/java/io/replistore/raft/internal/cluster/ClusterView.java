@@ -52,27 +52,27 @@ public final class ClusterView implements ClusterState {
   private final Duration electionTimeout;
   private volatile boolean closed;
 
-  /** What the Raft node of this member knows and does. */
+  /** The operations of this member's Raft node. */
   public interface Node {
-    /** What this member is by now. */
+    /** This member's current role. */
     Role role();
 
     /**
-     * Asks the leader, which may be this member, to hand over to {@code target}; completes when it
-     * has begun.
+     * Asks the leader, which may be this member, to transfer leadership to {@code target};
+     * completes when the transfer has started.
      */
     CompletableFuture<Outcome> requestTransfer(MemberId target, Duration timeout);
 
-    /** Who votes and what is done about it, if this member leads. */
+    /** The autopilot status, if this member is the leader. */
     Optional<Arrangement> leadersArrangement();
   }
 
   /**
-   * Makes it.
+   * Creates the view.
    *
    * @param membership changes the members
-   * @param health how the members are doing
-   * @param attributes what they tell of themselves
+   * @param health the members' health
+   * @param attributes the members' attributes
    * @param events calls listeners
    */
   public ClusterView(
@@ -158,15 +158,15 @@ public final class ClusterView implements ClusterState {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while waiting", e);
     } catch (TimeoutException e) {
-      throw notHandedOver("leadership was not handed over in time", null);
+      throw notHandedOver("leadership was not transferred in time", null);
     } catch (ExecutionException e) {
       throw Rethrown.here(asUnavailable(Futures.cause(e)));
     }
   }
 
   /**
-   * Has a transfer begin, and returns when {@code target} leads or the leader must have given up.
-   * The second election timeout is for the news of a success to get here.
+   * Starts a transfer, and returns when {@code target} is the leader or the old leader must have
+   * aborted it. The second election timeout lets the news of a success reach this member.
    */
   private void transfer(MemberId target, CompletableFuture<Void> arrived, long endNanos)
       throws InterruptedException, ExecutionException, TimeoutException {
@@ -179,11 +179,11 @@ public final class ClusterView implements ClusterState {
     try {
       arrived.get(patience, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      // The leader must have given up; the next transfer begins if there is time left.
+      // The leader must have aborted the transfer; it is retried if there is time left.
     }
   }
 
-  /** Completes when this member sees {@code target} lead. */
+  /** Completes when this member sees {@code target} as the leader. */
   private CompletableFuture<Void> whenLeading(MemberId target) {
     LeaderTracker.View now = leadership.view();
     return target.equals(now.leader())
@@ -197,7 +197,7 @@ public final class ClusterView implements ClusterState {
     }
     return failure instanceof UnavailableException e
         ? e
-        : notHandedOver("leadership was not handed over", failure);
+        : notHandedOver("leadership transfer failed", failure);
   }
 
   private StoreException notHandedOver(String reason, @Nullable Throwable cause) {
@@ -244,7 +244,7 @@ public final class ClusterView implements ClusterState {
         announce -> leadership.addListener(view -> announce.run()));
   }
 
-  /** Whether both have the same leader and term, which is all that listeners are told. */
+  /** Whether both have the same leader and term, which is all that listeners receive. */
   private static boolean isSame(LeaderTracker.View one, LeaderTracker.View other) {
     return one.term() == other.term() && Objects.equals(one.leader(), other.leader());
   }
@@ -280,7 +280,7 @@ public final class ClusterView implements ClusterState {
     };
   }
 
-  /** Ends all calls of listeners, except one that is running. */
+  /** Stops calling listeners; a call in progress continues. */
   public void close() {
     closed = true;
   }

@@ -28,9 +28,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other members regularly how they are doing. The leader asks all members. Every other member
- * asks the leader, and so also learns when it was removed. A member that knows no leader asks all
- * others, to find out why there is none.
+ * Polls other members for their status. The leader polls all members. Every other member polls the
+ * leader, and so also learns when it was removed. A member that knows no leader polls all others,
+ * to find out why there is none.
  */
 public final class HealthMonitor {
   /** A member that has applied all but this many entries still counts as healthy. */
@@ -39,7 +39,7 @@ public final class HealthMonitor {
   private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
   private static final Duration INTERVAL_MAX = Duration.ofSeconds(2);
 
-  /** How much rarer members are asked while there is nothing to do. */
+  /** The factor by which the polling interval grows while the cluster is idle. */
   private static final int IDLE_INTERVALS = 4;
 
   private final Members members;
@@ -56,11 +56,11 @@ public final class HealthMonitor {
   private volatile boolean closed;
 
   /**
-   * Makes it.
+   * Creates the monitor.
    *
-   * @param failure why this member has stopped itself, if it has
-   * @param isStalled whether a member answers, but the replication to it makes no progress
-   * @param withoutData the voting members that answer, but have lost their data
+   * @param failure why this member has failed, if it has
+   * @param isStalled whether a member responds, but the replication to it makes no progress
+   * @param withoutData the voting members that respond, but have lost their data
    * @param onRound is called after each round, on one thread at a time
    */
   public HealthMonitor(
@@ -88,7 +88,7 @@ public final class HealthMonitor {
         List.of(INTERVAL_MAX, Collections.max(List.of(INTERVAL_MIN, electionTimeout))));
   }
 
-  /** Asks everybody now, and regularly from then on. */
+  /** Polls now, and periodically from then on. */
   public void start() {
     tick();
   }
@@ -102,7 +102,7 @@ public final class HealthMonitor {
     }
   }
 
-  /** Whether all that were asked are healthy, and lack nothing. */
+  /** Whether all polled members are healthy and have no lag. */
   private boolean isIdle() {
     ClusterHealth known = health();
     return ownState.get() == MemberState.SERVING
@@ -135,7 +135,7 @@ public final class HealthMonitor {
       reports.keepOnly(Set.copyOf(members.others()));
       asked = ask(toAsk());
     } catch (RuntimeException | Error e) {
-      // As when there is no memory for a moment. Nobody else would begin the rounds again.
+      // For example when briefly out of memory. Nothing else would restart the polling.
       next();
       throw e;
     }
@@ -166,12 +166,12 @@ public final class HealthMonitor {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  /** Asks all members once more, and completes with what this member then knows. */
+  /** Polls all members once more, and completes with what this member then knows. */
   CompletableFuture<ClusterHealth> askAll() {
     return ask(members.others()).thenApply(asked -> health(members.all()));
   }
 
-  /** What this member knows about itself and about the members that it asks regularly. */
+  /** What this member knows about itself and about the members that it polls. */
   ClusterHealth health() {
     Set<MemberId> asked = Set.copyOf(toAsk());
     return health(

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Answers questions of the application about the health of the cluster. */
+/** Serves the application's queries about cluster health. */
 public final class HealthView {
   private final Members members;
   private final LeaderTracker leadership;
@@ -39,7 +39,7 @@ public final class HealthView {
     return readiness;
   }
 
-  /** What this member knows by now. */
+  /** This member's current local view. */
   public ClusterHealth local() {
     return monitor.health();
   }
@@ -61,7 +61,7 @@ public final class HealthView {
   }
 
   /**
-   * Asks the leader; if there is none or it does not answer, returns what this member knows.
+   * Asks the leader; if there is none or it does not respond, returns what this member knows.
    * Blocks.
    */
   ClusterHealth now() {

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What members tell of themselves. Each keeps its own in memory, and is asked for it: nothing of it
- * is in the log, so a change costs nothing, and members of older releases need not know it.
+ * Member attributes. Each member keeps its own in memory and returns them on request. They are not
+ * in the log, so updates are free and older releases need not support them.
  */
 public final class MemberAttributes {
   private final Members members;
@@ -31,7 +31,7 @@ public final class MemberAttributes {
     timeout = context.config().electionTimeout();
   }
 
-  /** What this member tells. */
+  /** This member's attributes. */
   public Map<String, String> own() {
     return own.all();
   }
@@ -40,7 +40,7 @@ public final class MemberAttributes {
     own.set(name, value);
   }
 
-  /** What {@code member} tells, or has told last. */
+  /** The attributes of {@code member}, or the last known ones if it does not respond. */
   Map<String, String> of(MemberId member) {
     if (member.equals(members.self())) {
       return own();
@@ -50,7 +50,7 @@ public final class MemberAttributes {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RuntimeException e) {
-      // It is away, or too old to know the question.
+      // The member is unreachable, or its release does not know this request.
     }
     heard.keySet().removeIf(id -> !members.contains(id));
     return heard.getOrDefault(member, Map.of());

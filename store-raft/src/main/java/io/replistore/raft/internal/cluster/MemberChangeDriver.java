@@ -29,21 +29,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes the pending change of the members while this member leads. It compares the member table
- * with the configuration of the log, does the next step, and compares again. So it can also
- * complete a change that a previous leader has begun.
+ * Completes the pending membership change while this member is the leader. It compares the member
+ * table with the Raft configuration, takes the next step, and compares again. So it can also
+ * complete a change that a previous leader started.
  *
  * <pre>
- * add      learner into the configuration; settle
- * promote learner out, voter in; settle. If it does not catch up: learner in again; undo
- * renew    out of the configuration as it was; as a learner into it; settle
- * remove   hand over if it is this member; out of the configuration; settle; forget is the same
- * demote   hand over if it is this member; voter out, learner in; settle
+ * add      add the learner; settle
+ * promote  remove the learner, add the voter; settle. If it does not catch up: add the learner;
+ *            undo
+ * renew    remove the old incarnation, add the new one as a learner; settle
+ * remove   transfer leadership if it is this member; remove it; settle. Forget is the same
+ * demote   transfer leadership if it is this member; remove the voter, add the learner; settle
  * </pre>
  *
- * <p>Promoting takes two steps because the Raft implementation does not count the acknowledgements
- * of a node that was a learner when replication to it began. Between the two steps the node is not
- * in the configuration, and waits.
+ * <p>Promotion takes two steps because jraft does not count the acknowledgements of a node that was
+ * a learner when replication to it began. Between the two steps the node is not in the
+ * configuration, and waits.
  */
 public final class MemberChangeDriver {
   private static final Logger log = LoggerFactory.getLogger(MemberChangeDriver.class);
@@ -62,7 +63,7 @@ public final class MemberChangeDriver {
   private volatile boolean closed;
   private volatile Duration delay = Duration.ZERO;
 
-  /** How often handing over has failed for the present change. Only used during a run. */
+  /** The number of failed leadership transfers for the current change. Only used during a run. */
   private int handOvers;
 
   /** A command that may only be appended to the log in {@code term}. */
@@ -76,12 +77,12 @@ public final class MemberChangeDriver {
   }
 
   /**
-   * Makes it.
+   * Creates the driver.
    *
-   * @param configuration that of the log
-   * @param proposer commits changes of the member table
-   * @param handOver begins to hand leadership over to another voter; returns whether it has begun
-   * @param founding the id that the cluster with this table gets; empty while it must wait for one
+   * @param configuration the Raft configuration
+   * @param proposer commits changes to the member table
+   * @param handOver starts a leadership transfer to another voter; returns whether it started
+   * @param founding the cluster ID to assign for this table; empty while that must wait
    */
   public MemberChangeDriver(
       MemberContext context,
@@ -112,7 +113,7 @@ public final class MemberChangeDriver {
 
   private void run() {
     if (closed || !isRunning.compareAndSet(false, true)) {
-      // The present run compares once more at its end.
+      // The current run compares once more at its end.
       return;
     }
     long seen = wakes.get();
@@ -129,7 +130,7 @@ public final class MemberChangeDriver {
       retries.after(delay, leadership.changeFrom(leadership.view()), this::run);
     }
     if (error != null) {
-      log.warn("a change of the members is tried again member={}", members.self(), error);
+      log.warn("membership change failed and will be retried member={}", members.self(), error);
     }
   }
 
@@ -156,11 +157,11 @@ public final class MemberChangeDriver {
         : drive(table.pending().get(), content.get(), view.term());
   }
 
-  /** Founds the cluster, or gives one of an older release the id of its founding. */
+  /** Bootstraps the cluster, or assigns a cluster ID to one created by an older release. */
   private CompletableFuture<Next> found(MemberTable table, List<MemberEntry> founders, long term) {
     OptionalLong id = founding.apply(table);
     if (id.isEmpty() || founders.stream().anyMatch(founder -> founder.address().isEmpty())) {
-      // There is a reason to try again when a member of an older release has been replaced.
+      // For an existing cluster, retrying is only useful once an older member has been upgraded.
       return CompletableFuture.completedFuture(table.isEmpty() ? Next.RETRY : Next.REST);
     }
     if (!table.isEmpty() && id.getAsLong() == 0) {
@@ -194,7 +195,7 @@ public final class MemberChangeDriver {
         : configuration.addLearner(member).thenCompose(settler::settleIfDone);
   }
 
-  /** What the member was goes first. That costs nothing, as it can never vote again. */
+  /** Removes the old incarnation first. That costs nothing, because it can never vote again. */
   private CompletableFuture<Next> renew(Incarnation member, Content content, Settler settler) {
     Optional<Incarnation> voter = content.voter(member.id());
     if (voter.isPresent()) {
@@ -245,7 +246,7 @@ public final class MemberChangeDriver {
   }
 
   private CompletableFuture<Next> takeBack(Incarnation member, Settler settler) {
-    log.warn("a learner did not catch up, and is not promoted member={}", member);
+    log.warn("learner did not catch up and was not promoted member={}", member);
     return configuration
         .addLearner(member)
         .thenCompose(
@@ -270,15 +271,16 @@ public final class MemberChangeDriver {
   }
 
   /**
-   * Hands over first if this member is to lose its vote, so that the next leader takes it: without
-   * an election timeout, and with a leader that can settle the change.
+   * Transfers leadership first if this member is to lose its vote, so that the next leader makes
+   * the change. This avoids an election timeout and leaves a leader that can settle the change.
    */
   private boolean handsOver(MemberId id) {
     if (!id.equals(members.self()) || handOvers++ >= HAND_OVERS_MAX) {
       return false;
     }
     boolean begun = handOver.getAsBoolean();
-    log.info("the leader is to lose its vote, and hands over member={} begun={}", id, begun);
+    log.info(
+        "leader is about to lose its vote; transferring leadership member={} begun={}", id, begun);
     return true;
   }
 
@@ -289,7 +291,7 @@ public final class MemberChangeDriver {
     if (!content.voters().contains(member)) {
       return configuration.addLearner(member).thenCompose(settler::settleIfDone);
     }
-    // Once the vote is gone, the next run lets it in again as a learner.
+    // Once the vote is removed, the next run adds the member back as a learner.
     return handsOver(member.id())
         ? CompletableFuture.completedFuture(Next.RETRY)
         : configuration.removeVoter(member).thenApply(result -> Next.RETRY);

@@ -28,10 +28,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader for a change of the members, and repeats the request until the outcome is known
- * or the timeout has passed, even if the leader changes. All attempts have the same number, by
- * which every leader recognizes a request that was already carried out. So the change is made only
- * once.
+ * Requests a membership change from the leader, and retries across leader changes until the outcome
+ * is known or the request times out. All attempts have the same number, which lets any leader
+ * recognize a request that was already executed, so the change is made only once.
  */
 public final class MemberChangeRequests {
   private final MemberContext context;
@@ -41,10 +40,10 @@ public final class MemberChangeRequests {
   private final OpenRequests<Inquiry> open;
 
   /**
-   * Makes it.
+   * Creates the client.
    *
-   * @param leader makes the change if this member leads
-   * @param refusal why requests are refused, or null if they are not
+   * @param leader makes the change if this member is the leader
+   * @param refusal why requests are rejected, or null if they are not
    */
   public MemberChangeRequests(
       MemberContext context, MembershipLeader leader, Supplier<@Nullable StoreException> refusal) {
@@ -66,7 +65,7 @@ public final class MemberChangeRequests {
     }
   }
 
-  /** Whether no request has a chance any more, since this store has stopped. */
+  /** Whether all requests are rejected because this store has stopped. */
   boolean isRefused() {
     return refusal.get() != null;
   }
@@ -82,7 +81,7 @@ public final class MemberChangeRequests {
     return after;
   }
 
-  /** Ends all requests that wait, because this store has stopped with {@code cause}. */
+  /** Fails all pending requests because this store has stopped with {@code cause}. */
   public void close(StoreException cause) {
     open.forEach(inquiry -> inquiry.stop(cause));
   }
@@ -94,7 +93,7 @@ public final class MemberChangeRequests {
     /** Whether an earlier attempt may have begun the change. */
     private volatile boolean isDoubtful;
 
-    /** Whether there is an attempt that may do so. */
+    /** Whether an attempt is in progress that may begin it. */
     private volatile boolean isAsking;
 
     Inquiry(Request request, long deadlineNanos) {
@@ -112,8 +111,8 @@ public final class MemberChangeRequests {
     }
 
     /**
-     * Ends it because this store has stopped. Whoever asked to remove this very member hears that
-     * it is done: the next leader tells a removed member nothing else.
+     * Ends the request because this store has stopped. A request to remove this very member
+     * succeeds, because being removed is all that the next leader reports to it.
      */
     void stop(StoreException cause) {
       boolean isRemoval =
@@ -138,8 +137,8 @@ public final class MemberChangeRequests {
       if (!members.contains(to)) {
         return CompletableFuture.failedFuture(new NotLeaderSignal());
       }
-      // A leader that is cut off or paused does not answer. Limit each attempt, so that there is
-      // time to ask another one.
+      // A partitioned or paused leader does not respond. Limit each attempt, to leave time for
+      // another leader.
       Duration patience = left.dividedBy(2).plusMillis(1);
       isAsking = true;
       return context
@@ -164,11 +163,12 @@ public final class MemberChangeRequests {
     @Override
     protected StoreException unanswered() {
       if (isDoubtful) {
-        return new IndeterminateException("the outcome was not known in time");
+        return new IndeterminateException(
+            "the membership change timed out before its outcome was known");
       }
       return context.leadership().view().leader() == null
           ? context.leadership().noLeader()
-          : new IndeterminateException("the leader did not answer in time");
+          : new IndeterminateException("the leader did not respond in time");
     }
   }
 
@@ -182,6 +182,6 @@ public final class MemberChangeRequests {
     return CompletableFuture.failedFuture(
         answer instanceof RpcCodec.Answer.NotLeader
             ? new NotLeaderSignal()
-            : new UnavailableException("the leader answered something else"));
+            : new UnavailableException("unexpected response from the leader"));
   }
 }

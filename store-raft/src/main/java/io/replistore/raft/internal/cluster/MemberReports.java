@@ -28,9 +28,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks members how they are doing, and remembers what they said last. */
+/** Requests status reports from members, and keeps the last one of each. */
 public final class MemberReports {
-  /** How long a member may take to answer, if the election timeout is shorter. */
+  /** The minimum response timeout, used if the election timeout is shorter. */
   private static final Duration TIMEOUT_MIN = Duration.ofMillis(500);
 
   private final Members members;
@@ -44,11 +44,11 @@ public final class MemberReports {
   private final Map<MemberId, Heard> heard = new ConcurrentHashMap<>();
 
   /**
-   * The last answer of a member.
+   * The result of polling a member.
    *
-   * @param response its last answer; null if it never answered
-   * @param answeredNanos when it last answered
-   * @param error why the last attempt to ask it failed; null if it answered
+   * @param response its last response; null if it never responded
+   * @param answeredNanos when it last responded
+   * @param error why the last request failed; null if it succeeded
    */
   record Heard(@Nullable ReportResponse response, long answeredNanos, @Nullable String error) {
     Optional<MemberReport> report() {
@@ -57,12 +57,13 @@ public final class MemberReports {
   }
 
   /**
-   * Makes it.
+   * Creates the collector.
    *
-   * @param own what this member says of itself; takes time, as all files of the data are measured
+   * @param own this member's report; slow, because it measures all data files
    * @param ownCommittedIndex the last log entry that this member knows to be committed
-   * @param hasVote whether a voter that answers can vote: not if it has come back without its data
-   * @param onRemoved is told when another member says that this one was removed
+   * @param hasVote whether a reachable voter can vote, which it cannot if it restarted without its
+   *     data
+   * @param onRemoved called when another member reports that this one was removed
    */
   public MemberReports(
       MemberContext context,
@@ -80,7 +81,7 @@ public final class MemberReports {
     this.onRemoved = onRemoved;
   }
 
-  /** What this member says of itself to {@code asker}. */
+  /** This member's report for {@code asker}. */
   public ReportResponse answer(Incarnation asker) {
     MemberTable table = members.table();
     boolean isGone = table.removed().contains(asker.id()) || table.replaced().contains(asker);
@@ -91,7 +92,7 @@ public final class MemberReports {
     return ownCommittedIndex.getAsLong();
   }
 
-  /** What was heard of a member, if it was asked. */
+  /** The last polling result for a member, if it was polled. */
   Optional<Heard> heard(MemberId id) {
     return Optional.ofNullable(heard.get(id));
   }
@@ -113,16 +114,16 @@ public final class MemberReports {
     heard.keySet().retainAll(ids);
   }
 
-  /** How long a member may take to answer. */
+  /** The response timeout. */
   Duration timeout() {
     return timeout;
   }
 
   /**
-   * Asks {@code ids}, this member among them if it is one of them.
+   * Polls {@code ids}, which may include this member.
    *
-   * @return those that answer and serve: as soon as there are {@code enough}, or all after {@code
-   *     timeout}
+   * @return the members that respond and are serving: as soon as there are {@code enough}, or all
+   *     of them after {@code timeout}
    */
   CompletableFuture<Set<MemberId>> answering(List<MemberId> ids, int enough, Duration timeout) {
     Set<MemberId> answering = ConcurrentHashMap.newKeySet();
@@ -146,31 +147,31 @@ public final class MemberReports {
     return known;
   }
 
-  /** Whether {@code id} has answered the last question, and serves. */
+  /** Whether {@code id} responded to the last request and is serving. */
   boolean isServing(MemberId id) {
     Heard last = heard.get(id);
     return last != null && last.error() == null && isServing(id, last.response());
   }
 
-  /** The member itself if it answers and serves. */
+  /** Completes with {@code id} if it responds and is serving. */
   private CompletableFuture<Optional<MemberId>> serving(MemberId id, Duration timeout) {
     return ask(id, timeout)
         .handle((response, error) -> isServing(id, response) ? Optional.of(id) : Optional.empty());
   }
 
-  /** Nothing can be committed with a voter that has lost its vote, though it answers. */
+  /** A voter that has lost its vote cannot help to commit, even though it responds. */
   private boolean isServing(MemberId id, @Nullable ReportResponse response) {
     return response != null
         && response.report().failure().isEmpty()
         && (hasVote.test(id) || !members.voters().contains(id));
   }
 
-  /** Asks {@code id}; fails if it does not answer in time. */
+  /** Polls {@code id}; fails on timeout. */
   CompletableFuture<ReportResponse> ask(MemberId id) {
     return ask(id, timeout);
   }
 
-  /** The same, but waits for {@code limit}. */
+  /** Polls {@code id} with the timeout {@code limit}. */
   CompletableFuture<ReportResponse> ask(MemberId id, Duration limit) {
     if (id.equals(members.self())) {
       return CompletableFuture.completedFuture(answer(members.incarnation(id)));
@@ -195,7 +196,7 @@ public final class MemberReports {
     StoreException failure =
         answer instanceof RpcCodec.Answer.Failed failed
             ? failed.reason()
-            : new UnavailableException("the member answered something else");
+            : new UnavailableException("unexpected response from the member");
     return CompletableFuture.failedFuture(failure);
   }
 
@@ -214,7 +215,7 @@ public final class MemberReports {
         (before, now) -> new Heard(before.response(), before.answeredNanos(), now.error()));
   }
 
-  /** Why a member was not heard of, for people. */
+  /** A human-readable reason why a member did not respond. */
   private static String reason(Throwable error) {
     Throwable known = Futures.cause(error);
     Throwable cause = known instanceof LeaderCalls.NotSentException ? known.getCause() : null;

@@ -28,13 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts together what the leader knows of all instances: what they wish, whether they answer, and
- * how much of the data they have. One thread at a time, except where it says otherwise.
+ * Collects the leader's knowledge of all instances: their settings, their reachability, and how
+ * much of the data they have. One thread at a time, unless noted otherwise.
  */
 final class MemberSurvey {
   private static final Logger log = LoggerFactory.getLogger(MemberSurvey.class);
 
-  /** A round of questions counts for so many election timeouts at most. */
+  /** A polling round counts for at most this many election timeouts. */
   private static final int TIMEOUTS_PER_ROUND = 10;
 
   /** How many newcomers the leader tries to reach after each round. */
@@ -66,23 +66,23 @@ final class MemberSurvey {
     this.watch = new LeaderWatch(longest);
   }
 
-  /** What instances have told. Any thread. */
+  /** The settings that instances have announced. Any thread. */
   WishBook wishes() {
     return wishes;
   }
 
-  /** The time that this leader has watched. */
+  /** The time that this leader has observed. */
   Duration time() {
     return watch.leading();
   }
 
-  /** This member has begun to lead. */
+  /** Called when this member becomes the leader. */
   void begin() {
     lastRoundNanos = context.ticker().nanos();
     watch.begin();
   }
 
-  /** All members were asked how they are doing. */
+  /** Called after each polling round. */
   void onRound() {
     long now = context.ticker().nanos();
     wishes.look(members.table());
@@ -95,7 +95,7 @@ final class MemberSurvey {
   }
 
   /**
-   * The members that have answered the last question and serve, this one among them. Any thread.
+   * The members that responded to the last poll and are serving, including this one. Any thread.
    */
   private Set<MemberId> answering() {
     Set<MemberId> answering = new HashSet<>(members.others());
@@ -112,9 +112,9 @@ final class MemberSurvey {
   }
 
   /**
-   * All that counts for the next step.
+   * The inputs for the next step.
    *
-   * @param obstacle why nothing may be done, if that is known already
+   * @param obstacle a reason that blocks every step, if one is already known
    */
   Situation situation(int votersWanted, Optional<String> obstacle) {
     MemberTable table = members.table();
@@ -144,17 +144,17 @@ final class MemberSurvey {
 
   private Optional<String> obstacle(MemberTable table) {
     if (table.isEmpty()) {
-      return Optional.of("the cluster is being founded");
+      return Optional.of("the cluster is bootstrapping");
     }
     if (table.founding() == 0) {
-      return Optional.of("there may be members of an older release");
+      return Optional.of("some members may run an older release");
     }
     if (table.heldBy().isPresent()) {
-      return Optional.of("it is held by " + table.heldBy().get());
+      return Optional.of("autopilot is paused by " + table.heldBy().get());
     }
     if (table.pending().isPresent()) {
       return Optional.of(
-          "a change of " + table.pending().get().change().member() + " is under way");
+          "a membership change for " + table.pending().get().change().member() + " is in progress");
     }
     return members.others().stream()
         .filter(watch::answers)
@@ -223,14 +223,16 @@ final class MemberSurvey {
         : Progress.BEHIND;
   }
 
-  /** Why some instances are not taken in, as long as their options differ; empty if none are. */
+  /**
+   * Why an instance is not admitted while its options differ; empty if there is no such instance.
+   */
   Optional<String> excluded() {
     return wishes.newcomers(members.table()).stream()
         .flatMap(one -> disagreement(one).stream())
         .findFirst();
   }
 
-  /** Finds out whether a newcomer is where it says: an address that leads nowhere helps nobody. */
+  /** Verifies that a joining instance is reachable at the address that it announced. */
   private void reach(Wishes newcomer) {
     CompletableFuture<?> unused =
         context
@@ -248,8 +250,7 @@ final class MemberSurvey {
     boolean isNews = wishes.onTried(newcomer, isReached);
     if (isNews && !isReached) {
       log.warn(
-          "an instance wants to join, and is not reached at the address that it is configured with"
-              + " store={} member={} other={} address={}",
+          "a joining instance is unreachable at its configured address store={} member={} other={} address={}",
           members.cluster(),
           members.self(),
           newcomer.member(),

@@ -46,22 +46,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts requests to change the members while this member leads. It refuses a change that would
- * put the quorum at risk, otherwise it begins the change, and answers when {@link
- * MemberChangeDriver} has completed it. A request that is repeated, which has the same number,
- * waits for the change that the first one has begun.
+ * Handles membership change requests while this member is the leader. It rejects a change that
+ * would put the quorum at risk; otherwise it starts the change and responds when {@link
+ * MemberChangeDriver} has completed it. A retry, which has the same number, waits for the change
+ * that the first attempt started.
  */
 public final class MembershipLeader {
   /** A learner can be promoted when it has this many percent of the leader's log, as in etcd. */
   private static final int READY_PERCENT = 90;
 
   /**
-   * How long a member may take to answer at least before it counts as gone, if there is the time: a
-   * busy machine has pauses.
+   * The minimum time that a member gets to respond before it counts as down, if the deadline
+   * allows: a busy machine has pauses.
    */
   private static final Duration ANSWER_MIN = Duration.ofSeconds(2);
 
-  /** How often a promoted member is asked whether it already knows that it votes. */
+  /** How often a promoted member is polled until it knows that it is a voter. */
   private static final Duration KNOWING_LOOK = Duration.ofMillis(10);
 
   private final Members members;
@@ -78,10 +78,10 @@ public final class MembershipLeader {
   private final OpenRequests<Waiter> waiters;
 
   /**
-   * Makes it.
+   * Creates the handler.
    *
-   * @param incarnations what members say that they are
-   * @param waiting where an instance says that it is which wants to become a member
+   * @param incarnations the incarnations that members report
+   * @param waiting the address announced by an instance that wants to join
    */
   public MembershipLeader(
       MemberContext context,
@@ -105,17 +105,17 @@ public final class MembershipLeader {
   }
 
   /**
-   * Makes a change that this leader has decided on by itself, unless another one is under way.
+   * Makes a change initiated by this leader, unless another one is in progress.
    *
-   * @return as of the other method
+   * @return see {@link #change(Request, Duration)}
    */
   CompletableFuture<MemberTable> change(MemberChange change) {
     return begin(new Request(ChangeNumbers.ofLeader(), change), requestTimeout);
   }
 
   /**
-   * Takes in an instance. If a silent member had its address before, that one is not there any
-   * more, but may be elsewhere: it only loses the address, and keeps its vote.
+   * Admits an instance. If an unreachable member had its address, that member is no longer there
+   * but may be elsewhere, so it only loses the address and keeps its vote.
    */
   CompletableFuture<MemberTable> takeIn(MemberChange.AddLearner add) {
     return members.table().members().stream()
@@ -126,7 +126,9 @@ public final class MembershipLeader {
         .orElseGet(() -> change(add));
   }
 
-  /** Does nothing if {@code before} answers, or {@code add} does not: then that one is refused. */
+  /**
+   * Does nothing if {@code before} responds or {@code add} does not; {@code add} is then rejected.
+   */
   private CompletableFuture<?> giveUpAddress(MemberId before, MemberChange.AddLearner add) {
     CompletableFuture<Boolean> isSilent =
         reports.ask(before).handle((response, error) -> response == null);
@@ -140,18 +142,18 @@ public final class MembershipLeader {
                     : CompletableFuture.completedFuture(members.table()));
   }
 
-  /** Asks an instance that may be no member yet how it is doing. */
+  /** Requests the status of an instance that may not be a member yet. */
   private CompletableFuture<RpcCodec.Answer> ask(MemberChange.AddLearner add, Duration limit) {
     byte[] asker = RpcCodec.encodeMember(members.self());
     return calls.callAt(add.address(), add.id(), RpcCodec.Kind.REPORT, asker, limit);
   }
 
   /**
-   * Makes a change that an application asks for.
+   * Makes a change that an application requests.
    *
-   * @return the table right after; fails with {@link NotLeaderSignal} if this member does not lead
-   *     or has only just been elected, and with {@link IndeterminateException} if the change was
-   *     begun but its result is not known
+   * @return the table right after; fails with {@link NotLeaderSignal} if this member is not the
+   *     leader or has only just been elected, and with {@link IndeterminateException} if the change
+   *     was begun but its result is not known
    */
   public CompletableFuture<MemberTable> change(Request request, Duration timeout) {
     long deadlineNanos = deadlines.after(timeout);
@@ -164,8 +166,8 @@ public final class MembershipLeader {
   }
 
   /**
-   * Makes a change after the one that is under way, if a leader has decided on that by itself: no
-   * application can know when it does.
+   * Waits for the change in progress if a leader initiated it, because applications cannot predict
+   * those, and then makes this change.
    */
   private CompletableFuture<MemberTable> changeLater(
       Request request, long deadlineNanos, Throwable refusal) {
@@ -190,7 +192,7 @@ public final class MembershipLeader {
     }
     MemberTable table = members.table();
     if (table.isEmpty()) {
-      // This member is just founding the cluster.
+      // This member is still bootstrapping the cluster.
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
     long number = request.number();
@@ -207,7 +209,7 @@ public final class MembershipLeader {
         .thenCompose(outcome -> afterBegin(outcome, request, timeout));
   }
 
-  /** How long to wait for members, so that there is time left to say that they do not answer. */
+  /** How long to wait for members, leaving time to report that they did not respond. */
   private Duration answerTime(Duration timeout) {
     Duration half = timeout.dividedBy(2);
     return Collections.max(List.of(reports.timeout(), Collections.min(List.of(ANSWER_MIN, half))));
@@ -220,7 +222,7 @@ public final class MembershipLeader {
         : whenSettled(request, timeout);
   }
 
-  /** Asks a new member which incarnation it is. One that does not run yet is renewed later. */
+  /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
   private CompletableFuture<MemberChange> complete(
       MemberTable table, MemberChange change, Duration answerTime) {
     if (!(change instanceof MemberChange.AddLearner add) || table.founding() == 0) {
@@ -235,8 +237,8 @@ public final class MembershipLeader {
   }
 
   /**
-   * Fails if an instance of that name waits at another address. It is not the one that is meant,
-   * but perhaps a member that was forgotten and still runs. It would be found there, and come back.
+   * Fails if an instance with that name is waiting at another address. It is not the intended one,
+   * but may be a forgotten member that is still running, which would be found there and rejoin.
    */
   private CompletableFuture<?> checkNotElsewhere(MemberChange.AddLearner add) {
     Optional<String> other = waiting.apply(add.id()).filter(at -> !at.equals(add.address()));
@@ -271,7 +273,8 @@ public final class MembershipLeader {
             || change instanceof MemberChange.Hold;
     if (isNew && table.founding() == 0) {
       return CompletableFuture.failedFuture(
-          new UnavailableException("there may be members of an older release, which cannot do it"));
+          new UnavailableException(
+              "some members may run an older release that does not support this change"));
     }
     return takesVote(change)
         ? checkQuorum(change.member(), false, answerTime)
@@ -308,7 +311,7 @@ public final class MembershipLeader {
     return applied > 0 && applied >= leaderIndex / 100 * READY_PERCENT;
   }
 
-  /** Asks all members that would vote after the change, and fails if too few of them answer. */
+  /** Polls all members that would be voters after the change, and fails if too few respond. */
   private CompletableFuture<?> checkQuorum(MemberId changed, boolean added, Duration answerTime) {
     Set<MemberId> after = new TreeSet<>(members.voters());
     if (added) {
@@ -340,7 +343,7 @@ public final class MembershipLeader {
 
   /**
    * Waits for a limited time until a promoted member knows that it votes, so that it accepts
-   * requests when the caller gets the answer.
+   * requests when the caller gets the response.
    */
   private final class Knowing {
     private final MemberId id;
@@ -375,7 +378,7 @@ public final class MembershipLeader {
   private CompletableFuture<MemberTable> awaitSettled(Request request, Duration timeout) {
     Waiter waiter = new Waiter(request, deadlines.after(timeout));
     waiters.add(waiter);
-    // First register, then look, so that a change between the two lines is not missed.
+    // Register before checking, so that a change between the two lines is not missed.
     waiter.look(members.table());
     if (!leadership.view().isLeading()) {
       waiter.lose();
@@ -389,7 +392,8 @@ public final class MembershipLeader {
   }
 
   /**
-   * The leader has changed. If this member no longer leads, the next leader completes its changes.
+   * The leader has changed. If this member is no longer the leader, the next leader completes its
+   * changes.
    */
   public void onLeadership(LeaderTracker.View view) {
     if (!view.isLeading()) {
@@ -456,7 +460,7 @@ public final class MembershipLeader {
 
     @Override
     public void expire() {
-      end(null, new IndeterminateException("the change was not finished in time"));
+      end(null, new IndeterminateException("the membership change did not finish in time"));
     }
   }
 }

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Changes the members for the application of this member. The requests go to the leader. */
+/** The application's interface for membership changes. The requests go to the leader. */
 public final class MembershipView implements Membership {
   /** How often to try to promote a learner that is still catching up. */
   private static final long CATCH_UP_LOOK_MILLIS = 50;
@@ -119,8 +119,8 @@ public final class MembershipView implements Membership {
   }
 
   /**
-   * When a step ends that is begun now. It gets the time that it would have alone: otherwise the
-   * last one would often end without an answer, and nobody would know whether it was done.
+   * The deadline for a step that starts now. It gets at least a full request timeout; otherwise the
+   * last step would often time out with an unknown outcome.
    */
   private long stepDeadline(long deadlineNanos) {
     return Math.max(deadlineNanos, deadline());
@@ -172,7 +172,7 @@ public final class MembershipView implements Membership {
     if (members.isOnlyVoter()) {
       throw new QuorumAtRiskException(1, Set.of(), Set.of());
     }
-    // While nothing is arranged, nobody gives the vote to another one.
+    // Without an active autopilot, the vote is not reassigned to another member.
     BooleanSupplier isInVain =
         () -> !isArranged || members.table().heldBy().isPresent() || requests.isRefused();
     if (arranging.leave(timeout, isInVain)) {
@@ -181,13 +181,13 @@ public final class MembershipView implements Membership {
     try {
       List<Member> unused = change(new MemberChange.Forget(members.self()), deadline());
     } catch (IndeterminateException e) {
-      // Nobody sends the news to a member that is gone, so it has to ask.
+      // A removed member is not notified, so it has to ask.
       if (!arranging.leave(requestTimeout, requests::isRefused)) {
         arranging.stay();
         throw e;
       }
     } catch (MemberNotFoundException e) {
-      // The leader was just about to let it go.
+      // The leader was already removing this member.
     } catch (StoreException e) {
       arranging.stay();
       throw e;
@@ -219,7 +219,7 @@ public final class MembershipView implements Membership {
       Thread.currentThread().interrupt();
       throw unknown("interrupted while waiting", e, changes);
     } catch (TimeoutException e) {
-      throw unknown("the time was over", null, changes);
+      throw unknown("the request timed out", null, changes);
     } catch (ExecutionException e) {
       Throwable cause = Futures.cause(e);
       throw cause instanceof StoreException failure

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Whose turn it is to be taken back, so that one that cannot be does not keep the others out. */
+/**
+ * Takes turns among the members to readmit, so that one that keeps failing does not block the rest.
+ */
 final class RenewalTurns {
-  /** Those whose turn has come to nothing: that may take long, or never be different. */
+  /** The members whose last attempt failed, which may continue for a long time or forever. */
   private final Set<MemberId> failed = ConcurrentHashMap.newKeySet();
 
-  /** First come members that still count as voters with data which they have lost. */
+  /** Members that still count as voters although they have lost their data come first. */
   Optional<MemberChange> next(List<MemberChange> due) {
     return due.stream()
         .min(

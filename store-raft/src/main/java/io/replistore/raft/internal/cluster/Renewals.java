@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has members taken back that return without their data, while this member leads: first as
- * learners, which then vote again if they did before.
+ * Readmits members that restart without their data, while this member is the leader: first as
+ * learners, which are then promoted if they were voters before.
  */
 public final class Renewals {
   private static final Logger log = LoggerFactory.getLogger(Renewals.class);
@@ -35,10 +35,10 @@ public final class Renewals {
   private final RenewalTurns turns = new RenewalTurns();
 
   /**
-   * Makes it.
+   * Creates the service.
    *
-   * @param incarnations what members say that they are
-   * @param isAnswering whether a member answers to Raft as what the table has it for
+   * @param incarnations the incarnations that members report
+   * @param isAnswering whether a member responds to Raft as the incarnation in the table
    */
   public Renewals(
       MemberContext context,
@@ -51,7 +51,7 @@ public final class Renewals {
     this.isAnswering = isAnswering;
   }
 
-  /** Looks whether a member has to be taken back. To be called when members have been asked. */
+  /** Checks whether a member must be readmitted. Called after each polling round. */
   public void look() {
     MemberTable table = context.members().table();
     if (!context.leadership().view().isLeading()
@@ -82,13 +82,15 @@ public final class Renewals {
           ? Optional.of(new MemberChange.Promote(member.id()))
           : Optional.empty();
     }
-    // If the old one still answers, two processes have the same name.
+    // If the old incarnation still responds, two processes have the same name.
     return table.replaced().contains(present) || isAnswering.test(member.id())
         ? Optional.empty()
         : Optional.of(new MemberChange.Renew(member.id(), present.number()));
   }
 
-  /** Whether nobody else has got the vote of a member that returns, if there is a wished number. */
+  /**
+   * Whether a returning member's vote is still free, if a target number of voters is configured.
+   */
   private boolean isVoteFree() {
     int voters = context.members().voters().size();
     return context.config().voters().stream().allMatch(wished -> voters < wished);
@@ -97,7 +99,7 @@ public final class Renewals {
   private CompletableFuture<MemberTable> make(MemberChange change) {
     if (change instanceof MemberChange.Renew) {
       log.info(
-          "a member has no data, and gets a copy store={} member={} other={}",
+          "member has no data; readmitting it with a fresh copy store={} member={} other={}",
           context.members().cluster(),
           context.members().self(),
           change.member());
@@ -114,7 +116,7 @@ public final class Renewals {
     }
     if (error != null && !(Futures.cause(error) instanceof LearnerNotReadyException)) {
       log.info(
-          "a member is not taken back yet store={} member={} other={} reason={}",
+          "member is not readmitted yet store={} member={} other={} reason={}",
           context.members().cluster(),
           context.members().self(),
           change.member(),

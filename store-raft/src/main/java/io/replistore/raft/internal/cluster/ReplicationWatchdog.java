@@ -18,19 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects and repairs stalled replication. The Raft implementation can lose the task that sends
- * entries to a member, and only recovers from this when the leader changes. Such a member still
- * answers the leader, but is behind and makes no progress. The watchdog then restarts the
- * replication to it, and if that does not help either, the leader hands over; but not for a member
- * that has never followed it, or without which nothing is committed: the replication to those is
- * restarted again and again. Members that do not answer, or are receiving a snapshot, are left
- * alone.
+ * Detects and repairs stalled replication. jraft can lose the task that sends entries to a member,
+ * and only recovers when the leader changes. Such a member still responds to the leader, but lags
+ * and makes no progress. The watchdog then restarts replication to it, and if that does not help,
+ * transfers leadership. It does not transfer leadership for a member that has never followed this
+ * leader, or without which nothing is committed; for those it keeps restarting replication. Members
+ * that are unreachable or receiving a snapshot are ignored.
  *
- * <p>It also looks at the disk of the leader. If that stands still, the others go on to commit
- * without it, but only until the memory of the leader is full. So a leader hands over then, too.
+ * <p>It also monitors the leader's disk. If that stalls, the followers continue to commit without
+ * it, but only until the leader's memory is full. So the leader transfers leadership in that case
+ * too.
  */
 public final class ReplicationWatchdog {
-  /** How often the replication to a member is restarted before the leader hands over. */
+  /** How often replication to a member is restarted before the leader transfers leadership. */
   static final int RESTARTS_MAX = 2;
 
   private static final Logger log = LoggerFactory.getLogger(ReplicationWatchdog.class);
@@ -52,7 +52,7 @@ public final class ReplicationWatchdog {
   private final Duration patience;
   private final Map<MemberId, Watched> watched = new ConcurrentHashMap<>();
 
-  /** Those that have made progress since this member leads. */
+  /** The members that have made progress since this member became the leader. */
   private final Set<MemberId> followed = ConcurrentHashMap.newKeySet();
 
   /**
@@ -67,10 +67,10 @@ public final class ReplicationWatchdog {
   private record Watched(long index, long target, long sinceNanos, int stalls) {}
 
   /**
-   * Makes it.
+   * Creates the watchdog.
    *
-   * @param withoutData those that have come back without their data: nothing is sent to them until
-   *     they are taken back as new members
+   * @param withoutData the members that restarted without their data; nothing is sent to them until
+   *     they are readmitted
    */
   public ReplicationWatchdog(
       MemberContext context,
@@ -123,7 +123,7 @@ public final class ReplicationWatchdog {
       watched.remove(id);
       return;
     }
-    // If a majority needs it, nothing more is committed, and it lacks nothing that is.
+    // If the quorum needs this member, commits stop, so it would never lag behind the commit index.
     long target = Math.max(committed, control.lastMissingAt(id));
     int stalls = newStall(id, report.committedIndex(), target);
     if (stalls > 0) {
@@ -136,8 +136,7 @@ public final class ReplicationWatchdog {
     if (newStall(members.self(), durable, committed) > 0) {
       boolean isHandedOver = control.handOver();
       log.warn(
-          "the disk of the leader stands still, so another member is to lead store={} member={}"
-              + " index={} committed={} handedOver={}",
+          "leader's disk is stalled; transferring leadership store={} member={} index={} committed={} handedOver={}",
           members.cluster(),
           members.self(),
           durable,
@@ -147,9 +146,9 @@ public final class ReplicationWatchdog {
   }
 
   /**
-   * Notes that the member is at {@code index} now.
+   * Records that the member is at {@code index} now.
    *
-   * @return if it has made no progress for too long, once more: how often; otherwise 0
+   * @return the number of consecutive stalls if a new one has just been detected; otherwise 0
    */
   private int newStall(MemberId id, long index, long target) {
     Watched before = watched.get(id);
@@ -169,15 +168,14 @@ public final class ReplicationWatchdog {
   }
 
   private void act(MemberId id, long index, long committed, int stalls) {
-    // One that has never followed this leader may have a disk that stands still. And one that lacks
-    // nothing that is committed is needed for a majority, whoever leads.
+    // A member that has never followed this leader may have a stalled disk. A member that has all
+    // committed entries is needed for the quorum, whichever member is the leader.
     boolean isLeaderAtFault = stalls > RESTARTS_MAX && followed.contains(id) && index < committed;
     boolean isRestarted = !isLeaderAtFault && control.restart(id);
     boolean isHandedOver = isLeaderAtFault && control.handOver();
-    // Only a line of the log: it mends itself.
+    // Only INFO, because this recovers by itself.
     log.info(
-        "replication to a member stood still member={} index={} committed={} times={}"
-            + " restarted={} handedOver={}",
+        "replication to a member stalled member={} index={} committed={} times={} restarted={} handedOver={}",
         id,
         index,
         committed,

@@ -21,7 +21,7 @@ public final class StateNotifier<T> extends ListenerTurn {
    * Where the state comes from.
    *
    * @param events calls listeners
-   * @param state returns the present state
+   * @param state returns the current state
    * @param isSame whether two states are the same for a listener
    * @param isClosed whether no call may begin any more
    */
@@ -31,13 +31,13 @@ public final class StateNotifier<T> extends ListenerTurn {
       try {
         events.execute(task);
       } catch (RejectedExecutionException e) {
-        // The store is closing, and tells nobody any more.
+        // The store is closing, so listeners are no longer called.
       }
     }
   }
 
   public StateNotifier(Source<T> source, Consumer<T> listener) {
-    super("a listener of the cluster", source::execute);
+    super("a cluster listener", source::execute);
     this.source = source;
     this.listener = listener;
   }

@@ -11,27 +11,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What instances have told this leader of themselves: members, and those that want to become one.
- */
+/** The settings that members and joining instances have announced to this leader. */
 final class WishBook {
-  /** How many are remembered that are no members. */
+  /** The maximum number of non-members that are tracked. */
   private static final int NEWCOMERS_MAX = 256;
 
   private final Ticker ticker;
   private final Duration memory;
 
-  /** In the order in which they have come. Guarded by itself. */
+  /** In arrival order. Guarded by itself. */
   private final Map<MemberId, Told> told = new LinkedHashMap<>();
 
   /**
-   * What an instance has told.
+   * An instance's announcement.
    *
-   * @param wishes the newest
-   * @param nanos when it has told them
-   * @param way whether this leader reaches it at its address
-   * @param isMember whether it has been a member since. If it is none any more, this says nothing
-   *     of what it wishes now: it may be closed.
+   * @param wishes its latest settings
+   * @param nanos when it announced them
+   * @param way whether this leader can reach it at its address
+   * @param isMember whether it has been a member since. If it no longer is, the announcement is
+   *     stale, because the instance may be closed.
    */
   private record Told(Wishes wishes, long nanos, Way way, boolean isMember) {}
 
@@ -42,9 +40,9 @@ final class WishBook {
   }
 
   /**
-   * Makes it.
+   * Creates an empty registry.
    *
-   * @param memory for how long one is remembered that is no member and tells nothing more
+   * @param memory how long a non-member is remembered after its last announcement
    */
   WishBook(Ticker ticker, Duration memory) {
     this.ticker = ticker;
@@ -55,7 +53,7 @@ final class WishBook {
     synchronized (told) {
       Told before = told.get(wishes.member());
       if (before == null && told.size() >= NEWCOMERS_MAX + MemberTable.LEARNERS_MAX) {
-        return; // it will ask again
+        return; // it will retry
       }
       Way way =
           before != null && before.wishes().address().equals(wishes.address())
@@ -66,7 +64,7 @@ final class WishBook {
     }
   }
 
-  /** Notes who has become a member. To be called now and then. */
+  /** Records which instances have become members. Must be called periodically. */
   void look(MemberTable table) {
     synchronized (told) {
       told.replaceAll(
@@ -78,9 +76,9 @@ final class WishBook {
   }
 
   /**
-   * Whether a newcomer was reached at the address in {@code wishes}.
+   * Records whether a joining instance was reached at the address in {@code wishes}.
    *
-   * @return whether that is known for the first time
+   * @return whether this differs from the previous result
    */
   boolean onTried(Wishes wishes, boolean isReached) {
     synchronized (told) {
@@ -110,7 +108,7 @@ final class WishBook {
     }
   }
 
-  /** Forgets what {@code id} has told. If it is there, it tells it again. */
+  /** Drops the announcement of {@code id}. If it is running, it will announce again. */
   void remove(MemberId id) {
     synchronized (told) {
       told.remove(id);
@@ -123,7 +121,7 @@ final class WishBook {
     }
   }
 
-  /** Those that want to become members, in the order in which they have come. */
+  /** The instances that want to join, in arrival order. */
   List<Wishes> newcomers(MemberTable table) {
     List<Wishes> newcomers = new ArrayList<>();
     synchronized (told) {

@@ -1,4 +1,4 @@
-/** The members of the cluster: their changes, their reports and their health. */
+/** Cluster membership: membership changes, member reports and health. */
 @NullMarked
 package io.replistore.raft.internal.cluster;
 

@@ -22,9 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests to the leader that do no harm if they are carried out more than once, such as renewing a
- * lease. They are repeated until one is answered or the timeout has passed, also if the leader
- * changes.
+ * Idempotent requests to the leader, such as renewing a lease. They are retried, also across leader
+ * changes, until they get a response or time out.
  */
 public final class LeaderRequests {
   private final MemberContext context;
@@ -33,18 +32,18 @@ public final class LeaderRequests {
   private final CompletableFuture<StoreException> closed = new CompletableFuture<>();
 
   /**
-   * What the leader is asked for.
+   * A request to the leader.
    *
-   * @param kind what, if another member leads
-   * @param payload gives the details, if another member leads
-   * @param here carries it out if this member leads, in the time that it is given
+   * @param kind the request type, for a remote leader
+   * @param payload supplies the arguments, for a remote leader
+   * @param here executes the request within the given time if this member is the leader
    */
   public record Request(
       RpcCodec.Kind kind,
       Supplier<byte[]> payload,
       Function<Duration, CompletableFuture<Outcome>> here) {}
 
-  /** A {@link Request} that also says how to read the {@code response} of another member. */
+  /** A {@link Request} with a decoder for the {@code response} of a remote leader. */
   record Exchange<T>(
       RpcCodec.Kind kind,
       Supplier<byte[]> payload,
@@ -60,10 +59,10 @@ public final class LeaderRequests {
   }
 
   /**
-   * Asks the leader.
+   * Sends a request to the leader.
    *
-   * @return fails with a {@link StoreException}: that of the leader, or an {@link
-   *     UnavailableException} if there was no answer in time
+   * @return fails with a {@link StoreException}: the leader's, or an {@link UnavailableException}
+   *     on timeout
    */
   public CompletableFuture<Outcome> ask(Request request, Duration timeout) {
     return ask(
@@ -81,7 +80,7 @@ public final class LeaderRequests {
     return answer;
   }
 
-  /** Fails all requests that wait, and all later ones, with {@code cause}. */
+  /** Fails all pending and future requests with {@code cause}. */
   public void close(StoreException cause) {
     closed.complete(cause);
     open.forEach(inquiry -> inquiry.end(null, cause));
@@ -96,18 +95,18 @@ public final class LeaderRequests {
     return context;
   }
 
-  /** Also if the leader does not know the outcome: it may have stopped, or is busy. */
+  /** Includes an outcome that is unknown to the leader, which may have stopped or be busy. */
   static boolean isRetryable(StoreException failure) {
     return failure.getClass() == UnavailableException.class
         || failure instanceof NoLeaderException
         || failure instanceof IndeterminateException;
   }
 
-  /** What a request fails with when its timeout has passed. */
+  /** The failure for a request that has timed out. */
   StoreException timedOut() {
     return leadership.view().leader() == null
         ? leadership.noLeader()
-        : new UnavailableException("the leader did not answer in time");
+        : new UnavailableException("the leader did not respond in time");
   }
 
   /** The decoded payload of a successful response, or else its failure. */
@@ -119,7 +118,7 @@ public final class LeaderRequests {
         answer instanceof RpcCodec.Answer.Failed failed ? failed.reason() : new NotLeaderSignal());
   }
 
-  /** A request on its way to another member. */
+  /** A request in flight to another member. */
   private record SentRequest(MemberId leader, CompletableFuture<?> answer) {}
 
   /** One request. */
@@ -150,14 +149,13 @@ public final class LeaderRequests {
               .call(leader, request.kind, request.payload.get(), left)
               .thenCompose(request.response);
       current = new SentRequest(leader, answer);
-      // The leader may have changed before this attempt could be seen.
+      // The leader may have changed before this attempt became visible.
       onLeadership(leadership.view());
       return answer;
     }
 
     /**
-     * Gives up an attempt at a former leader, which may be paused or cut off and then never
-     * answers.
+     * Abandons an attempt at a former leader, which may be paused or partitioned and never respond.
      */
     void onLeadership(LeaderTracker.View view) {
       SentRequest attempt = current;

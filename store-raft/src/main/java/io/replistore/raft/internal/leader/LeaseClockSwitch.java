@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs the clock of leases only while this member leads. Its proposals are bound to the term of the
- * leader: they are appended to the log in that term or not at all, so a former leader cannot end a
+ * Runs the lease clock only while this member is the leader. Its proposals are bound to the
+ * leader's term: they are appended in that term or not at all, so a former leader cannot expire a
  * lease.
  */
 public final class LeaseClockSwitch implements AutoCloseable {
   /**
-   * By how much each lease is extended after a change of leader: about the time in which no leader
-   * could renew it.
+   * How much each lease is extended after a failover: about the time in which no leader could renew
+   * it.
    */
   private final Duration extension;
 
@@ -47,7 +47,7 @@ public final class LeaseClockSwitch implements AutoCloseable {
     this.lessor = new Lessor(ticker, new NoProposals(), options);
   }
 
-  /** Follows {@code leadership} from now on. Before the Raft node starts. */
+  /** Starts following {@code leadership}. Must be called before the Raft node starts. */
   public void connect(LocalState state, LeaderTracker leadership, RaftProposer proposer) {
     Runnable unused =
         leadership.addListener(
@@ -63,12 +63,12 @@ public final class LeaseClockSwitch implements AutoCloseable {
             });
   }
 
-  /** Answers from the clock; fails while it stands still. */
+  /** Serves lease requests from the clock; fails while it is stopped. */
   public LeaseAuthority authority(LocalState state, LeaderTracker leadership) {
     return new LessorAuthority(state, lessor, () -> new Term(leadership.view().term()));
   }
 
-  /** Tells the clock which changes of leases were applied. */
+  /** Notifies the clock of applied lease changes. */
   public LeaseListener listener() {
     return new LessorListener(lessor);
   }
@@ -100,9 +100,7 @@ public final class LeaseClockSwitch implements AutoCloseable {
       return propose(new Command.LeaseCheckpoint(entries));
     }
 
-    /**
-     * A change of the leader is nothing unusual, so the clock gets one of the store's exceptions.
-     */
+    /** A leader change is routine, so the clock gets a regular store exception for it. */
     private CompletableFuture<?> propose(Command command) {
       CompletableFuture<Outcome> outcome = proposer.proposeInTerm(command, term, timeout);
       return outcome.exceptionallyCompose(
@@ -110,7 +108,7 @@ public final class LeaseClockSwitch implements AutoCloseable {
     }
   }
 
-  /** Used until this member leads for the first time. */
+  /** Used until this member first becomes the leader. */
   private static final class NoProposals implements LeaseProposals {
     @Override
     public CompletableFuture<?> expire(List<GrantedLease> leases) {
@@ -124,6 +122,7 @@ public final class LeaseClockSwitch implements AutoCloseable {
   }
 
   private static CompletableFuture<Outcome> refuse() {
-    return CompletableFuture.failedFuture(new UnavailableException("this member does not lead"));
+    return CompletableFuture.failedFuture(
+        new UnavailableException("this member is not the leader"));
   }
 }

@@ -22,13 +22,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Renews leases and reports their remaining time. Only the leader knows that time, so other members
- * ask it. The leader first makes sure that it still leads, as for a linearizable read, because
- * otherwise another member may already be counting.
+ * Renews leases and reports their remaining TTL. Only the leader knows it, so other members forward
+ * these requests. The leader first confirms its leadership, as for a linearizable read, because
+ * another member may already be running the lease clock.
  *
- * <p>A renewal must not be late because others have given the leader much to apply. So it only
- * waits for that for {@link #PATIENCE}, and is then answered by the clock of a leader that a quorum
- * has confirmed. An end of the lease that was requested meanwhile is then told to the next renewal.
+ * <p>A renewal must not be delayed by the leader's apply backlog. So it waits at most {@link
+ * #PATIENCE} for that, and is then served from the clock of a leader that a quorum has confirmed. A
+ * revocation or expiry requested in the meantime is then reported to the next renewal.
  */
 public final class LeaseLeader implements LeaseAuthority {
   static final Duration PATIENCE = Duration.ofMillis(200);
@@ -46,13 +46,13 @@ public final class LeaseLeader implements LeaseAuthority {
   private final KeepAliveBatcher keepAlives;
 
   /**
-   * Makes it.
+   * Creates the service.
    *
-   * @param clock answers if this member leads
-   * @param barrier waits until what is committed is applied
+   * @param clock serves requests while this member is the leader
+   * @param barrier waits until committed entries are applied
    * @param confirmations only confirms the leader
-   * @param reader reads the keys of a lease, of which there may be many; a round ends on the thread
-   *     of the network
+   * @param reader reads a lease's keys, which may be too many for the network thread on which a
+   *     round ends
    */
   public LeaseLeader(
       LeaderTracker leadership,
@@ -84,9 +84,9 @@ public final class LeaseLeader implements LeaseAuthority {
   }
 
   /**
-   * Answers if this member leads.
+   * Serves the request if this member is the leader.
    *
-   * @return fails with {@link NotLeaderSignal} if it does not
+   * @return fails with {@link NotLeaderSignal} otherwise
    */
   public CompletableFuture<Outcome> answer(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
     LeaderTracker.View before = leadership.view();
@@ -139,7 +139,7 @@ public final class LeaseLeader implements LeaseAuthority {
     }
   }
 
-  /** Has a quorum confirm this leader; true if it has also applied all that was committed. */
+  /** Confirms this leader with a quorum; true if it has also applied all committed entries. */
   private CompletableFuture<Boolean> confirm(Duration timeout) {
     Duration patience = timeout.compareTo(PATIENCE) < 0 ? timeout : PATIENCE;
     return barrier
@@ -182,6 +182,6 @@ public final class LeaseLeader implements LeaseAuthority {
     }
     throw outcome instanceof Outcome.Refused refused
         ? refused.reason()
-        : new UnavailableException("the leader answered something else");
+        : new UnavailableException("unexpected response from the leader");
   }
 }

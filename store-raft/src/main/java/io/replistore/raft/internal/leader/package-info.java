@@ -1,6 +1,4 @@
-/**
- * Requests that only the leader can answer, and the clock of leases, which only the leader runs.
- */
+/** Requests that only the leader can serve, and the lease clock, which only the leader runs. */
 @NullMarked
 package io.replistore.raft.internal.leader;
 

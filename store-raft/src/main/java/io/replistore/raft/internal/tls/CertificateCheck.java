@@ -10,8 +10,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts who is trusted otherwise, unless an authority has revoked a certificate, or the
- * application does not accept it.
+ * Adds two checks to a trust manager: no certificate in the chain is revoked by a CA, and the
+ * application accepts the peer's certificate.
  */
 final class CertificateCheck extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager others;
@@ -34,16 +34,18 @@ final class CertificateCheck extends X509ExtendedTrustManager {
     }
     if (!isAccepted(chain[0])) {
       throw new CertificateException(
-          "the certificate of " + chain[0].getSubjectX500Principal() + " is not accepted here");
+          "the certificate of "
+              + chain[0].getSubjectX500Principal()
+              + " is not accepted by the application");
     }
   }
 
-  /** What the application fails at is not accepted either. */
+  /** An exception from the application's check rejects the certificate too. */
   private boolean isAccepted(X509Certificate shown) throws CertificateException {
     try {
       return accepted.test(shown);
     } catch (RuntimeException e) {
-      throw new CertificateException("the application could not judge a certificate", e);
+      throw new CertificateException("the application's certificate check threw an exception", e);
     }
   }
 

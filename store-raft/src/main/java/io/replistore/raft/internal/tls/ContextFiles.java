@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
-/** Files that hold a key and who is trusted. */
+/** The files that hold a private key and the trusted certificates. */
 interface ContextFiles {
   List<Path> paths();
 
-  /** Reads all of them anew. Nobody is trusted whose certificate is not {@code accepted}. */
+  /** Rereads all files. The context only trusts peers whose certificate is {@code accepted}. */
   SSLContext read(Predicate<X509Certificate> accepted) throws IOException, GeneralSecurityException;
 }

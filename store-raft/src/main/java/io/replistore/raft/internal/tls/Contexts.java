@@ -24,7 +24,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes contexts of keys and trusted certificates. */
+/** Creates TLS contexts from keys and trusted certificates. */
 final class Contexts {
   private static final Logger log = LoggerFactory.getLogger(Contexts.class);
   private static final int SESSION_SECONDS = 1;
@@ -35,7 +35,7 @@ final class Contexts {
 
   private Contexts() {}
 
-  /** With those that are {@code trusted}, unless they are revoked or not accepted. */
+  /** A context that trusts the {@code trusted} CAs, except for revoked or rejected certificates. */
   static SSLContext of(
       KeyStore keys,
       char[] password,
@@ -45,7 +45,7 @@ final class Contexts {
       throws GeneralSecurityException {
     requireKey(keys, password);
     if (trusted.size() == 0) {
-      throw new GeneralSecurityException("there is no certificate to trust");
+      throw new GeneralSecurityException("there are no trusted CA certificates");
     }
     KeyManagerFactory keyManagers =
         KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
@@ -59,7 +59,7 @@ final class Contexts {
       trust[i] = checked(trust[i], revoked, accepted);
     }
     context.init(keyManagers.getKeyManagers(), trust, null);
-    // Short, because who resumes a session is not checked again.
+    // Short, because certificates are not checked again when a session is resumed.
     context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
     context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
     return new InspectableContext(context, chainIn(keys), certificatesIn(trusted));
@@ -107,13 +107,13 @@ final class Contexts {
       }
     }
     if (count != 1) {
-      throw new GeneralSecurityException("there must be one key, not " + count);
+      throw new GeneralSecurityException("expected exactly one private key, found " + count);
     }
   }
 
   /**
-   * Warns of a certificate that is good for one side only. It is not refused: a member may get
-   * along with it as long as it is alone, or the others connect to it.
+   * Warns about a certificate that is valid only for clients or only for servers. It is not
+   * rejected, because it may work while the member is alone or only accepts connections.
    */
   private static void noteUsage(Certificate certificate) throws CertificateParsingException {
     List<String> usage =
@@ -122,8 +122,7 @@ final class Contexts {
         usage == null || usage.contains(ANYTHING) || usage.containsAll(List.of(SERVER, CLIENT));
     if (!isForBoth) {
       log.warn(
-          "other members refuse the certificate of this one, because members both accept and make"
-              + " connections; issue it with extendedKeyUsage=serverAuth,clientAuth usage={}",
+          "other members will reject this member's certificate, because members both accept and open connections; issue it with extendedKeyUsage=serverAuth,clientAuth usage={}",
           usage);
     }
   }
@@ -135,7 +134,7 @@ final class Contexts {
   private static void requirePair(Key key, Certificate certificate)
       throws GeneralSecurityException {
     if (!(key instanceof PrivateKey privateKey)) {
-      throw new GeneralSecurityException("the key is no private key");
+      throw new GeneralSecurityException("the key entry is not a private key");
     }
     Signature signature = Signature.getInstance(algorithmFor(key.getAlgorithm()));
     signature.initSign(privateKey, new SecureRandom());
@@ -144,7 +143,7 @@ final class Contexts {
     signature.initVerify(certificate.getPublicKey());
     signature.update(PROBE);
     if (!signature.verify(signed)) {
-      throw new GeneralSecurityException("the key is not that of the certificate");
+      throw new GeneralSecurityException("the private key does not match the certificate");
     }
   }
 
@@ -153,7 +152,7 @@ final class Contexts {
       case "RSA" -> "SHA256withRSA";
       case "EC" -> "SHA256withECDSA";
       case "EdDSA", "Ed25519", "Ed448" -> "EdDSA";
-      default -> throw new GeneralSecurityException("a key of the kind " + key);
+      default -> throw new GeneralSecurityException("unsupported key algorithm " + key);
     };
   }
 }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** A key with its certificates, and who is trusted, in key stores of Java. */
+/** A private key with its certificate chain, and the trusted certificates, in Java key stores. */
 public final class KeyStoreFiles implements ContextFiles {
   private final Path keyStore;
   private final Path trustStore;

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** A key, its certificates and who is trusted, in PEM. */
+/** A private key, its certificate chain and the trusted CA certificates, in PEM files. */
 public final class PemFiles implements ContextFiles {
   private static final long BYTES_MAX = 1 << 20;
   private static final Pattern KEY =
@@ -40,7 +40,7 @@ public final class PemFiles implements ContextFiles {
   private final Path authorities;
   private final Optional<Path> revoked;
 
-  /** A key, and who is trusted; {@code revoked} lists certificates that are not, for all that. */
+  /** Creates the set of files; {@code revoked} is a certificate revocation list. */
   public PemFiles(Path certificates, Path privateKey, Path authorities, Optional<Path> revoked) {
     this.certificates = Objects.requireNonNull(certificates, "certificates");
     this.privateKey = Objects.requireNonNull(privateKey, "privateKey");
@@ -75,7 +75,7 @@ public final class PemFiles implements ContextFiles {
         CertificateFactory.getInstance("X.509")
             .generateCRLs(new ByteArrayInputStream(bytesOf(file)));
     if (found.isEmpty()) {
-      throw new GeneralSecurityException("no list of revoked certificates in " + file);
+      throw new GeneralSecurityException("no certificate revocation list (CRL) in " + file);
     }
     return List.copyOf(found);
   }
@@ -101,7 +101,9 @@ public final class PemFiles implements ContextFiles {
     Matcher pem = KEY.matcher(new String(bytesOf(file), ISO_8859_1));
     if (!pem.find()) {
       throw new GeneralSecurityException(
-          "no key without a password in " + file + "; openssl pkcs8 -topk8 -nocrypt makes one");
+          "no unencrypted private key in "
+              + file
+              + "; create one with openssl pkcs8 -topk8 -nocrypt");
     }
     PKCS8EncodedKeySpec key;
     try {
@@ -114,16 +116,16 @@ public final class PemFiles implements ContextFiles {
                 default -> bytes;
               });
     } catch (IllegalArgumentException e) {
-      throw new GeneralSecurityException("the key in " + file + " is damaged", e);
+      throw new GeneralSecurityException("the private key in " + file + " is malformed", e);
     }
     for (String algorithm : ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(key);
       } catch (InvalidKeySpecException e) {
-        // Of another kind.
+        // Try the next algorithm.
       }
     }
-    throw new GeneralSecurityException("a key of an unknown kind in " + file);
+    throw new GeneralSecurityException("unsupported private key type in " + file);
   }
 
   private static byte[] bytesOf(Path file) throws IOException {

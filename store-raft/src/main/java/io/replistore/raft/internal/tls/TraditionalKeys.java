@@ -38,7 +38,7 @@ final class TraditionalKeys {
     return element(SEQUENCE, joined(VERSION, element(SEQUENCE, algorithm), element(OCTETS, key)));
   }
 
-  /** The key names its curve after its number: a sequence of version, number and curve. */
+  /** Extracts the curve from the key, which is a sequence of version, private value and curve. */
   private static byte[] curveIn(byte[] key) throws GeneralSecurityException {
     try {
       ByteBuffer fields = ByteBuffer.wrap(next(ByteBuffer.wrap(key), SEQUENCE));
@@ -52,7 +52,7 @@ final class TraditionalKeys {
 
   private static byte[] next(ByteBuffer in, int tag) {
     if ((in.get() & 0xff) != tag) {
-      throw new IllegalArgumentException("another element than expected");
+      throw new IllegalArgumentException("unexpected DER tag");
     }
     int length = in.get() & 0xff;
     if (length >= 0x80) {
@@ -63,7 +63,7 @@ final class TraditionalKeys {
       }
     }
     if (length < 0 || length > in.remaining()) {
-      throw new IllegalArgumentException("an element that is too long");
+      throw new IllegalArgumentException("DER element is too long");
     }
     byte[] content = new byte[length];
     in.get(content);

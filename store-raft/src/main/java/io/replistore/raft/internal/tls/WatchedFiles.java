@@ -31,7 +31,7 @@ public final class WatchedFiles implements Supplier<SSLContext> {
   // All guarded by this.
   private List<Stamp> seen = List.of();
 
-  /** Why they could not be used the last time, if that was so. */
+  /** Why the last reload failed, if it did. */
   private String reported = "";
 
   private @Nullable SSLContext current;
@@ -54,7 +54,7 @@ public final class WatchedFiles implements Supplier<SSLContext> {
     this.accepted = accepted;
   }
 
-  /** The same files, where nobody is trusted whose certificate does not pass {@code more} too. */
+  /** The same files, trusting only peers whose certificate also passes {@code more}. */
   public WatchedFiles accepting(Predicate<X509Certificate> more) {
     return new WatchedFiles(files, accepted.and(more));
   }
@@ -67,11 +67,11 @@ public final class WatchedFiles implements Supplier<SSLContext> {
       List<Stamp> stamps = stamps();
       if (last == null || !stamps.equals(seen)) {
         SSLContext read = files.read(accepted);
-        // Not before: what cannot be read now may have got other permissions the next time.
+        // Only after success: an unreadable file may get new permissions without a new stamp.
         seen = stamps;
         reported = "";
         current = read;
-        log.info("certificates read files={}", files.paths());
+        log.info("certificates loaded files={}", files.paths());
         return read;
       }
       return last;
@@ -89,7 +89,7 @@ public final class WatchedFiles implements Supplier<SSLContext> {
     if (!reason.equals(reported)) {
       reported = reason;
       log.warn(
-          "certificates cannot be used, the last ones stay files={} reason={}",
+          "cannot reload certificates; keeping the previous ones files={} reason={}",
           files.paths(),
           reason);
     }

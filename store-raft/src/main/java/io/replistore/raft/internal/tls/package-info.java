@@ -1,4 +1,4 @@
-/** Keys and certificates: read from files, and read again when those have changed. */
+/** Loads keys and certificates from files, and reloads them when the files change. */
 @NullMarked
 package io.replistore.raft.internal.tls;
 

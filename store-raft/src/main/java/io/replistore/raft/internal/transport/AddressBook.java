@@ -2,15 +2,17 @@ package io.replistore.raft.internal.transport;
 
 import java.util.Optional;
 
-/** Knows where members may be reached, and learns where they are. Any thread; must not block. */
+/**
+ * Resolves members to addresses, and learns from connection attempts. Any thread; must not block.
+ */
 @FunctionalInterface
 public interface AddressBook {
-  /** Where to try to reach {@code member} next, and who has to be there; empty if it is unknown. */
+  /** The next address to try for {@code member}, with the expected name; empty if unknown. */
   Optional<RemoteMember> find(String member);
 
-  /** {@code member} is where it was looked for. */
+  /** Called when {@code member} was reached at the address that was tried. */
   default void onReached(String member, RemoteMember there) {}
 
-  /** {@code member} was not reached where it was looked for. */
+  /** Called when {@code member} was not reached at the address that was tried. */
   default void onMissed(String member, RemoteMember there) {}
 }

@@ -2,21 +2,21 @@ package io.replistore.raft.internal.transport;
 
 import java.io.IOException;
 
-/** A call to another member has no answer. */
+/** A call to another member got no response. */
 public final class CallFailedException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final Reason reason;
 
-  /** Why there is no answer, and whether the request may have been carried out. */
+  /** Why there is no response, and whether the request may have been executed. */
   public enum Reason {
-    /** The request was not sent, or was refused unread. It was certainly not carried out. */
+    /** The request was not sent, or was rejected unread. It was definitely not executed. */
     NOT_SENT,
-    /** Too many requests to that member are waiting, so this one was not sent. */
+    /** Too many requests to that member are pending, so this one was not sent. */
     OVERLOADED,
-    /** The request was sent, but then the connection broke. It may have been carried out. */
+    /** The request was sent, but then the connection broke. It may have been executed. */
     LOST,
-    /** No answer came in time. The request may have been carried out. */
+    /** The call timed out. The request may have been executed. */
     TIMED_OUT
   }
 
@@ -29,7 +29,7 @@ public final class CallFailedException extends IOException {
     return reason;
   }
 
-  /** Whether the request was certainly not carried out. */
+  /** Whether the request was definitely not executed. */
   public boolean isUnsent() {
     return reason == Reason.NOT_SENT || reason == Reason.OVERLOADED;
   }

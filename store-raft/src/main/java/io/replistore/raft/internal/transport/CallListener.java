@@ -7,17 +7,17 @@ import java.time.Duration;
  * exactly once. No method may block.
  */
 public interface CallListener {
-  /** There is an answer. */
+  /** Called with the response. */
   void onAnswer(int type, byte[] body);
 
   /**
-   * The time of the call is over. Whoever knows that the other side makes progress can give it
-   * more; otherwise the call fails.
+   * Called when the call times out. A listener that knows the peer is making progress can return an
+   * extension; otherwise the call fails.
    */
   default Duration moreTime() {
     return Duration.ZERO;
   }
 
-  /** There is none. */
+  /** Called if there is no response. */
   void onFailure(CallFailedException failure);
 }

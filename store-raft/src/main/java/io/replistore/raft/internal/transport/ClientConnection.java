@@ -12,23 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The calls over one connection, from the attempt to open it to its end. Calls that are made
- * earlier wait until the connection is open. Each call gets exactly one result, from the thread
- * that removes it from the table of calls. The table is empty after the end.
+ * The calls over one connection, from the connection attempt to its close. Calls made before the
+ * connection is open are queued. Each call gets exactly one result, from the thread that removes it
+ * from the table of pending calls. The table is empty after the close.
  */
 final class ClientConnection implements ConnectionListener {
   private static final Logger log = LoggerFactory.getLogger(ClientConnection.class);
 
-  /** Calls without an answer. */
+  /** The limit on pending calls. */
   private static final int CALLS_MAX = 1 << 16;
 
-  /** Bytes that wait for the connection. */
+  /** The limit on bytes queued while connecting. */
   private static final long WAITING_BYTES_MAX = 32L << 20;
 
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long QUIET_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** How long the answer to a ping may take. */
+  /** The timeout for a ping. */
   private static final long PONG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final End end;
@@ -38,7 +38,7 @@ final class ClientConnection implements ConnectionListener {
   private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
   private @Nullable Connection connection;
 
-  /** Why the connection has ended, or ends as soon as it can. */
+  /** Why the connection has closed or is about to. */
   private @Nullable String endReason;
 
   private long waitingBytes;
@@ -47,7 +47,7 @@ final class ClientConnection implements ConnectionListener {
   private boolean pinged;
   private long movedBytes;
 
-  /** Is told when the connection is open, and when it has ended. */
+  /** Notified when the connection opens and closes. */
   interface End {
     void onOpened();
 
@@ -69,7 +69,7 @@ final class ClientConnection implements ConnectionListener {
       throw new CallFailedException(Reason.NOT_SENT, endReason);
     }
     if (pending.size() >= CALLS_MAX || !take(frame)) {
-      throw new CallFailedException(Reason.OVERLOADED, "too much waits for that member");
+      throw new CallFailedException(Reason.OVERLOADED, "too many pending requests to that member");
     }
     pending.put(frame.id(), call);
   }
@@ -98,11 +98,11 @@ final class ClientConnection implements ConnectionListener {
         heardNanos = end.nanos();
         sendWaiting(opened, refused);
       } else {
-        // Nobody looks after it any more. What waits fails when the network reports the end.
+        // The connection was abandoned. Pending calls fail when the network reports the close.
         opened.close(endReason);
       }
     }
-    fail(refused, Reason.OVERLOADED, "too much waits for that member");
+    fail(refused, Reason.OVERLOADED, "too many pending requests to that member");
     end.onOpened();
   }
 
@@ -124,10 +124,10 @@ final class ClientConnection implements ConnectionListener {
       switch (frame.kind()) {
         case ANSWER, REFUSAL -> answered = pending.remove(frame.id());
         case PONG -> {}
-        case REQUEST, PING -> close("a request over a connection for answers");
+        case REQUEST, PING -> close("unexpected request on an outgoing connection");
       }
     }
-    // If there is no call, this is a late answer to one that has timed out.
+    // If there is no call, this is a late response to one that has timed out.
     if (answered != null) {
       answered.end(frame);
     }
@@ -151,14 +151,14 @@ final class ClientConnection implements ConnectionListener {
       waiting.clear();
     }
     try {
-      // Do this first, so that a call that is repeated does not use this connection again.
+      // Do this first, so that a retry does not use this connection again.
       end.onEnded(reason);
     } finally {
       fail(calls, what, reason);
     }
   }
 
-  /** Fails all of {@code calls}, whatever one of them throws: nobody else knows them any more. */
+  /** Fails all {@code calls} even if one throws, because nothing else references them any more. */
   private static void fail(List<PendingCall> calls, Reason what, String reason) {
     Throwable thrown = null;
     for (PendingCall call : calls) {
@@ -169,7 +169,7 @@ final class ClientConnection implements ConnectionListener {
       }
     }
     if (thrown != null) {
-      log.error("a call could not be told that it has failed", thrown);
+      log.error("a call's failure listener threw an exception", thrown);
     }
   }
 
@@ -197,7 +197,7 @@ final class ClientConnection implements ConnectionListener {
         lookForLife(now);
       }
     } finally {
-      fail(over, Reason.TIMED_OUT, "no answer in time");
+      fail(over, Reason.TIMED_OUT, "the request timed out");
     }
   }
 
@@ -211,7 +211,7 @@ final class ClientConnection implements ConnectionListener {
       pingedNanos = now;
     }
     if (pinged && now - pingedNanos > PONG_NANOS) {
-      connection.close("the other member gives no sign of life");
+      connection.close("the other member did not respond to a ping");
     } else if (!pinged && now - heardNanos > (pending.isEmpty() ? QUIET_IDLE_NANOS : QUIET_NANOS)) {
       pinged = true;
       pingedNanos = now;

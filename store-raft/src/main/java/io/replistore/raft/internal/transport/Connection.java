@@ -3,25 +3,23 @@ package io.replistore.raft.internal.transport;
 /** A connection between two members. No call blocks, and none calls the listener directly. */
 public interface Connection {
   /**
-   * Sends a frame, after those that were sent before.
+   * Sends a frame after all earlier ones.
    *
-   * @return false if it was refused, because too much is waiting or the connection is closed
+   * @return false if it was rejected because too much is queued or the connection is closed
    */
   boolean send(Frame frame);
 
   /**
-   * A number that changes whenever the other side has taken bytes that had to wait for it, or has
-   * sent some. So a large frame on a slow network counts as a sign of life while it moves.
+   * A counter that changes whenever the peer has sent bytes, or accepted bytes that were blocked. A
+   * large frame on a slow network thus counts as a sign of life while it is being transferred.
    */
   default long movedBytes() {
     return 0;
   }
 
-  /**
-   * Starts or stops reading frames. While nothing is read, the other side eventually has to wait.
-   */
+  /** Starts or stops reading frames. Not reading eventually applies backpressure to the peer. */
   void setReading(boolean reading);
 
-  /** Closes the connection. The listener is told of that. */
+  /** Closes the connection. The listener is notified. */
   void close(String reason);
 }

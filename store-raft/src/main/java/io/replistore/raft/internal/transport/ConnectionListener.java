@@ -4,7 +4,7 @@ package io.replistore.raft.internal.transport;
  * Receives the events of one connection. Called by one thread at a time, which must not be blocked.
  */
 public interface ConnectionListener {
-  /** The connection is open, and both sides have checked who the other one is. */
+  /** The connection is open, and both sides have verified each other's identity. */
   void onOpen(Connection connection);
 
   /** The other side has sent a frame. */

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** One direction of a connection in this process: bytes on their way. */
+/** One direction of an in-process connection, with its bytes in flight. */
 final class Direction {
-  /** How many bytes may be on their way. */
+  /** The limit on bytes in flight. */
   private static final long BYTES_MAX = 64L << 20;
 
   private final InProcessConnection connection;

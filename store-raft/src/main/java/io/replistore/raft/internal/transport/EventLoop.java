@@ -40,7 +40,7 @@ final class EventLoop {
     return created;
   }
 
-  /** Ends the thread with the last member, before it returns. */
+  /** Releasing the last member stops the thread and waits for it. */
   void release() {
     Thread last;
     synchronized (this) {

@@ -3,14 +3,14 @@ package io.replistore.raft.internal.transport;
 import java.nio.ByteBuffer;
 
 /**
- * What travels over a connection in one piece:
+ * The unit of transfer on a connection:
  *
  * <pre>
  * version (1), kind (1), type (1), 0 (1), id (8), body
  * </pre>
  */
 public final class Frame {
-  /** How long a frame is without its body. */
+  /** The length of a frame without its body. */
   public static final int HEAD_BYTES = 12;
 
   private static final byte VERSION = 1;
@@ -22,13 +22,13 @@ public final class Frame {
   private final long id;
   private final byte[] body;
 
-  /** What a frame is for. */
+  /** The purpose of a frame. */
   public enum Kind {
-    /** A question; the type says which, the id is repeated in the answer. */
+    /** A request; the type identifies it, and the response repeats the ID. */
     REQUEST(0),
-    /** The result of a request; the type says what is in the body. */
+    /** A response; the type identifies the content of the body. */
     ANSWER(1),
-    /** The request was refused unread; the body is the reason in UTF-8. */
+    /** The request was rejected unread; the body is the reason in UTF-8. */
     REFUSAL(2),
     /** Asks for a sign of life. */
     PING(3),
@@ -47,7 +47,7 @@ public final class Frame {
           return kind;
         }
       }
-      throw new MalformedException("a frame of kind " + code);
+      throw new MalformedException("unknown frame kind " + code);
     }
   }
 
@@ -61,9 +61,9 @@ public final class Frame {
   }
 
   /**
-   * A frame.
+   * Creates a frame.
    *
-   * @param body not copied; nobody may change it
+   * @param body not copied; must not be modified
    */
   public Frame(Kind kind, int type, long id, byte[] body) {
     this.kind = kind;
@@ -86,17 +86,17 @@ public final class Frame {
     return type;
   }
 
-  /** Which request it is about. */
+  /** The request ID. */
   public long id() {
     return id;
   }
 
-  /** The body; nobody may change it. */
+  /** The body; must not be modified. */
   public byte[] body() {
     return body;
   }
 
-  /** How many bytes it has. */
+  /** The frame's length in bytes. */
   public int length() {
     return HEAD_BYTES + body.length;
   }
@@ -112,7 +112,7 @@ public final class Frame {
         .array();
   }
 
-  /** All of its bytes. */
+  /** Serializes the whole frame. */
   public byte[] encode() {
     return ByteBuffer.allocate(length()).put(head()).put(body).array();
   }
@@ -120,18 +120,18 @@ public final class Frame {
   /**
    * Reads a frame that takes up all of {@code bytes}.
    *
-   * @throws MalformedException if it is none that we know
+   * @throws MalformedException if the frame is invalid or of an unknown version or kind
    */
   public static Frame decode(ByteBuffer bytes) throws MalformedException {
     if (bytes.remaining() < HEAD_BYTES) {
-      throw new MalformedException("a frame of " + bytes.remaining() + " bytes");
+      throw new MalformedException("truncated frame of " + bytes.remaining() + " bytes");
     }
     byte version = bytes.get();
     byte kind = bytes.get();
     int type = bytes.get() & 0xff;
     byte reserved = bytes.get();
     if (version != VERSION || reserved != 0) {
-      throw new MalformedException("a frame of version " + version);
+      throw new MalformedException("unsupported frame version " + version);
     }
     long id = bytes.getLong();
     byte[] body = new byte[bytes.remaining()];

@@ -59,7 +59,7 @@ final class InProcessConnection {
     if (from.isClosed() || isCut()) {
       end("the address cannot be reached");
     } else if (called == null || called.isClosed()) {
-      end(ConnectFailure.NOT_RUNNING, "nobody listens on the address");
+      end(ConnectFailure.NOT_RUNNING, "nothing listens on the address");
     } else {
       Optional<String> refusal = Introduction.of(from.local(), to).refusedBy(called.local());
       refusal.ifPresentOrElse(text -> end(Introduction.failureOf(text), text), () -> open(called));
@@ -90,7 +90,8 @@ final class InProcessConnection {
   /**
    * A frame was lost.
    *
-   * @param isCut whether the link is cut, so that nobody can notice the loss until the cut ends
+   * @param isCut whether the link is cut, so that neither side can notice the loss until the cut
+   *     ends
    */
   void onLost(boolean isCut) {
     torn = true;
@@ -146,7 +147,7 @@ final class InProcessConnection {
     return network;
   }
 
-  /** What one side sees of it. */
+  /** One side's view of the connection. */
   private final class Side implements Connection {
     private final Direction out;
     private final Direction in;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network of members of this JVM, without a port, and with the faults that a test asks for.
+ * An in-process network for members in this JVM, without ports and with fault injection for tests.
  * Members are named by their addresses. Frames are encoded, carried as bytes and decoded, so that
  * nothing is shared by reference; those of one direction of a connection stay in their order.
  *
@@ -64,7 +64,9 @@ public final class InProcessNetwork implements Network {
     faults.lose(from, to, probability);
   }
 
-  /** Delays each frame from {@code from} to {@code to} by a time between the two. */
+  /**
+   * Delays each frame from {@code from} to {@code to} by a time from {@code min} to {@code max}.
+   */
   public void delay(String from, String to, Duration min, Duration max) {
     faults.delay(from, to, min, max);
   }
@@ -83,7 +85,7 @@ public final class InProcessNetwork implements Network {
     forEachConnection(c -> c.joins(member), InProcessConnection::resume);
   }
 
-  /** Breaks the connections that {@code from} has made to {@code to}; both sides hear of it. */
+  /** Breaks the connections that {@code from} has made to {@code to}; both sides are notified. */
   public void disconnect(String from, String to) {
     forEachConnection(c -> c.isFrom(from, to), c -> c.close("disconnected"));
   }

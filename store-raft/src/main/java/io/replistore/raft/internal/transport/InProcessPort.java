@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.transport;
 
-/** The end of one member in a network of this process. */
+/** One member's endpoint in an in-process network. */
 final class InProcessPort implements NetworkPort {
   private final InProcessNetwork network;
   private final LocalMember local;

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The first message of the side that connects.
+ * The handshake message of the connecting side. The rejection texts are part of the protocol.
  *
- * @param cluster its cluster; empty to ask what that of the other side is called
+ * @param cluster its cluster name; empty to query the peer's
  * @param from its name
  * @param to the name of the member that it wants to reach; empty if any member of the cluster will
  *     do
@@ -16,7 +16,7 @@ public record Introduction(String cluster, String from, String to) {
   private static final String ANOTHER_CLUSTER = "another cluster: ";
   private static final String CLUSTER = "this is cluster: ";
 
-  /** Releases that do not know the question refuse it as somebody of another cluster. */
+  /** Releases that do not know the name query reject it as coming from another cluster. */
   private static final Pattern ANSWER =
       Pattern.compile("(?:" + CLUSTER + "|another cluster: , not )([A-Za-z0-9._-]+)");
 
@@ -25,8 +25,8 @@ public record Introduction(String cluster, String from, String to) {
   }
 
   /**
-   * Whether somebody was refused who only looked for a member where it may be, or for the name of
-   * the cluster. That happens all the time while members are discovered, or have moved.
+   * Whether the rejected peer was only probing an address for a member, or querying the cluster
+   * name. That is routine while members are being discovered or have moved.
    */
   public static boolean isSearch(String refusal) {
     return refusal.startsWith(ANOTHER_MEMBER) || refusal.startsWith(CLUSTER);
@@ -42,14 +42,14 @@ public record Introduction(String cluster, String from, String to) {
         : ConnectFailure.INCONCLUSIVE;
   }
 
-  /** The name of the cluster, if a connection has ended for the {@code reason} that tells it. */
+  /** The cluster name, if the {@code reason} for which a connection closed contains it. */
   public static Optional<String> clusterIn(String reason) {
     return ANSWER.matcher(reason).results().map(answer -> answer.group(1)).findFirst();
   }
 
-  /** Why {@code local} refuses the sender; empty if it accepts it. */
+  /** Why {@code local} rejects the sender; empty if it accepts it. */
   public Optional<String> refusedBy(LocalMember local) {
-    // Who still asks for the name may be looked for already: that is no mistake of anybody.
+    // Peers may already contact a member that is still querying the name; that is not an error.
     if (cluster.isEmpty() || local.cluster().isEmpty()) {
       return Optional.of(CLUSTER + local.cluster());
     }

@@ -1,11 +1,11 @@
 package io.replistore.raft.internal.transport;
 
 /**
- * This member, as it shows itself to others.
+ * This member's identity on the network.
  *
  * @param cluster its cluster
  * @param name its name
- * @param address where others reach it, {@code host:port}
+ * @param address its advertised address, {@code host:port}
  * @param bindHost the host to listen on
  * @param bindPort the port to listen on
  */

@@ -14,12 +14,12 @@ public interface Network {
    */
   NetworkPort open(LocalMember local, Acceptor acceptor);
 
-  /** What has gone through it so far; nothing if that is not counted. */
+  /** The traffic so far; zero if it is not counted. */
   default PeerTraffic traffic() {
     return PeerTraffic.NONE;
   }
 
-  /** Takes connections of others. */
+  /** Accepts incoming connections. */
   @FunctionalInterface
   interface Acceptor {
     /** Returns the listener for a connection from the member with the name {@code from}. */

@@ -6,14 +6,14 @@ import java.util.concurrent.Executor;
 /** The connections of one member. */
 public interface NetworkPort extends AutoCloseable {
   /**
-   * Begins to connect, without blocking. {@code listener} is told whether that has succeeded,
-   * unless this port is closed before.
+   * Starts connecting, without blocking. {@code listener} is notified of the result unless this
+   * port is closed first.
    */
   void connect(RemoteMember to, ConnectionListener listener);
 
   /**
-   * The thread that reads and writes the connections, for work that never waits. It refuses tasks
-   * when the port is closed. Empty if members share it, so that none may do its own work there.
+   * The I/O thread of the connections, for non-blocking work. It rejects tasks once the port is
+   * closed. Empty if members share the thread, in which case none may run its own work on it.
    */
   default Optional<Executor> ownThread() {
     return Optional.empty();

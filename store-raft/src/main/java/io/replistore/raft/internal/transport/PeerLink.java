@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends calls to one other member. Connects when there is something to send. After a failure it
- * waits before it connects again, twice as long each time, unless that member has connected to us
- * in the meantime.
+ * Sends calls to one other member, connecting on demand. After a failure it reconnects with
+ * exponential backoff, unless that member has connected to us in the meantime.
  */
 final class PeerLink {
   private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
@@ -36,7 +35,7 @@ final class PeerLink {
   private long retryNanos;
   private boolean closed;
 
-  /** Creates a link to {@code member}, which is where {@code addresses} say. */
+  /** Creates a link to {@code member}, whose address comes from {@code addresses}. */
   PeerLink(NetworkPort port, String member, AddressBook addresses, Ticker ticker) {
     this.port = port;
     this.member = member;
@@ -49,7 +48,7 @@ final class PeerLink {
     connection().call(frame, call);
   }
 
-  /** The present connection, or a new one. */
+  /** The current connection, or a new one. */
   private synchronized ClientConnection connection() throws CallFailedException {
     ClientConnection running = current;
     if (running != null) {
@@ -68,8 +67,8 @@ final class PeerLink {
     try {
       port.connect(there, attempt.connection);
     } catch (OutOfMemoryError e) {
-      // Perhaps the system has no thread left. The next attempt comes as after any other failure.
-      attempt.connection.onClosed("no connection can be made now: " + e.getMessage());
+      // The system may be out of threads. Retry as after any other failure.
+      attempt.connection.onClosed("cannot open a connection now: " + e.getMessage());
     }
     return attempt.connection;
   }
@@ -89,9 +88,8 @@ final class PeerLink {
   }
 
   /**
-   * Ends the link for good if nothing waits for an answer; returns whether it has. A call that
-   * comes at the same moment fails as not sent, and so does not wait where nobody looks for its
-   * end.
+   * Closes the link permanently if no call is pending; returns whether it did. A concurrent call
+   * fails as not sent, instead of waiting on a link that is no longer checked for timeouts.
    */
   boolean endIfIdle() {
     ClientConnection running;
@@ -103,7 +101,7 @@ final class PeerLink {
       closed = true;
     }
     if (running != null) {
-      running.close("not needed any more");
+      running.close("no longer needed");
     }
     return true;
   }
@@ -124,7 +122,7 @@ final class PeerLink {
     return current;
   }
 
-  /** Between a connection and its link. */
+  /** Reports a connection's events to its link. */
   private final class ConnectionAttempt implements ClientConnection.End {
     final ClientConnection connection = new ClientConnection(this);
     private final RemoteMember there;

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Sends calls to other members, and answers theirs. Only opening and closing block. */
+/** Sends calls to other members and serves theirs. Only opening and closing block. */
 public final class Peers implements AutoCloseable {
   /** How often all calls are checked for timeouts, instead of a timer for each. */
   private static final Duration SWEEP = Duration.ofMillis(100);
@@ -30,7 +30,7 @@ public final class Peers implements AutoCloseable {
   private final NetworkPort port;
   private final Map<String, PeerLink> links = new ConcurrentHashMap<>();
 
-  /** Those to addresses where it is not known who is there. */
+  /** Links to addresses whose member is unknown. */
   private final Map<String, PeerLink> linksByAddress = new ConcurrentHashMap<>();
 
   private final AtomicLong ids = new AtomicLong();
@@ -83,7 +83,7 @@ public final class Peers implements AutoCloseable {
    * Sends a request to {@code member}. The requests of one thread to one member arrive in their
    * order, as long as the connection is not interrupted.
    *
-   * @param body not copied; nobody may change it
+   * @param body not copied; must not be modified
    * @param listener gets the result, exactly once, unless this throws
    * @throws CallFailedException if the request was not sent
    */
@@ -93,8 +93,8 @@ public final class Peers implements AutoCloseable {
   }
 
   /**
-   * The same, to whichever member of the cluster is at {@code address}. Such a connection is closed
-   * when nothing waits for an answer.
+   * Sends a request to whichever member of the cluster is at {@code address}. Such a connection is
+   * closed when it has no pending calls.
    */
   public void callAt(String address, int type, byte[] body, Duration timeout, CallListener listener)
       throws CallFailedException {
@@ -150,7 +150,7 @@ public final class Peers implements AutoCloseable {
     PeerLink link = links.get(member);
     ClientConnection running = link == null ? null : link.current();
     if (running != null) {
-      running.close("not needed any more");
+      running.close("no longer needed");
     }
   }
 
@@ -177,7 +177,7 @@ public final class Peers implements AutoCloseable {
     allLinks().map(PeerLink::current).filter(Objects::nonNull).forEach(action);
   }
 
-  /** Ends all connections; calls that have no answer yet fail. */
+  /** Closes all connections; pending calls fail. */
   @Override
   public void close() {
     closed = true;

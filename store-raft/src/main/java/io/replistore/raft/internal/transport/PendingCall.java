@@ -2,7 +2,7 @@ package io.replistore.raft.internal.transport;
 
 import io.replistore.raft.internal.transport.CallFailedException.Reason;
 
-/** Waits for the answer to a request. It does not keep the request, which may be large. */
+/** A call that is waiting for its response. It does not keep the request, which may be large. */
 final class PendingCall {
   private long deadlineNanos;
   private final CallListener listener;
@@ -12,7 +12,7 @@ final class PendingCall {
     this.listener = listener;
   }
 
-  /** Whether its time is over. Not for two threads at once. */
+  /** Whether the call has timed out. Not thread-safe. */
   boolean isOver(long nanos) {
     if (deadlineNanos - nanos <= 0) {
       deadlineNanos = nanos + listener.moreTime().toNanos();
@@ -24,7 +24,7 @@ final class PendingCall {
     if (answer.kind() == Frame.Kind.ANSWER) {
       listener.onAnswer(answer.type(), answer.body());
     } else {
-      fail(Reason.NOT_SENT, "refused by the other member: " + Reasons.decode(answer.body()));
+      fail(Reason.NOT_SENT, "rejected by the other member: " + Reasons.decode(answer.body()));
     }
   }
 

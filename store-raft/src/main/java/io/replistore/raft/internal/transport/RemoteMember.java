@@ -3,7 +3,7 @@ package io.replistore.raft.internal.transport;
 /**
  * A member to connect to.
  *
- * @param address where it is, {@code host:port}
- * @param name who must be there; empty if anybody of the cluster may
+ * @param address its address, {@code host:port}
+ * @param name the expected name; empty if any member of the cluster will do
  */
 public record RemoteMember(String address, String name) {}

@@ -5,16 +5,16 @@ import java.util.concurrent.Executor;
 /** Handles the requests of other members. */
 public interface RequestHandler {
   /**
-   * Handles a request at once, on the thread of the network, which nothing may hold up. Saves the
-   * time until another thread gets a processor.
+   * Handles a request immediately on the network thread, which must never block. This saves a
+   * context switch.
    *
-   * @return false if it was not handled, but has to go to {@link #executorOf}
+   * @return false if it was not handled and must go to {@link #executorOf}
    */
   default boolean handleAtOnce(int type, byte[] body, Reply reply) {
     return false;
   }
 
-  /** The executor on which a request is handled. Must be quick, and bear invalid ones. */
+  /** The executor on which a request is handled. Must be fast, and tolerate invalid requests. */
   Executor executorOf(int type, byte[] body);
 
   /**
@@ -31,10 +31,10 @@ public interface RequestHandler {
    * closed.
    */
   interface Reply {
-    /** Answers. */
+    /** Sends a response. */
     void answer(int type, byte[] body);
 
-    /** Refuses the request unread, for {@code reason}. */
+    /** Rejects the request unread, for {@code reason}. */
     void refuse(String reason);
   }
 }

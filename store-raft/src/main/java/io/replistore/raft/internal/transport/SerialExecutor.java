@@ -18,9 +18,9 @@ final class SerialExecutor implements Executor {
   }
 
   /**
-   * Runs {@code task}, which does not throw, behind those given earlier.
+   * Runs {@code task}, which must not throw, after all earlier tasks.
    *
-   * @throws RejectedExecutionException if the pool takes nothing; the task is dropped
+   * @throws RejectedExecutionException if the pool rejects it; the task is dropped
    */
   @Override
   public void execute(Runnable task) {

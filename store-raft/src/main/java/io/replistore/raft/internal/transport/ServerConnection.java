@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection over which another member sends requests. While too many of them are waiting, no
- * more are read. If the other side does not read the answers, the connection is closed.
+ * An incoming connection over which another member sends requests. Reading pauses while too many
+ * requests are pending. If the peer does not read the responses, the connection is closed.
  */
 final class ServerConnection implements ConnectionListener {
   private static final int REQUESTS_MAX = 1_024;
@@ -43,7 +43,7 @@ final class ServerConnection implements ConnectionListener {
     switch (frame.kind()) {
       case REQUEST -> onRequest(frame);
       case PING -> send(Frame.of(Frame.Kind.PONG));
-      case PONG, ANSWER, REFUSAL -> close("an answer that nobody has asked for");
+      case PONG, ANSWER, REFUSAL -> close("unexpected response on an incoming connection");
     }
   }
 
@@ -57,11 +57,11 @@ final class ServerConnection implements ConnectionListener {
       executorOf(frame).execute(() -> handle(frame, reply));
     } catch (RejectedExecutionException e) {
       finish(frame);
-      reply.refuse("too many requests wait");
+      reply.refuse("too many queued requests");
     }
   }
 
-  /** Only this thread adds to those that are ordered, so none can come in between. */
+  /** Only this thread adds ordered requests, so none can slip in after the check. */
   private boolean isHandledAtOnce(Frame frame, FrameReply reply) {
     if (ordered != null && !ordered.isIdle() && handler.isOrdered(frame.type())) {
       return false;
@@ -75,7 +75,7 @@ final class ServerConnection implements ConnectionListener {
   }
 
   private void fail(Frame frame, Throwable cause) {
-    // First, as without memory the log may fail too, and ordered requests would wait for ever.
+    // Close first: without memory, logging may fail too, and ordered requests would wait forever.
     close("a request failed");
     failures.failed(frame.type(), cause);
   }
@@ -126,7 +126,7 @@ final class ServerConnection implements ConnectionListener {
   private void send(Frame frame) {
     Connection open = connection;
     if (open != null && !open.send(frame)) {
-      open.close("the answers are not read");
+      open.close("the other member is not reading responses");
     }
   }
 

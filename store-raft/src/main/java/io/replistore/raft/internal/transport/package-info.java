@@ -1,15 +1,15 @@
 /**
- * How members talk to each other. Nothing here knows Raft.
+ * The transport between members, independent of Raft.
  *
  * <pre>
- * {@link io.replistore.raft.internal.transport.Peers}: calls with answers and deadlines
- *   {@link io.replistore.raft.internal.transport.Network}: connections that carry frames
- *     in this process, with faults that a test asks for; or over TCP
+ * {@link io.replistore.raft.internal.transport.Peers}: calls with responses and deadlines
+ *   {@link io.replistore.raft.internal.transport.Network}: connections that carry frames,
+ *     in-process with fault injection for tests, or over TCP
  * </pre>
  *
- * <p>Threads: a network has threads of its own, which call listeners; a listener never blocks them.
- * What is asked of this member runs on the executors that the {@link
- * io.replistore.raft.internal.transport.RequestHandler} names.
+ * <p>Threads: a network has its own threads, which call listeners; a listener never blocks them.
+ * Incoming requests run on the executors chosen by the {@link
+ * io.replistore.raft.internal.transport.RequestHandler}.
  */
 @NullMarked
 package io.replistore.raft.internal.transport;

@@ -83,7 +83,7 @@ class ArrangerTest {
   void next_allIsWell_rests() {
     voters("a", "b", "c");
     learner("d");
-    assertRests("all is as it should be");
+    assertRests("no change is needed");
   }
 
   @Test
@@ -121,7 +121,7 @@ class ArrangerTest {
   void next_tooManyVotersAndOneHasJustFallenSilent_waits() {
     voters("a", "c", "d");
     voter("b", false, SECONDS);
-    assertRests("b may be gone");
+    assertRests("b may be down");
   }
 
   @Test
@@ -136,7 +136,7 @@ class ArrangerTest {
     voters("a", "b");
     voter("c", false, MINUTES);
     learner("d");
-    assertRests("all is as it should be");
+    assertRests("no change is needed");
   }
 
   @Test
@@ -190,7 +190,7 @@ class ArrangerTest {
     voters("a", "d");
     voter("b", false, SECONDS);
     voter("c", false, LONG);
-    assertRests("only 2 of 4 voters answer");
+    assertRests("only 2 of 4 voters are reachable");
   }
 
   @Test
@@ -209,7 +209,7 @@ class ArrangerTest {
   void next_oneVoter_waitsForTwoMore() {
     voters("a");
     learner("b");
-    assertRests("of 2 more that it takes, 1 are ready");
+    assertRests("learners needed: 2, ready: 1");
 
     learner("c");
     assertPromotes("b");
@@ -238,7 +238,7 @@ class ArrangerTest {
     voters("a", "b");
     add("c", true, true, LONG, Wish.LEAVES, Progress.CAUGHT_UP);
     learner("d", true, SECONDS);
-    assertRests("c leaves");
+    assertRests("c is leaving");
 
     learner("e");
     assertPromotes("e");
@@ -265,7 +265,7 @@ class ArrangerTest {
   void next_voterNoLongerWantsToVote_onlyIfAnotherDoes() {
     voters("a", "b");
     add("c", true, true, LONG, Wish.NEVER_VOTES, Progress.CAUGHT_UP);
-    assertRests("c does not want to vote");
+    assertRests("c is configured with neverVotes");
 
     learner("d");
     assertPromotes("d");
@@ -283,7 +283,7 @@ class ArrangerTest {
     assertPromotes("n-2");
 
     sinceVotersChanged = MINUTES;
-    assertRests("all is as it should be");
+    assertRests("no change is needed");
   }
 
   @Test
@@ -308,7 +308,7 @@ class ArrangerTest {
   void next_learnerSilentForThePatience_isForgotten() {
     voters("a", "b", "c");
     learner("d", false, MINUTES);
-    assertRests("all is as it should be");
+    assertRests("no change is needed");
 
     learner("e", false, LONG);
     assertForgets("e");
@@ -322,7 +322,7 @@ class ArrangerTest {
     assertThat(next()).isEqualTo(new Step.TakeIn(id("e"), "e:1", "it wants to join"));
 
     learnersMax = 1;
-    assertRests("no room for e");
+    assertRests("no slot for e");
 
     members.remove(3);
     learner("d", false, MINUTES);
@@ -334,6 +334,6 @@ class ArrangerTest {
     voters("a", "b", "c");
     add("d", false, true, MINUTES, Wish.MAY_VOTE, Progress.COPYING);
     newcomers.add(new Newcomer(id("e"), "e:1"));
-    assertRests("e waits until d has its first copy");
+    assertRests("e waits until d has finished its initial sync");
   }
 }

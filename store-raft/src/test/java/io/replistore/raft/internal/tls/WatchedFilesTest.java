@@ -113,9 +113,9 @@ class WatchedFilesTest {
     assertUnusable("No such file");
     putAll("member");
     put("renewed.key.pem", "key.pem");
-    assertUnusable("not that of the certificate");
+    assertUnusable("does not match the certificate");
     put("ca.pem", "key.pem");
-    assertUnusable("no key without a password");
+    assertUnusable("no unencrypted private key");
     putAll("member");
     Files.writeString(directory.resolve("ca.pem"), "");
     assertUnusable("no certificate");
@@ -155,7 +155,7 @@ class WatchedFilesTest {
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageNotContaining("wrong");
     assertThatThrownBy(() -> TlsConfig.keyStores(trusted, trusted, password::clone).sslContext())
-        .hasMessageContaining("one key, not 0");
+        .hasMessageContaining("one private key, found 0");
   }
 
   private void store(Path file, boolean withKey) throws IOException, GeneralSecurityException {

@@ -151,7 +151,7 @@ class ClientConnectionTest {
     assertThat(closed).isEmpty();
 
     pass(connection, 60, 0);
-    assertThat(closed).contains("the other member gives no sign of life");
+    assertThat(closed).contains("the other member did not respond to a ping");
   }
 
   /** One that is paused leaves many of them without an answer. */

@@ -7,7 +7,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
-/** Sets up the connections that other members make. */
+/** Sets up incoming connections. */
 final class Answerer {
   private final TcpPort port;
   private final TcpThreads threads;
@@ -17,13 +17,13 @@ final class Answerer {
     this.threads = threads;
   }
 
-  /** Takes a new connection. On the event loop. */
+  /** Accepts a new connection. On the event loop. */
   void accept(Channel channel) {
     port.callers()
         .onAccepted(channel)
         .ifPresent(
             oldest -> {
-              port.refused(oldest, "too many connections wait to be greeted");
+              port.refused(oldest, "too many connections are waiting for their handshake");
               Pipelines.close(oldest);
             });
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));

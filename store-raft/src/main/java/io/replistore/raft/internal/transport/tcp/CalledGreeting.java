@@ -8,7 +8,7 @@ import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** The greeting on the accepting side: reads who connects, and accepts or refuses them. */
+/** The handshake on the accepting side: reads the peer's identity, and accepts or rejects it. */
 final class CalledGreeting extends GreetingHandler {
   private final TcpPort port;
 
@@ -19,7 +19,7 @@ final class CalledGreeting extends GreetingHandler {
 
   @Override
   void onReady(ChannelHandlerContext context) {
-    // The other side speaks first.
+    // The connecting side sends first.
   }
 
   @Override

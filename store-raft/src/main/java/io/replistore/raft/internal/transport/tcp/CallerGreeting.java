@@ -8,7 +8,9 @@ import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
 import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
 
-/** The greeting on the connecting side: says who it is, and which member it wants to reach. */
+/**
+ * The handshake on the connecting side: sends its identity and the name of the member it expects.
+ */
 final class CallerGreeting extends GreetingHandler {
   private final TcpPort port;
   private final RemoteMember remote;

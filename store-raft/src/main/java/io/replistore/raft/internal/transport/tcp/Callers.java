@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The connections that others have made, up to a limit. Only used on the event loop.
+ * The incoming connections, up to a limit. Only used on the event loop.
  *
- * <p>If there are too many connections that have not been greeted yet, the oldest of them is
- * closed. Real members send their greeting immediately.
+ * <p>If too many connections have not completed the handshake, the oldest of them is closed. Real
+ * members send their greeting immediately.
  */
 final class Callers {
   private final TcpLimits limits;

@@ -57,10 +57,10 @@ final class Causes {
     } else if (cause instanceof Greeting.RefusedException) {
       return String.valueOf(cause.getMessage());
     } else if (cause instanceof NotSslRecordException) {
-      return "no TLS, but TLS is needed";
+      return "TLS is required, but the other side sent plaintext";
     } else if (cause instanceof TooLongFrameException
         || cause instanceof Frame.MalformedException) {
-      return "not the protocol of a store: " + cause.getMessage();
+      return "not the member protocol: " + cause.getMessage();
     } else if (cause instanceof SSLException) {
       return "TLS failed, " + rootMessage(cause);
     } else if (cause instanceof ReadTimeoutException) {
@@ -77,7 +77,7 @@ final class Causes {
     return StoreException.describe(cause);
   }
 
-  /** What is wrong with a certificate is said by the innermost. */
+  /** The innermost cause describes what is wrong with a certificate. */
   private static String rootMessage(Throwable failure) {
     Throwable root = failure;
     while (root.getCause() != null) {

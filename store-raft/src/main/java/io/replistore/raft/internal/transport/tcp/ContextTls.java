@@ -7,11 +7,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
-/** TLS with certificates on both sides, by the context that is current for each connection. */
+/** Mutual TLS, using the context that is current when each connection opens. */
 public final class ContextTls implements Tls {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  /** With forward secrecy, and encryption that notices changes. */
+  /** Cipher suites with forward secrecy and authenticated encryption. */
   private static final Pattern CIPHER_SUITE =
       Pattern.compile("TLS_(ECDHE_(ECDSA|RSA)_WITH_)?(AES|CHACHA20)_\\w*(GCM|POLY1305)_SHA\\d+");
 

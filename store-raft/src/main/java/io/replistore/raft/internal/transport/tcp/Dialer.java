@@ -33,7 +33,7 @@ final class Dialer {
     try {
       threads.names().execute(() -> prepare(to, listener));
     } catch (RejectedExecutionException e) {
-      fail(listener, "too many connections are being made");
+      fail(listener, "too many connection attempts are in progress");
     } catch (OutOfMemoryError e) {
       fail(listener, e); // the system has no thread left
     }
@@ -56,7 +56,7 @@ final class Dialer {
     }
   }
 
-  /** Tries one after the other: perhaps this machine can only reach some of them. */
+  /** Tries the addresses in turn, because this machine may only be able to reach some of them. */
   private void dial(
       List<InetSocketAddress> addresses,
       Optional<SSLEngine> engine,
@@ -81,7 +81,7 @@ final class Dialer {
                 (ChannelFuture connected) -> onDialed(connected, addresses, engine, to, listener));
   }
 
-  /** Whoever waits for the connection has to hear of each failure. */
+  /** Every failure must be reported to the listener. */
   private void onDialed(
       ChannelFuture connected,
       List<InetSocketAddress> addresses,

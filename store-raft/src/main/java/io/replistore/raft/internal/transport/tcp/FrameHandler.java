@@ -16,9 +16,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
   private boolean ended;
 
   /**
-   * Makes it.
+   * Creates the handler.
    *
-   * @param refusals is told of invalid frames
+   * @param refusals notified of invalid frames
    */
   FrameHandler(TcpPort port, ConnectionListener listener, Consumer<String> refusals) {
     this.port = port;

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
  * The first message of each side, preceded by its length like a frame:
  *
  * <pre>
- * the caller:  "RPLS", version (2), cluster, name of the caller, name of the member that it means
- * the other:   "RPLS", version (2), 0 and its name, or 1 and the reason why it refuses
+ * request:   "RPLS", version (2), cluster, name of the caller, name of the expected member
+ * response:  "RPLS", version (2), 0 and the member's name, or 1 and the rejection reason
  * </pre>
  *
  * <p>A text is its length in UTF-8 (2), and the bytes.
  */
 final class Greeting {
-  /** How long one may be. */
+  /** The maximum length of a greeting. */
   static final int BYTES_MAX = 1_024;
 
   private static final int MAGIC = 0x52504c53;
@@ -30,7 +30,8 @@ final class Greeting {
   private Greeting() {}
 
   /**
-   * The greeting is invalid, or the other side has refused us. The message contains nothing secret.
+   * The greeting is invalid, or the other side has rejected us. The message contains nothing
+   * secret.
    */
   static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -75,7 +76,7 @@ final class Greeting {
     return bytes;
   }
 
-  /** Reads what a caller says of itself. */
+  /** Decodes the connecting side's greeting. */
   static Introduction decodeIntroduction(ByteBuffer in) throws RefusedException {
     requireHead(in);
     Introduction introduction = new Introduction(takeName(in), takeName(in), takeName(in));
@@ -84,15 +85,15 @@ final class Greeting {
   }
 
   /**
-   * Reads the answer to ours.
+   * Decodes the response to our greeting.
    *
-   * @return the name of the member that accepts us
-   * @throws RefusedException if it does not
+   * @return the name of the member that accepted us
+   * @throws RefusedException if it rejected us
    */
   static String decodeAnswer(ByteBuffer in) throws RefusedException {
     requireHead(in);
     if (!in.hasRemaining() || in.get() != ACCEPTED) {
-      throw new RefusedException("refused by the other member: " + take(in));
+      throw new RefusedException("rejected by the other member: " + take(in));
     }
     String name = takeName(in);
     requireEnd(in);
@@ -101,18 +102,19 @@ final class Greeting {
 
   private static void requireHead(ByteBuffer in) throws RefusedException {
     if (in.remaining() < Integer.BYTES + Short.BYTES || in.getInt() != MAGIC) {
-      throw new RefusedException("this is not the protocol of a store");
+      throw new RefusedException("not the member protocol");
     }
     short version = in.getShort();
     if (version != VERSION) {
-      throw new RefusedException("version " + version + " of the protocol is not " + VERSION);
+      throw new RefusedException(
+          "unsupported protocol version " + version + ", expected " + VERSION);
     }
   }
 
   private static String takeName(ByteBuffer in) throws RefusedException {
     String name = take(in);
     if (!NAME.matcher(name).matches()) {
-      throw new RefusedException("a malformed name in the greeting");
+      throw new RefusedException("malformed name in the handshake");
     }
     return name;
   }
@@ -120,20 +122,20 @@ final class Greeting {
   private static String take(ByteBuffer in) throws RefusedException {
     int length = in.remaining() < Short.BYTES ? -1 : in.getShort() & 0xffff;
     if (length < 0 || length > in.remaining()) {
-      throw new RefusedException("a malformed greeting");
+      throw new RefusedException("malformed handshake");
     }
     ByteBuffer text = in.slice(in.position(), length);
     in.position(in.position() + length);
     try {
       return UTF_8.newDecoder().decode(text).toString();
     } catch (CharacterCodingException e) {
-      throw new RefusedException("a malformed greeting");
+      throw new RefusedException("malformed handshake");
     }
   }
 
   private static void requireEnd(ByteBuffer in) throws RefusedException {
     if (in.hasRemaining()) {
-      throw new RefusedException("a malformed greeting");
+      throw new RefusedException("malformed handshake");
     }
   }
 }

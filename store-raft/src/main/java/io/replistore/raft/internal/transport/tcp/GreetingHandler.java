@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Handles one side of a new connection until both sides have been greeted. */
+/**
+ * Handles one side of a new connection until the handshake, an exchange of greetings, is complete.
+ */
 abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
   private final TcpLimits limits;
   private @Nullable Future<?> timeout;
@@ -42,7 +44,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
         context
             .executor()
             .schedule(
-                () -> fail(context, "no greeting in time"),
+                () -> fail(context, "the handshake timed out"),
                 limits.greetingTimeout().toMillis(),
                 TimeUnit.MILLISECONDS);
     if (context.channel().isActive()) {
@@ -98,7 +100,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    fail(context, "the other side has closed the connection before it was greeted");
+    fail(context, "the other side closed the connection during the handshake");
   }
 
   private void fail(ChannelHandlerContext context, Throwable cause) {
@@ -109,7 +111,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
     fail(context, ConnectFailure.INCONCLUSIVE, reason);
   }
 
-  /** Ends it, once. */
+  /** Fails the handshake, at most once. */
   private void fail(ChannelHandlerContext context, ConnectFailure failure, String reason) {
     if (finish()) {
       onFailed(context, failure, reason);
@@ -117,7 +119,7 @@ abstract class GreetingHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Sends a refusal to the other side, and closes the connection. */
+  /** Sends a rejection to the other side, and closes the connection. */
   final void refuse(ChannelHandlerContext context, String reason) {
     if (finish()) {
       onFailed(context, ConnectFailure.REJECTED, reason);

@@ -6,8 +6,8 @@ import io.replistore.raft.shaded.netty.buffer.UnpooledDirectByteBuf;
 import io.replistore.raft.shaded.netty.buffer.UnpooledHeapByteBuf;
 
 /**
- * Allocates everything on the heap, also what is read from a connection. By itself Netty reads into
- * direct memory wherever it can free that at once, and what it reads grows to the size of a frame.
+ * Allocates all buffers on the heap, including read buffers. By default Netty reads into direct
+ * memory wherever it can free that immediately, and its read buffer grows to the size of a frame.
  * Applications often limit direct memory to a few megabytes. Nothing is pooled, so that no memory
  * remains after a member has been closed.
  */
@@ -38,7 +38,7 @@ final class HeapAllocator extends AbstractByteBufAllocator {
     return new UnpooledHeapByteBuf(this, initialCapacity, maxCapacity);
   }
 
-  /** Only for who asks for direct memory by name. */
+  /** Only for callers that explicitly request direct memory. */
   @Override
   protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
     return new UnpooledDirectByteBuf(this, initialCapacity, maxCapacity);

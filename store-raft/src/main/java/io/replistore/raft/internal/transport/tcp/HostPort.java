@@ -1,13 +1,13 @@
 package io.replistore.raft.internal.transport.tcp;
 
 /**
- * An address, taken apart.
+ * A parsed address.
  *
  * @param host a name, or an IP address without brackets
  * @param port the port
  */
 record HostPort(String host, int port) {
-  /** Of {@code host:port}, or {@code [host]:port}. */
+  /** Parses {@code host:port} or {@code [host]:port}. */
   static HostPort of(String address) {
     int colon = address.lastIndexOf(':');
     return new HostPort(

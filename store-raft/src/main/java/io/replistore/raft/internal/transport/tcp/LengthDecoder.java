@@ -20,7 +20,7 @@ final class LengthDecoder extends ByteToMessageDecoder {
     this.frameBytesMax = frameBytesMax;
   }
 
-  /** From now on there are frames. */
+  /** Switches from the greeting to frames. */
   void onGreeted() {
     greeted = true;
   }
@@ -34,7 +34,7 @@ final class LengthDecoder extends ByteToMessageDecoder {
     int length = in.getInt(in.readerIndex());
     int max = greeted ? frameBytesMax : Greeting.BYTES_MAX;
     if (length < 0 || length > max) {
-      throw new TooLongFrameException("what announces " + length + " bytes");
+      throw new TooLongFrameException("invalid message length of " + length + " bytes");
     }
     if (in.readableBytes() - Integer.BYTES < length) {
       return;

@@ -27,10 +27,10 @@ final class MemberChannel extends NioSocketChannel {
   private final ByteCounts counts;
   private final AtomicLong movedBytes = new AtomicLong();
 
-  /** Whether the system has not taken all that it was given last. Only used on the event loop. */
+  /** Whether the last write filled the socket buffer. Only used on the event loop. */
   private boolean isFull;
 
-  /** One to connect with. */
+  /** Creates an outgoing channel. */
   MemberChannel(ByteCounts counts) {
     this.counts = counts;
   }
@@ -83,8 +83,8 @@ final class MemberChannel extends NioSocketChannel {
     try {
       write(waiting, SENDING.get());
     } catch (OutOfMemoryError e) {
-      // Netty would only close one direction, and tell nobody. The handlers hear of this before
-      // they hear that the connection is closed.
+      // Netty would silently close only one direction. The handlers receive this error before the
+      // close event.
       eventLoop().execute(() -> pipeline().fireExceptionCaught(e));
       throw new IOException("out of memory", e);
     }
@@ -103,8 +103,8 @@ final class MemberChannel extends NioSocketChannel {
       skip(parts, count, written);
       waiting.removeBytes(written);
       counts.onSent(written);
-      // What the system merely stores says nothing of the other side. It has room again when the
-      // other side has taken something.
+      // Bytes that the kernel merely buffers prove nothing about the peer. A full buffer only gets
+      // space again when the peer has read something.
       movedBytes.addAndGet(isFull ? written : 0);
       isFull = sending.hasRemaining();
       if (isFull) {
@@ -115,7 +115,7 @@ final class MemberChannel extends NioSocketChannel {
     incompleteWrite(false);
   }
 
-  /** Copies as many bytes as there is room for. */
+  /** Copies as many bytes as fit. */
   private static void copy(ByteBuffer[] parts, int count, ByteBuffer sending) {
     for (int i = 0; i < count && sending.hasRemaining(); i++) {
       ByteBuffer part = parts[i];
@@ -124,7 +124,7 @@ final class MemberChannel extends NioSocketChannel {
     }
   }
 
-  /** Netty keeps the parts, and goes on where they stand. */
+  /** Advances the parts' positions, because Netty keeps the parts and resumes from there. */
   private static void skip(ByteBuffer[] parts, int count, int written) {
     int rest = written;
     for (int i = 0; i < count && rest > 0; i++) {

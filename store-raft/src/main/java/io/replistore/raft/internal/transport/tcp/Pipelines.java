@@ -20,22 +20,22 @@ final class Pipelines {
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
   }
 
-  /** Closes it; its handlers hear of that. */
+  /** Closes the channel; its handlers are notified. */
   static void close(ChannelOutboundInvoker channel) {
     Future<Void> unused = channel.close();
   }
 
-  /** Sends it; should that fail, the channel is closed, and its handlers hear of that. */
+  /** Sends the bytes; on failure the channel is closed and its handlers are notified. */
   static void send(ChannelOutboundInvoker channel, ByteBuf bytes, ChannelFutureListener listener) {
     Future<Void> unused = channel.writeAndFlush(bytes).addListener(listener);
   }
 
-  /** Does something when it has been closed. */
+  /** Runs {@code action} when the channel has closed. */
   static void onClosed(Channel channel, Runnable action) {
     Future<Void> unused = channel.closeFuture().addListener(done -> action.run());
   }
 
-  /** Adds all but what encrypts. */
+  /** Adds all handlers except the one for TLS. */
   static void plain(Channel channel, TcpLimits limits, GreetingHandler greeting) {
     channel
         .pipeline()

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Logs why connections were refused. Each reason is logged once in a while, with the number of
- * times that it has occurred since, and the total number of lines is limited. So somebody who keeps
- * trying to connect can neither fill the disk nor hide the attempts of others.
+ * Logs why connections were rejected. Each reason is logged at intervals, with the number of
+ * occurrences since, and the total number of lines is limited. So a peer that keeps trying to
+ * connect can neither fill the disk nor hide other attempts.
  */
 final class RefusalLog {
   static final Duration PAUSE = Duration.ofSeconds(30);
@@ -39,10 +39,10 @@ final class RefusalLog {
   }
 
   /**
-   * Makes it.
+   * Creates the log.
    *
-   * @param nanos the time
-   * @param sink takes the lines
+   * @param nanos the clock
+   * @param sink receives the lines
    */
   RefusalLog(LongSupplier nanos, Consumer<String> sink) {
     this.nanos = nanos;
@@ -50,7 +50,7 @@ final class RefusalLog {
     windowStart = nanos.getAsLong();
   }
 
-  /** Somebody was refused. */
+  /** Records a rejected connection. */
   synchronized void refused(String from, String reason) {
     long now = nanos.getAsLong();
     Reason known = reasons.computeIfAbsent(kindOf(reason), kind -> new Reason());
@@ -59,7 +59,7 @@ final class RefusalLog {
     if (!isNews || !takeLine(now)) {
       return;
     }
-    sink.accept("connection refused from=" + from + " times=" + known.times + " reason=" + reason);
+    sink.accept("connection rejected from=" + from + " times=" + known.times + " reason=" + reason);
     known.said = true;
     known.saidNanos = now;
     known.times = 0;

@@ -10,11 +10,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends frames into a channel, no more than may wait in it. */
+/** Sends frames to a channel, with a limit on unsent bytes. */
 final class TcpConnection implements Connection {
-  /**
-   * What is no longer than this, such as a heartbeat or a renewal, finds room when others do not.
-   */
+  /** Frames up to this size, such as heartbeats and keep-alives, have extra space reserved. */
   private static final int SHORT_BYTES_MAX = 1 << 10;
 
   private static final long ROOM_FOR_SHORT_BYTES = 1 << 20;
@@ -26,7 +24,7 @@ final class TcpConnection implements Connection {
   private final TcpLimits limits;
   private final AtomicLong unsent = new AtomicLong();
 
-  /** How many frames the thread of the network has been given, and not written yet. */
+  /** The number of frames queued for the network thread and not written yet. */
   private final AtomicInteger handedOver = new AtomicInteger();
 
   TcpConnection(Channel channel, TcpLimits limits) {
@@ -51,8 +49,8 @@ final class TcpConnection implements Connection {
   }
 
   /**
-   * Netty would let its own thread overtake what others have sent before. A member refuses entries
-   * that come too early, and all of them would be sent again.
+   * Preserves order: Netty would let its own thread overtake earlier writes from other threads. A
+   * follower rejects entries that arrive out of order, and all of them would be resent.
    */
   private void inTurn(Runnable write) {
     if (channel.eventLoop().inEventLoop() && handedOver.get() == 0) {

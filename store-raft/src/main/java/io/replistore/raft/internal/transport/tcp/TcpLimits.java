@@ -3,16 +3,16 @@ package io.replistore.raft.internal.transport.tcp;
 import java.time.Duration;
 
 /**
- * The bounds of a member's connections.
+ * The limits of a member's connections.
  *
- * @param frameBytesMax how long a frame may be
- * @param unsentBytesMax how many bytes may wait in a connection to be sent; a frame more is refused
- * @param connectionsMax how many connections of others there may be
- * @param strangersMax how many of them may not have sent their greeting yet; with one more, the
- *     oldest of them is closed
- * @param greetingTimeout how long either side may take to say who it is
- * @param connectTimeout how long to connect may take
- * @param silenceMax how long a connection of another member may be silent
+ * @param frameBytesMax the maximum frame length
+ * @param unsentBytesMax the maximum unsent bytes per connection; further frames are rejected
+ * @param connectionsMax the maximum number of incoming connections
+ * @param strangersMax how many of them may not have sent their greeting yet; beyond that, the
+ *     oldest is closed
+ * @param greetingTimeout how long either side may take to identify itself
+ * @param connectTimeout the timeout for connecting
+ * @param silenceMax the idle timeout of an incoming connection
  */
 public record TcpLimits(
     int frameBytesMax,

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Members that reach each other over TCP. */
+/** Connects members over TCP. */
 public final class TcpNetwork implements Network {
   private static final Logger log = LoggerFactory.getLogger(TcpNetwork.class);
 
@@ -19,15 +19,15 @@ public final class TcpNetwork implements Network {
   private final ByteCounts counts = new ByteCounts();
 
   /**
-   * A network.
+   * Creates a network.
    *
-   * @param tls what makes connections safe; without it nothing is encrypted
+   * @param tls secures the connections; without it nothing is encrypted
    */
   public TcpNetwork(TcpLimits limits, Optional<Tls> tls) {
     this(limits, tls, log::warn);
   }
 
-  /** As above; {@code refusals} takes the lines about connections that were refused. */
+  /** As above; {@code refusals} receives the log lines about rejected connections. */
   TcpNetwork(TcpLimits limits, Optional<Tls> tls, Consumer<String> refusals) {
     this.limits = limits;
     this.tls = tls;

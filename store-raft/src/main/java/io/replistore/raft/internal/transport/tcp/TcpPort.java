@@ -83,7 +83,7 @@ final class TcpPort implements NetworkPort {
     }
   }
 
-  /** Why {@code address}, which {@code host} stands for, cannot be listened on. */
+  /** The exception for a failure to bind {@code address}, which {@code host} resolved to. */
   static StoreException refused(String host, InetSocketAddress address, Throwable cause) {
     return cause instanceof BindException && isAllowed(address)
         ? new AddressInUseException(host + ":" + address.getPort())
@@ -92,9 +92,9 @@ final class TcpPort implements NetworkPort {
   }
 
   /**
-   * Whether the address belongs to this machine, and this process may use the port. Java has one
-   * exception for that and for a port that is taken, and the words in it depend on the language of
-   * the machine. But the ports of UDP have the same rules, and are taken separately.
+   * Whether the address belongs to this machine and this process may use the port. Java throws the
+   * same exception for that and for a port in use, with a locale-dependent message. UDP ports
+   * follow the same rules but are allocated separately, so a UDP bind distinguishes the cases.
    */
   private static boolean isAllowed(InetSocketAddress address) {
     try (DatagramSocket probe = new DatagramSocket(address)) {
@@ -128,7 +128,7 @@ final class TcpPort implements NetworkPort {
     return acceptor.accept(from);
   }
 
-  /** An incoming connection was refused. */
+  /** Logs a rejected incoming connection. */
   void refused(Channel channel, String reason) {
     if (!closed && !Introduction.isSearch(reason)) {
       String from =
@@ -139,7 +139,7 @@ final class TcpPort implements NetworkPort {
     }
   }
 
-  /** Says so if a connection, of whichever side, ends because this member lacks memory. */
+  /** Logs it if a connection, in either direction, closes because this member is out of memory. */
   void noteMemory(Channel channel, Throwable cause) {
     if (cause instanceof OutOfMemoryError) {
       refused(channel, Causes.describe(cause));

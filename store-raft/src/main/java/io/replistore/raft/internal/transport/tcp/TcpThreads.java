@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The threads of one member's connections: daemons, all gone when closing returns. */
+/** The daemon threads of one member's connections; all have exited when closing returns. */
 final class TcpThreads implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TcpThreads.class);
   private static final int NAMES_MAX = 4;
@@ -46,7 +46,7 @@ final class TcpThreads implements AutoCloseable {
     return loop;
   }
 
-  /** Resolves names, which may take long where there are none. */
+  /** Resolves host names, which can be slow for names that do not exist. */
   ExecutorService names() {
     return names;
   }
@@ -86,7 +86,7 @@ final class TcpThreads implements AutoCloseable {
       }
     }
     if (thread.isAlive()) {
-      log.warn("a thread does not end thread={}", thread.getName());
+      log.warn("a network thread did not stop in time thread={}", thread.getName());
     }
     return interrupted;
   }

@@ -2,11 +2,13 @@ package io.replistore.raft.internal.transport.tcp;
 
 import javax.net.ssl.SSLEngine;
 
-/** Makes the TLS side of new connections. May read files; called by threads that may wait. */
+/**
+ * Creates the TLS engines for new connections. May read files, so callers must be able to block.
+ */
 public interface Tls {
-  /** For a connection to {@code host}, which must be whom its certificate names. */
+  /** For an outgoing connection to {@code host}, which must match the peer's certificate. */
   SSLEngine toServer(String host, int port);
 
-  /** For a connection of somebody who must have a certificate. */
+  /** For an incoming connection, whose peer must present a certificate. */
   SSLEngine ofClient();
 }

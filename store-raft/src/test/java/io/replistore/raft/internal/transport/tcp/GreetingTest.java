@@ -39,7 +39,7 @@ class GreetingTest {
     later[5] = 2;
 
     assertThatThrownBy(() -> Greeting.decodeIntroduction(ByteBuffer.wrap(later)))
-        .hasMessage("version 2 of the protocol is not 1");
+        .hasMessage("unsupported protocol version 2, expected 1");
   }
 
   @Test

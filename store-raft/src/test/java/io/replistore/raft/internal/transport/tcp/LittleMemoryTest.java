@@ -62,7 +62,7 @@ class LittleMemoryTest {
   void call_noMemoryToSend_endsAtOnceAndIsSaid() throws Exception {
     assertThat(run("16k", "plain"))
         .contains("plain: this member is out of memory")
-        .contains("refused: connection refused from=127.0.0.1 times=1 reason=this member is out");
+        .contains("refused: connection rejected from=127.0.0.1 times=1 reason=this member is out");
   }
 
   /** Says what comes of sending a large value to another member and back. */

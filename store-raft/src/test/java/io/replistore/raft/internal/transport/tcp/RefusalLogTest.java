@@ -17,12 +17,12 @@ class RefusalLogTest {
       log.refused("10.0.0.9", "no certificate");
     }
     assertThat(lines)
-        .containsExactly("connection refused from=10.0.0.9 times=1 reason=no certificate");
+        .containsExactly("connection rejected from=10.0.0.9 times=1 reason=no certificate");
     nanos += RefusalLog.PAUSE.toNanos();
     log.refused("10.0.0.8", "no certificate");
 
     assertThat(lines.get(1))
-        .isEqualTo("connection refused from=10.0.0.8 times=1000 reason=no certificate");
+        .isEqualTo("connection rejected from=10.0.0.8 times=1000 reason=no certificate");
   }
 
   @Test

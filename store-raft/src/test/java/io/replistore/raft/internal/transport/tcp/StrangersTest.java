@@ -106,7 +106,7 @@ class StrangersTest {
       socket.getOutputStream().write(Hostile.greeting("a\n2026 ERROR", "x", "a"));
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("a malformed name");
+    ends.awaitRefusal("malformed name");
     assertThat(ends.refusals).noneMatch(line -> line.contains("\n"));
   }
 
@@ -117,7 +117,7 @@ class StrangersTest {
       socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes());
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("not the protocol of a store");
+    ends.awaitRefusal("not the member protocol");
     assertStillServes();
   }
 
@@ -137,7 +137,7 @@ class StrangersTest {
       socket.getOutputStream().write(0);
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("no greeting in time");
+    ends.awaitRefusal("the handshake timed out");
   }
 
   @Test
@@ -152,7 +152,7 @@ class StrangersTest {
         }
       }
       assertStillServes();
-      ends.awaitRefusal("too many connections wait to be greeted");
+      ends.awaitRefusal("too many connections are waiting for their handshake");
       // The first ones had to go; nothing was said about each.
       assertThat(isClosed(idle.get(0))).isTrue();
       assertThat(ends.refusals).hasSizeLessThan(IDLE / 10);
@@ -190,7 +190,7 @@ class StrangersTest {
       socket.getOutputStream().write(new byte[] {0x40, 0, 0, 0, 1, 0, 1, 0});
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("announces 1073741824 bytes");
+    ends.awaitRefusal("length of 1073741824 bytes");
     assertStillServes();
   }
 
@@ -201,7 +201,7 @@ class StrangersTest {
     assertThat(TcpEnds.call(caller, address, "x")).isEqualTo("x");
 
     assertThat(TcpEnds.call(caller, address, "x".repeat(TcpEnds.LIMITS.frameBytesMax())))
-        .contains("too much");
+        .contains("too many pending requests");
     assertThat(TcpEnds.call(caller, address, "y")).isEqualTo("y");
   }
 

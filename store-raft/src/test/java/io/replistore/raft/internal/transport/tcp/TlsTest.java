@@ -88,10 +88,10 @@ class TlsTest {
 
     Peers other = caller(Optional.of(TestCertificates.config("renewed", "ca")));
     assertThat(TcpEnds.call(other, address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("CN=renewed is not accepted here");
+    ends.awaitRefusal("CN=renewed is not accepted by the application");
     assertStillServes();
     assertThat(TcpEnds.call(caller(Optional.of(own.trustOnly(shown -> false))), address, "x"))
-        .contains("CN=member is not accepted here");
+        .contains("CN=member is not accepted by the application");
   }
 
   @Test
@@ -177,7 +177,7 @@ class TlsTest {
     ends.open("a", address, MEMBER);
 
     assertThat(TcpEnds.call(caller(Optional.empty()), address, "x")).contains("closed");
-    ends.awaitRefusal("no TLS, but TLS is needed");
+    ends.awaitRefusal("TLS is required");
     assertStillServes();
   }
 
@@ -186,7 +186,7 @@ class TlsTest {
     ends.open("a", address, Optional.empty());
 
     assertThat(TcpEnds.call(caller(MEMBER), address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("not the protocol of a store");
+    ends.awaitRefusal("not the member protocol");
     assertThat(TcpEnds.call(caller(Optional.empty()), address, "still")).isEqualTo("still");
   }
 
