@@ -255,6 +255,22 @@ class ClientMemoryTest {
   }
 
   @Test
+  void uploadOfACallThatHasEnded_timesOut_withoutClosingTheConnection() throws Exception {
+    try (Served served = open(LIMITS.withRequestTimeout(Duration.ofMillis(10)));
+        RawGrpc grpc = new RawGrpc(served)) {
+      grpc.begin("KV/Put", 100 * MEGABYTE);
+      assertThat(grpc.nextStatus()).contains("exceeds maximum size");
+      grpc.begin("KV/Unknown", MEGABYTE);
+      assertThat(grpc.nextStatus()).contains("Method not found");
+
+      for (int i = 0; i < 2; i++) {
+        grpc.begin("KV/Put", MEGABYTE);
+        assertThat(grpc.nextStatus()).contains("did not arrive completely");
+      }
+    }
+  }
+
+  @Test
   void clientThatSendsWithoutReading_getsEveryResponseLater() {
     try (Served served = open(LIMITS)) {
       Received<WatchRequest, WatchResponse> seen = new Received<>(0);

@@ -172,6 +172,18 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
       throws Http2Exception {
     forget(stream);
     super.onRstStreamRead(context, stream.id(), Http2Error.CANCEL.code());
+    // The call may have ended already, while its client still sends.
+    if (stream.state().localSideOpen() && !stream.isTrailersSent()) {
+      writeTrailers(context, stream, status);
+    }
+    // Stops the upload. If unread responses hold the trailers back, clients take this code for
+    // RESOURCE_EXHAUSTED.
+    grpc.resetStream(
+        context, stream.id(), Http2Error.ENHANCE_YOUR_CALM.code(), context.newPromise());
+    grpc.flush(context);
+  }
+
+  private void writeTrailers(ChannelHandlerContext context, Http2Stream stream, Status status) {
     Http2Headers trailers = new DefaultHttp2Headers();
     if (!stream.isHeadersSent()) {
       trailers.status("200").set("content-type", "application/grpc");
@@ -179,11 +191,6 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
     trailers.setInt("grpc-status", status.getCode().value());
     trailers.set("grpc-message", String.valueOf(status.getDescription()));
     grpc.encoder().writeHeaders(context, stream.id(), trailers, 0, true, context.newPromise());
-    // Stops the upload. If unread responses hold the trailers back, clients take this code for
-    // RESOURCE_EXHAUSTED.
-    grpc.resetStream(
-        context, stream.id(), Http2Error.ENHANCE_YOUR_CALM.code(), context.newPromise());
-    grpc.flush(context);
   }
 
   private void forget(Http2Stream stream) {
