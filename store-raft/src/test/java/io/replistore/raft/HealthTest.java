@@ -13,6 +13,7 @@ import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.testing.TestCluster;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -183,5 +185,42 @@ class HealthTest {
       cluster.network().heal();
       member.store().cluster().awaitReady(ChangingCluster.LONG);
     }
+  }
+
+  @Test
+  void isReady_applyThreadHangs_isFalseAndTheLeaderReportsAStall() {
+    try (TestCluster cluster =
+        TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofMillis(300))))) {
+      TestMember member = cluster.followers().get(0);
+      ReplicatedStore other = cluster.followers().get(1).store();
+      member.store().cluster().awaitReady(ChangingCluster.LONG);
+      CompletableFuture<Void> hanging = new CompletableFuture<>();
+      CompletableFuture<Void> released = new CompletableFuture<>();
+      member.store().monitoring().addTimingListener(hangInApply(hanging, released));
+      try {
+        other.kv().put("k", "1");
+        await().until(hanging::isDone);
+        other.kv().put("k", "2");
+
+        await().until(() -> !member.store().cluster().isReady());
+        awaitHealth(other, h -> of(h, member.name()).condition() == Condition.STALLED);
+      } finally {
+        released.complete(null);
+      }
+      member.store().cluster().awaitReady(ChangingCluster.LONG);
+    }
+  }
+
+  private static TimingListener hangInApply(
+      CompletableFuture<Void> hanging, CompletableFuture<Void> released) {
+    return new TimingListener() {
+      @Override
+      public void onLogStep(LogStep step, long nanos) {
+        if (step == LogStep.APPLY) {
+          hanging.complete(null);
+          released.join();
+        }
+      }
+    };
   }
 }
