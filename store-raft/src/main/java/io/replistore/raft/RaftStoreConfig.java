@@ -356,6 +356,9 @@ public final class RaftStoreConfig {
      * who its members are, including all changes by {@link io.replistore.api.cluster.Membership},
      * and the list need not be updated. Its addresses are still tried if a member is not where it
      * was: so members that have all moved find each other.
+     *
+     * <p>The exception is a cluster with fewer than three voters, such as an instance that has run
+     * alone: it adds the listed peers when they start with this option and an empty directory.
      */
     public Builder peers(String... nameAndAddress) {
       peers = List.of(nameAndAddress);

@@ -25,7 +25,12 @@ public enum Alarm {
    * One of this member's {@link Monitoring#certificates} has expired. Open connections keep
    * working, but new ones fail. The alarm ends when the certificate is replaced.
    */
-  CERTIFICATE_EXPIRED(true);
+  CERTIFICATE_EXPIRED(true),
+  /**
+   * This member is configured with peers that are not members of its stored cluster, which has
+   * fewer than three voters. The alarm ends when they have joined, or are no longer configured.
+   */
+  PEERS_MISSING(true);
 
   private final boolean isCritical;
 
@@ -34,8 +39,8 @@ public enum Alarm {
   }
 
   /**
-   * Whether requests or connections fail while this alarm is raised, so that the member is not
-   * healthy. Other alarms are warnings.
+   * Whether the member is not healthy while this alarm is raised, because requests, connections or
+   * replication fail. Other alarms are warnings.
    */
   public boolean isCritical() {
     return isCritical;

@@ -74,6 +74,7 @@ public final class LocalState implements AutoCloseable {
   private final CertificateMonitor certificates;
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile BooleanSupplier lacksBackup = () -> false;
+  private volatile BooleanSupplier lacksPeers = () -> false;
 
   /**
    * Opens the state with the content of {@code storage}. The storage is closed with it, or
@@ -273,7 +274,15 @@ public final class LocalState implements AutoCloseable {
     if ((table.isEmpty() || table.founding() != 0) && lacksBackup.getAsBoolean()) {
       alarms.add(Alarm.NO_BACKUP);
     }
+    if (lacksPeers.getAsBoolean()) {
+      alarms.add(Alarm.PEERS_MISSING);
+    }
     return alarms;
+  }
+
+  /** Raises {@link Alarm#PEERS_MISSING} while {@code lacking} is true. */
+  public void raisePeersMissingWhen(BooleanSupplier lacking) {
+    lacksPeers = lacking;
   }
 
   /** Raises {@link Alarm#NO_BACKUP} while {@code lacking} is true. */

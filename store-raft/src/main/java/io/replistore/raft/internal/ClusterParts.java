@@ -61,6 +61,7 @@ final class ClusterParts {
   private final ArrangingLeader arranging;
   private final MemberAttributes attributes;
   private final PeerFoundings others;
+  private final ConfiguredPeers peers;
 
   /**
    * Creates the components.
@@ -94,6 +95,8 @@ final class ClusterParts {
             bound -> proposer.proposeInTerm(bound.command(), bound.term(), bound.timeout()),
             replication::handOver,
             others::idFor);
+    peers = new ConfiguredPeers(context, leader, others, state::fail);
+    state.raisePeersMissingWhen(peers::isAlarming);
     attributes = new MemberAttributes(context);
     announcer = new Announcer(context, () -> state.serving().failure() == null);
     arranging = new ArrangingLeader(context, leader, reports, replication, announcer);
@@ -138,6 +141,7 @@ final class ClusterParts {
       AddressLookup lookup,
       Renewals renewals) {
     renewals.look();
+    peers.onRound();
     watchdog.look();
     addresses.look();
     lookup.look();
@@ -164,6 +168,7 @@ final class ClusterParts {
     leader.onTable(context.members().table());
     driver.wake();
     node.onTable();
+    peers.onTable();
     context.timing().retries().soon(readiness::onChange);
   }
 
@@ -238,6 +243,7 @@ final class ClusterParts {
 
   /** Starts polling the other members. The Raft node must have started. */
   void start() {
+    peers.onTable();
     monitor.start();
     driver.wake();
   }

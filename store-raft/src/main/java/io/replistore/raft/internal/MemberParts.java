@@ -207,6 +207,7 @@ final class MemberParts implements AutoCloseable {
     int incarnation = incarnationOnDisk();
     if (incarnation == 0 && isLoneFounder() && !isKnownElsewhere()) {
       incarnation = Incarnation.FIRST;
+      logIfAlone();
     }
     if (incarnation == 0) {
       askHowToBegin(nodeStart);
@@ -282,7 +283,18 @@ final class MemberParts implements AutoCloseable {
       return;
     }
     members.begin(incarnation);
+    logIfAlone();
     Tasks.executeOrRun(threads.calls(), () -> nodeStart.runLater(state::fail));
+  }
+
+  /** A peer list that got lost on its way into the configuration has no other symptom. */
+  private void logIfAlone() {
+    if (members.founders().size() == 1) {
+      log.warn(
+          "bootstrapping a cluster of one member because no peers are configured; other instances do not share its data store={} member={}",
+          members.cluster(),
+          members.self());
+    }
   }
 
   /** Starts the node without querying peers, if it is still waiting for them. */

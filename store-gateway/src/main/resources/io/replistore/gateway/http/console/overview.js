@@ -8,6 +8,7 @@ const ALARMS = {
   NO_BACKUP: "The last backup failed or is overdue",
   CERTIFICATE_EXPIRING: "A TLS certificate expires soon",
   CERTIFICATE_EXPIRED: "A TLS certificate has expired: new connections fail",
+  PEERS_MISSING: "Configured peers are not members of this cluster",
 };
 
 const CONDITIONS = {

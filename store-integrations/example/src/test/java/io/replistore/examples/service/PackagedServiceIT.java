@@ -101,6 +101,7 @@ class PackagedServiceIT {
     assertThat(Files.readAllLines(log))
         .anyMatch(line -> line.contains("store closed"))
         .filteredOn(line -> !line.matches(BUSY_MACHINE))
+        .filteredOn(line -> !line.contains("bootstrapping a cluster of one member"))
         .noneMatch(line -> line.matches(".*( ERROR | WARN |WARNING|Exception).*"));
   }
 }

@@ -109,7 +109,7 @@ public final class MembershipLeader {
    *
    * @return see {@link #change(Request, Duration)}
    */
-  CompletableFuture<MemberTable> change(MemberChange change) {
+  public CompletableFuture<MemberTable> change(MemberChange change) {
     return begin(new Request(ChangeNumbers.ofLeader(), change), requestTimeout);
   }
 

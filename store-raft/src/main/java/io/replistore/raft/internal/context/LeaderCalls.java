@@ -2,6 +2,7 @@ package io.replistore.raft.internal.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.wire.RpcCodec;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,15 @@ public interface LeaderCalls {
 
     public NotSentException(Throwable cause) {
       super("not sent", cause);
+    }
+  }
+
+  /** The cause of a {@link NotSentException} if the receiver has a different cluster ID. */
+  final class ClusterIdMismatchException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public ClusterIdMismatchException(String message) {
+      super(message);
     }
   }
 

@@ -158,6 +158,11 @@ public final class Members {
     return all.size() == 1 && all.get(0).id().equals(self);
   }
 
+  /** Whether the configuration lists this member as one of several initial members. */
+  public boolean isConfiguredAsPeer() {
+    return configured.members().size() > 1 && configured.get(self).isPresent();
+  }
+
   /** Whether this member is the only one that votes, so that it is a quorum by itself. */
   public boolean isOnlyVoter() {
     List<MemberId> voters = voters();

@@ -20,23 +20,26 @@ import java.util.Arrays;
  * @param incarnation the number of its {@link Incarnation}
  * @param base identifies the backup that its cluster was restored from; 0 if it started empty
  * @param readsExtendedHealth false for 0.2.0, which ignores this flag and rejects longer reports
+ * @param isConfiguredAsPeer whether it is configured as one of several initial members
  */
 public record MessageHeader(
     Founding founding,
     boolean hasEntries,
     int incarnation,
     long base,
-    boolean readsExtendedHealth) {
+    boolean readsExtendedHealth,
+    boolean isConfiguredAsPeer) {
   public static final int LENGTH = 22;
 
   private static final byte VERSION = 1;
   private static final int CERTAIN = 1;
   private static final int HAS_ENTRIES = 2;
   private static final int EXTENDED_HEALTH = 4;
+  private static final int CONFIGURED_AS_PEER = 8;
 
   /** A header as 0.2.0 sends it. */
   public MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
-    this(founding, hasEntries, incarnation, base, false);
+    this(founding, hasEntries, incarnation, base, false, false);
   }
 
   /** This header serialized, followed by {@code message}. */
@@ -44,7 +47,8 @@ public record MessageHeader(
     int flags =
         (founding.isCertain() ? CERTAIN : 0)
             | (hasEntries ? HAS_ENTRIES : 0)
-            | (readsExtendedHealth ? EXTENDED_HEALTH : 0);
+            | (readsExtendedHealth ? EXTENDED_HEALTH : 0)
+            | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0);
     return ByteBuffer.allocate(LENGTH + message.length)
         .put(VERSION)
         .put((byte) flags)
@@ -73,7 +77,8 @@ public record MessageHeader(
         (flags & HAS_ENTRIES) != 0,
         in.getInt(),
         in.getLong(),
-        (flags & EXTENDED_HEALTH) != 0);
+        (flags & EXTENDED_HEALTH) != 0,
+        (flags & CONFIGURED_AS_PEER) != 0);
   }
 
   /** The message after the header. */

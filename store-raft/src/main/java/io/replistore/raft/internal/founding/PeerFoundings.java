@@ -82,7 +82,8 @@ public final class PeerFoundings {
         guard.hasEntries(),
         members.incarnation(members.self()).number(),
         guard.base(),
-        true);
+        true,
+        members.isConfiguredAsPeer());
   }
 
   /** This member's cluster ID; 0 if there is none. */
@@ -153,6 +154,19 @@ public final class PeerFoundings {
     Answer answer = answers.get(id);
     int number = answer == null ? 0 : answer.header().incarnation();
     return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
+  }
+
+  /** Whether an instance last reported that it is configured as one of several initial members. */
+  public boolean isConfiguredAsPeer(MemberId id) {
+    Answer answer = answers.get(id);
+    return answer != null && answer.header().isConfiguredAsPeer();
+  }
+
+  /** Whether such an instance is empty, and has found that a cluster exists. */
+  public boolean awaitsAdmission(MemberId id) {
+    return isConfiguredAsPeer(id)
+        && !mayHaveData(id)
+        && incarnation(id).orElse(0) > Incarnation.FIRST;
   }
 
   public boolean runsOlderRelease(MemberId id) {

@@ -214,7 +214,7 @@ public final class RpcCalls implements LeaderCalls {
       } else {
         // Members with different cluster IDs exchange only their headers.
         IOException reason =
-            new IOException(refusal.orElse("the member has a different cluster ID"));
+            new ClusterIdMismatchException(refusal.orElse("the member has a different cluster ID"));
         future.completeExceptionally(new NotSentException(reason));
       }
     }
