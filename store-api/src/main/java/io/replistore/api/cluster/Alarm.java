@@ -30,7 +30,12 @@ public enum Alarm {
    * This member is configured with peers that are not members of its stored cluster, which has
    * fewer than three voters. The alarm ends when they have joined, or are no longer configured.
    */
-  PEERS_MISSING(true);
+  PEERS_MISSING(true),
+  /**
+   * A configuration view on this member rejects the stored values, see {@link
+   * Monitoring#rejectedConfigurations}. The alarm ends when they are corrected.
+   */
+  CONFIG_REJECTED(false);
 
   private final boolean isCritical;
 

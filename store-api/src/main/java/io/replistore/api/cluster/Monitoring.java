@@ -1,5 +1,8 @@
 package io.replistore.api.cluster;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.config.ConfigRejection;
+import java.util.Map;
 import io.replistore.api.backup.BackupStatus;
 import java.util.List;
 import java.util.Optional;
@@ -105,5 +108,14 @@ public interface Monitoring {
    */
   default Subscription monitorCertificates(String use, Supplier<SSLContext> contexts) {
     return () -> {};
+  }
+
+  /**
+   * The open configuration views on this member that reject their stored values, by {@link
+   * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while there
+   * is one.
+   */
+  default Map<Bytes, ConfigRejection> rejectedConfigurations() {
+    return Map.of();
   }
 }

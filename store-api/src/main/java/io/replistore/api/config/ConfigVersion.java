@@ -7,8 +7,7 @@ import java.util.Objects;
  * A valid configuration, and the revision that it belongs to.
  *
  * @param value the configuration
- * @param revision the latest revision at which the store is known to have this configuration;
- *     {@link Revision#ZERO} if these are the defaults, because no valid content was found
+ * @param revision the latest revision at which the store is known to have this configuration
  * @param <T> the type of the configuration
  */
 public record ConfigVersion<T>(T value, Revision revision) {

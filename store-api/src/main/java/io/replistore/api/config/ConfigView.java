@@ -20,15 +20,20 @@ import java.util.function.Consumer;
  * type. The view is kept up to date automatically.
  *
  * <p><b>Invalid content.</b> If the {@link ConfigReader} rejects the stored values, the last valid
- * configuration stays in effect, and {@link #rejected} and the listeners report why. The changes of
+ * configuration stays in effect, and {@link #rejected} and the listeners report why. The member also
+ * raises {@link io.replistore.api.cluster.Alarm#CONFIG_REJECTED} until the view is closed. The changes of
  * one transaction are always seen together.
+ *
+ * <p><b>Restarts.</b> A view that rejects the content saves a copy of the last valid content under
+ * {@code /coordination/config/}, which is deleted once the content is corrected. A view that opens
+ * on invalid content uses the newest configuration that its reader accepts, from these copies or
+ * from the last 100 changes in the history. If there is none, {@link #current} throws: the defaults
+ * never replace stored values. A view of a read-only store uses copies, but cannot save them.
  *
  * <p><b>Without a leader.</b> The configuration is available as soon as the view has been created.
  * It is read from the local data of this member, so it may be stale, but an application can start
- * while no other member is reachable. If the content is invalid at that moment, the view searches
- * the history for the last valid one, at most 100 changes back and no further than the last
- * compaction, and uses that until the view is {@link #ready}. If it finds none, it starts with the
- * defaults, which are what the reader returns for no values at all.
+ * while no other member is reachable. A new member has no data yet, and returns the defaults until
+ * the view is {@link #ready}.
  *
  * <p><b>Changes.</b> {@link #change} validates a change with the reader before writing it. The keys
  * can also be put directly, but that is not validated: invalid content is then rejected by every
@@ -54,7 +59,8 @@ public interface ConfigView<T> extends AutoCloseable {
   /**
    * The last valid configuration.
    *
-   * @throws UnavailableException if none is known yet, and the reader rejects the defaults
+   * @throws UnavailableException if the reader rejects the content, and no earlier valid
+   *     configuration is known
    */
   ConfigVersion<T> current();
 

@@ -1,5 +1,8 @@
 package io.replistore.core.engine;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.config.ConfigRejection;
+import java.util.Map;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.CertificateStatus;
@@ -60,6 +63,11 @@ record EngineMonitoring(
   @Override
   public Optional<Arrangement> arrangement() {
     return cluster.arrangement();
+  }
+
+  @Override
+  public Map<Bytes, ConfigRejection> rejectedConfigurations() {
+    return state.rejectedConfigs().byPrefix();
   }
 
   @Override

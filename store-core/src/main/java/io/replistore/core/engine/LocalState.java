@@ -1,5 +1,6 @@
 package io.replistore.core.engine;
 
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
@@ -72,6 +73,7 @@ public final class LocalState implements AutoCloseable {
   private final StoredAges ages;
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private final CertificateMonitor certificates;
+  private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile BooleanSupplier lacksBackup = () -> false;
   private volatile BooleanSupplier lacksPeers = () -> false;
@@ -266,6 +268,9 @@ public final class LocalState implements AutoCloseable {
   Set<Alarm> alarms(StoreMeta meta) {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
     alarms.addAll(certificates.alarms());
+    if (!rejectedConfigs.byPrefix().isEmpty()) {
+      alarms.add(Alarm.CONFIG_REJECTED);
+    }
     if (quota.isFull(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
@@ -320,6 +325,10 @@ public final class LocalState implements AutoCloseable {
   /** Watches the expiry of this member's certificates. */
   public CertificateMonitor certificates() {
     return certificates;
+  }
+
+  RejectedConfigs rejectedConfigs() {
+    return rejectedConfigs;
   }
 
   public Ticker ticker() {

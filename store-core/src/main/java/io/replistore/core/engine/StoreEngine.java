@@ -1,5 +1,6 @@
 package io.replistore.core.engine;
 
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
@@ -139,6 +140,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
                 state.ticker(),
                 state.limits(),
                 state.ages()));
+    sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =
         new CloseOnce(

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /**
  * The values below a prefix.
  *
- * @param values by name, as bytes; the empty name is none. Never changed
+ * @param values by name; never modified. The entry with the empty name is not a value
  */
 record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues {
   /** The values in {@code entries}. The key that equals the prefix is not a value. */
@@ -38,17 +38,28 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues 
   }
 
   /**
-   * What {@code reader} makes of it. Its errors too, such as a failed assertion, say that the
-   * content is not valid.
+   * The result of {@code reader}. An {@link Error}, such as a failed assertion, also rejects the
+   * content.
    *
    * @throws RuntimeException if it is not valid
    */
   <T> T readBy(ConfigReader<T> reader) {
     try {
-      return Objects.requireNonNull(reader.read(this), "the reader gave null");
+      return Objects.requireNonNull(reader.read(this), "the reader returned null");
     } catch (Error e) {
       throw new IllegalStateException(e.toString(), e);
     }
+  }
+
+  /** The values, without the key that equals the prefix. */
+  NavigableMap<Bytes, Bytes> named() {
+    TreeMap<Bytes, Bytes> named = new TreeMap<>(values);
+    named.remove(Bytes.empty());
+    return named;
+  }
+
+  boolean isEmpty() {
+    return values.keySet().stream().allMatch(Bytes::isEmpty);
   }
 
   /** The content after {@code edits}; an empty edit removes the value. */
@@ -65,7 +76,7 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues 
     Set<String> names = new LinkedHashSet<>();
     values.keySet().stream()
         .filter(name -> !name.isEmpty())
-        .filter(name -> Bytes.utf8(name.utf8()).equals(name)) // what is no text cannot be asked for
+        .filter(name -> Bytes.utf8(name.utf8()).equals(name)) // find() takes only UTF-8 names
         .forEach(name -> names.add(name.utf8()));
     return names;
   }

@@ -8,30 +8,28 @@ import java.util.Optional;
 /**
  * The state of a configuration view.
  *
- * @param judged the revision of the newest content that was read and accepted or rejected
- * @param current the last valid configuration
- * @param rejected why the newest content is invalid; null if it is valid
+ * @param revision the revision of the newest content that was accepted or rejected
+ * @param valid the last valid configuration
+ * @param rejected why the newest content is invalid; empty if it is valid
  */
 record ConfigState<T>(
-    Revision judged, Optional<ConfigVersion<T>> current, Optional<ConfigRejection> rejected) {
+    Revision revision, Optional<ValidContent<T>> valid, Optional<ConfigRejection> rejected) {
   static <T> ConfigState<T> nothing() {
     return new ConfigState<>(Revision.ZERO, Optional.empty(), Optional.empty());
   }
 
-  /** The content at {@code revision} is {@code value}; the same object stays if it is equal. */
-  ConfigState<T> accepted(T value, Revision revision) {
-    T kept = current.map(ConfigVersion::value).filter(value::equals).orElse(value);
-    return new ConfigState<>(
-        revision, Optional.of(new ConfigVersion<>(kept, revision)), Optional.empty());
+  Optional<ConfigVersion<T>> current() {
+    return valid.map(ValidContent::version);
   }
 
-  /** The content is not valid. */
-  ConfigState<T> rejected(ConfigRejection rejection) {
-    return new ConfigState<>(rejection.revision(), current, Optional.of(rejection));
+  /** This state, but with the configuration object of {@code before} if the two are equal. */
+  ConfigState<T> reusing(ConfigState<T> before) {
+    return new ConfigState<>(revision, valid.map(before::reuse), rejected);
   }
 
-  /** An older configuration is in force, as the newest content is not valid. */
-  ConfigState<T> fallingBackTo(ConfigVersion<T> older) {
-    return new ConfigState<>(judged, Optional.of(older), rejected);
+  private ValidContent<T> reuse(ValidContent<T> next) {
+    T value = next.version().value();
+    T kept = current().map(ConfigVersion::value).filter(value::equals).orElse(value);
+    return new ValidContent<>(new ConfigVersion<>(kept, next.version().revision()), next.content());
   }
 }

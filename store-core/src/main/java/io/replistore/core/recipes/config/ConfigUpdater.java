@@ -29,8 +29,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Makes changes of a configuration. A change is only committed if nothing below the prefix has
- * changed since the configuration was read and checked. This is a condition on the modRevision of
+ * Writes validated changes. A change is only committed if nothing below the prefix has
+ * changed since the configuration was read and validated. This is a condition on the modRevision of
  * all keys below the prefix. It does not detect deleted keys, so every change also puts the key
  * that equals the prefix.
  */
@@ -97,7 +97,7 @@ final class ConfigUpdater<T> {
     return Optional.empty();
   }
 
-  /** Collects the edits of one change. For one thread. */
+  /** Collects the edits of one change. Not thread-safe. */
   private static final class Edit implements ConfigEdit {
     private final ConfigContent content;
     private final Map<Bytes, Optional<Bytes>> edits = new LinkedHashMap<>();

@@ -11,15 +11,15 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells listeners what has changed since they were last called. Each has its own turn, with one
- * call at a time, so that one that blocks delays neither the others nor the configuration.
+ * Notifies listeners of what has changed since their last call. Each is called separately, one call
+ * at a time, so a listener that blocks delays neither the others nor the configuration.
  */
 final class Listeners<T> {
   private final Executor executor;
   private final List<Turn> turns = new CopyOnWriteArrayList<>();
   private volatile State<T> newest = new State<>(ConfigState.nothing(), false, null);
 
-  /** What there is to tell. */
+  /** The state to report. */
   private record State<T>(
       ConfigState<T> known, boolean isClosed, @Nullable StoreException failure) {}
 
@@ -31,7 +31,7 @@ final class Listeners<T> {
   Subscription add(ConfigListener<T> listener) {
     Turn turn = new Turn(listener, newest.known());
     turns.add(turn);
-    turn.notifyNews(); // it may have been closed
+    turn.notifyNews(); // the view may already be closed
     return turn;
   }
 
@@ -40,13 +40,13 @@ final class Listeners<T> {
     newest = new State<>(known, false, null);
   }
 
-  /** One call at a time. */
+  /** Reports a new state. Must not be called concurrently. */
   void tell(ConfigState<T> now) {
     newest = new State<>(now, false, null);
     turns.forEach(Turn::notifyNews);
   }
 
-  /** The last call. */
+  /** Reports that the view has ended. */
   void close(@Nullable StoreException failure) {
     newest = new State<>(newest.known(), true, failure);
     turns.forEach(Turn::notifyNews);
@@ -56,7 +56,7 @@ final class Listeners<T> {
   private final class Turn extends ListenerTurn implements Subscription {
     private final ConfigListener<T> listener;
 
-    /** What the listener knows. Written by the turn that runs. */
+    /** The state last reported to the listener. Only accessed by the running turn. */
     private ConfigState<T> told;
 
     Turn(ConfigListener<T> listener, ConfigState<T> told) {

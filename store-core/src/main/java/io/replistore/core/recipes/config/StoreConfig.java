@@ -12,6 +12,7 @@ import io.replistore.api.config.ConfigRejection;
 import io.replistore.api.config.ConfigVersion;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.RangeResult;
@@ -19,21 +20,20 @@ import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.session.RecipeContext;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A configuration on top of a live view. Several threads may find new content, and each passes it
- * to the reader; only the newest revision counts. What listeners are told comes from the listener
- * of the view, so it is in order.
+ * to the reader; the newest revision wins. Listeners are notified only from the listener of the
+ * live view, which keeps their calls in order.
  */
 public final class StoreConfig<T> implements ConfigView<T> {
   private static final Logger log = LoggerFactory.getLogger(StoreConfig.class);
@@ -44,99 +44,161 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final Bytes prefix;
   private final ConfigReader<T> reader;
   private final ConfigUpdater<T> updater;
+  private final Fallbacks fallbacks;
+  private final LastValid<T> lastValid;
+  private final RejectedConfigs monitored;
+  private final Listeners<T> listeners;
+  private final LiveView view;
   private final ReentrantLock lock = new ReentrantLock();
 
   /** Written with the lock held. The reader is called without the lock. */
   private volatile ConfigState<T> known = ConfigState.nothing();
 
-  private final Listeners<T> listeners;
-  private final LiveView view;
+  /** Whether {@link #known} comes from the live view, and not from the local data at startup. */
+  private volatile boolean isLive;
+
+  /** Completes when the fallback for {@link #known}, if it needs one, was saved or failed to be. */
+  private volatile CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
+
+  /** Why the live view gave up on content that is too large. */
+  private volatile @Nullable ConfigRejection tooLarge;
 
   /**
-   * Reads the configuration from the data of this member, and begins to follow its changes.
+   * Reads the configuration from the data of this member, and starts following its changes.
    *
-   * @param executor calls listeners
    * @throws InvalidArgumentException if {@code prefix} is empty
    */
   public StoreConfig(
-      ReplicatedStore store, Bytes prefix, ConfigReader<T> reader, Executor executor) {
+      ReplicatedStore store,
+      Bytes prefix,
+      ConfigReader<T> reader,
+      RecipeContext context,
+      RejectedConfigs monitored) {
     if (prefix.isEmpty()) {
       throw new InvalidArgumentException("prefix", "", "must have at least 1 byte");
     }
     this.prefix = prefix;
     this.reader = Objects.requireNonNull(reader, "reader");
     this.updater = new ConfigUpdater<>(store, prefix, reader);
+    this.fallbacks = new Fallbacks(store, prefix, context.ticker());
+    this.lastValid = new LastValid<>(store.kv(), prefix, reader, fallbacks);
+    this.monitored = monitored;
     KeyRange range = KeyRange.prefix(prefix);
     RangeResult local = store.kv().range(range, o -> o.serializable());
-    judge(ConfigContent.of(prefix, local.keyValues()), local.revision());
-    if (known.current().isEmpty()) {
-      new LastValid<>(store.kv(), prefix, reader)
-          .before(local.keyValues())
-          .ifPresent(older -> known = known.fallingBackTo(older));
-    }
-    this.listeners = new Listeners<>(executor);
+    this.known = evaluate(ConfigContent.of(prefix, local.keyValues()), local.revision());
+    logRejection(known);
+    this.listeners = new Listeners<>(context.listeners());
     listeners.begin(known);
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
+    monitored.add(this);
     view.addListener(new Following());
   }
 
-  /** Reads the content at {@code revision}, unless newer content was read already. */
-  private void judge(ConfigContent content, Revision revision) {
-    T value;
+  /** The state that results from {@code content}. */
+  private ConfigState<T> evaluate(ConfigContent content, Revision revision) {
     try {
-      value = content.readBy(reader);
+      ConfigVersion<T> version = new ConfigVersion<>(content.readBy(reader), revision);
+      return new ConfigState<>(
+          revision, Optional.of(new ValidContent<>(version, content)), Optional.empty());
     } catch (RuntimeException e) {
-      ConfigRejection rejection = new ConfigRejection(revision, e);
-      if (install(revision, now -> now.rejected(rejection))) {
-        log.warn(
-            "a configuration is not valid, so the last valid one stays prefix={} revision={}: {}",
-            prefix,
-            revision,
-            StoreException.describe(e));
-      }
-      return;
+      boolean wasLive = isLive; // read before the state, which is written first
+      ConfigState<T> before = known;
+      return new ConfigState<>(
+          revision,
+          content.isEmpty() ? before.valid() : lastValid.before(revision, before, wasLive),
+          Optional.of(new ConfigRejection(revision, e)));
     }
-    boolean unused = install(revision, now -> now.accepted(value, revision));
   }
 
-  /** Changes what is known, and says so, unless that is newer already. */
-  private boolean install(Revision revision, UnaryOperator<ConfigState<T>> change) {
+  /** Accepts or rejects {@code snapshot}, unless newer content has been read already. */
+  private void process(ViewSnapshot snapshot) {
+    ConfigContent content = ConfigContent.of(prefix, snapshot);
+    while (true) {
+      ConfigState<T> before = known;
+      boolean isNewer = snapshot.revision().isAfter(before.revision());
+      if (!isNewer && (isLive || snapshot.revision().isBefore(before.revision()))) {
+        return;
+      }
+      ConfigState<T> next =
+          isNewer ? evaluate(content, snapshot.revision()).reusing(before) : before;
+      CompletableFuture<Void> saving = new CompletableFuture<>();
+      if (install(before, next, saving)) {
+        if (isNewer) {
+          logRejection(next);
+        }
+        CompletableFuture<?> unused =
+            fallbacks.update(next, content).whenComplete((none, never) -> saving.complete(null));
+        return;
+      }
+    }
+  }
+
+  /** Replaces the state; false if another thread has done so since {@code before} was read. */
+  @SuppressWarnings("ReferenceEquality")
+  private boolean install(
+      ConfigState<T> before, ConfigState<T> next, CompletableFuture<Void> saving) {
     lock.lock();
     try {
-      boolean isNewer = revision.isAfter(known.judged());
-      known = isNewer ? change.apply(known) : known;
-      return isNewer;
+      if (known != before || (isLive && next == before)) {
+        return false;
+      }
+      saved = next.rejected().isPresent() ? saving : CompletableFuture.completedFuture(null);
+      known = next;
+      isLive = true;
+      return true;
     } finally {
       lock.unlock();
     }
   }
 
-  private void judge(ViewSnapshot snapshot) {
-    if (snapshot.revision().isAfter(known.judged())) {
-      judge(ConfigContent.of(prefix, snapshot), snapshot.revision());
-    }
+  private CompletableFuture<Void> processAndSave(ViewSnapshot snapshot) {
+    process(snapshot);
+    return saved;
+  }
+
+  private void logRejection(ConfigState<T> state) {
+    state
+        .rejected()
+        .ifPresent(
+            rejection ->
+                log.warn(
+                    "configuration rejected; {} prefix={} revision={} reason={}",
+                    state
+                        .current()
+                        .map(valid -> "that of revision " + valid.revision() + " is in effect")
+                        .orElse("no valid one is known, so reading it fails"),
+                    prefix,
+                    rejection.revision(),
+                    StoreException.describe(rejection.cause())));
   }
 
   private final class Following implements ViewListener {
     @Override
     public void onChanged(ViewUpdate update) {
-      judge(update.after());
-      listeners.tell(known);
+      follow(update.after());
     }
 
     @Override
     public void onReady(ViewSnapshot snapshot) {
-      judge(snapshot); // Even if it is empty.
-      listeners.tell(known);
+      follow(snapshot); // onChanged is not called for empty content
     }
 
     @Override
     public void onRelisted(ViewSnapshot snapshot) {
-      judge(snapshot);
+      process(snapshot);
+    }
+
+    private void follow(ViewSnapshot snapshot) {
+      process(snapshot);
+      listeners.tell(known);
     }
 
     @Override
     public void onClosed(@Nullable StoreException failure) {
+      if (failure instanceof LimitExceededException) {
+        tooLarge = new ConfigRejection(known.revision(), failure);
+      }
+      fallbacks.close();
       listeners.close(failure);
     }
   }
@@ -152,25 +214,29 @@ public final class StoreConfig<T> implements ConfigView<T> {
     return now.current().orElseThrow(() -> unavailable(now));
   }
 
-  private static UnavailableException unavailable(ConfigState<?> state) {
+  private UnavailableException unavailable(ConfigState<?> state) {
+    RuntimeException cause = state.rejected().orElseThrow().cause();
     return new UnavailableException(
-        "no valid configuration is known yet",
-        state.rejected().map(ConfigRejection::cause).orElse(null));
+        "the configuration under "
+            + prefix
+            + " is invalid, and no earlier valid one is known; correct the stored values: "
+            + StoreException.describe(cause),
+        cause);
   }
 
   @Override
   public Optional<ConfigRejection> rejected() {
-    return known.rejected();
+    return Optional.ofNullable(tooLarge).or(known::rejected);
   }
 
   @Override
   public CompletableFuture<Void> ready() {
-    return view.ready().thenAccept(this::judge);
+    return view.ready().thenCompose(this::processAndSave);
   }
 
   @Override
   public CompletableFuture<Void> await(Revision revision) {
-    return view.await(revision).thenAccept(this::judge);
+    return view.await(revision).thenCompose(this::processAndSave);
   }
 
   @Override
@@ -185,6 +251,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public void close() {
+    monitored.remove(this);
+    fallbacks.close();
     view.close();
   }
 }

@@ -1,4 +1,4 @@
-/** Configuration that is followed and checked, over the public interfaces alone. */
+/** The configuration recipe, built on the public interfaces only. */
 @NullMarked
 package io.replistore.core.recipes.config;
 

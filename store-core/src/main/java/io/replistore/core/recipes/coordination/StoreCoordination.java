@@ -23,6 +23,7 @@ import io.replistore.api.stm.Stm;
 import io.replistore.api.topic.Topic;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.core.recipes.barrier.StoreBarrier;
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.keyspace.StoreKeySpace;
@@ -95,7 +96,8 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader) {
-    return new StoreConfig<>(part, prefix, reader, context.listeners());
+    RejectedConfigs monitored = sessions.home().common(RejectedConfigs.class, RejectedConfigs::new);
+    return new StoreConfig<>(part, prefix, reader, context, monitored);
   }
 
   @Override

@@ -158,14 +158,32 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void invalidFromTheStart_historyCompacted_theDefaultsAreInForce() {
+  void invalidFromTheStart_historyCompacted_failsUntilCorrected() {
     put("/config/rate", "7");
     store.kv().compact(put("/config/rate", "-2"), o -> o.physically());
     ConfigView<Limits> config = on(store);
     config.ready().join();
 
-    assertThat(config.current()).isEqualTo(new ConfigVersion<>(DEFAULTS, Revision.ZERO));
+    assertThatThrownBy(config::current)
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContainingAll("/config/", "rate must be");
     assertThat(config.rejected()).isPresent();
+    config.await(put("/config/rate", "8")).join();
+    assertThat(config.value().rate()).isEqualTo(8);
+  }
+
+  @Test
+  void lastValid_survivesCompactionAndRestart() {
+    try (ConfigView<Limits> running = on(store)) {
+      put("/config/mode", "slow");
+      running.await(put("/config/rate", "7,5")).join();
+    }
+    store.kv().compact(put("/other", "x"));
+
+    ConfigView<Limits> restarted = on(store);
+
+    assertThat(restarted.value()).isEqualTo(new Limits(100, 1_000, "slow"));
+    assertThat(restarted.rejected()).isPresent();
   }
 
   @Test

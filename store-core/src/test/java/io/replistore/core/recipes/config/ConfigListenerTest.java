@@ -19,6 +19,7 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.view.RangeView;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.time.ManualTicker;
@@ -159,7 +160,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             ended -> {});
     view.start();
     ConfigView<Limits> config =
-        new StoreConfig<>(withView(view), Bytes.utf8("/config/"), Limits::read, Runnable::run);
+        new StoreConfig<>(withView(view), Bytes.utf8("/config/"), Limits::read, new RecipeContext(Runnable::run, ticker), new RejectedConfigs());
     CompletableFuture<Void> served = config.ready().thenRun(() -> told.add("serves"));
 
     background.forEach(Runnable::run);
@@ -201,6 +202,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
     }
 
     assertThat(told).containsExactly("closed LimitExceededException");
+    assertThat(config.rejected().orElseThrow().cause()).isInstanceOf(LimitExceededException.class);
     ConfigView<Limits> second = config();
     assertThatThrownBy(() -> second.ready().join())
         .hasCauseInstanceOf(LimitExceededException.class);

@@ -9,6 +9,7 @@ const ALARMS = {
   CERTIFICATE_EXPIRING: "A TLS certificate expires soon",
   CERTIFICATE_EXPIRED: "A TLS certificate has expired: new connections fail",
   PEERS_MISSING: "Configured peers are not members of this cluster",
+  CONFIG_REJECTED: "The application rejects a stored configuration",
 };
 
 const CONDITIONS = {

@@ -1,0 +1,267 @@
+package io.replistore.core.recipes.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.watch.Watches;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Which configuration is in effect while the stored one is rejected. */
+class LastValidTest {
+  private final ManualTicker clock = new ManualTicker();
+  private final ReplicatedStore store =
+      InMemoryStore.create(
+          o -> o.ticker(clock).limits(StoreLimits.builder().quotaBytes(100_000).build()));
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private static ConfigView<Limits> open(ReplicatedStore part) {
+    return part.coordination().config("/config/", Limits::read);
+  }
+
+  /** Another version of the application, which accepts rates up to {@code max}. */
+  private ConfigView<Limits> openAccepting(int max) {
+    return store
+        .coordination()
+        .config("/config/", values -> new Limits(values.integer("rate", 1), max, "fast"));
+  }
+
+  private void put(String name, String value) {
+    store.kv().put("/config/" + name, value);
+  }
+
+  private void compact() {
+    store.kv().compact(store.status().revision(), o -> o.physically());
+  }
+
+  private List<KeyValue> copies() {
+    return store.kv().range(KeyRange.prefix("/coordination/")).keyValues();
+  }
+
+  @Test
+  void copy_existsOnlyWhileTheContentIsRejected() {
+    open(store);
+    open(store);
+    put("rate", "7");
+    assertThat(copies()).isEmpty();
+
+    put("rate", "0");
+    put("rate", "-1");
+    assertThat(copies()).hasSize(1);
+
+    store.kv().delete("/config/rate");
+    assertThat(copies()).isEmpty();
+  }
+
+  @Test
+  void copy_contentCorrectedWhileNoViewWasOpen_isDeletedByTheNextView() {
+    try (ConfigView<Limits> config = open(store)) {
+      put("rate", "0");
+      assertThat(config.rejected()).isPresent();
+    }
+    put("rate", "7");
+    assertThat(copies()).hasSize(1);
+
+    open(store);
+
+    assertThat(copies()).isEmpty();
+  }
+
+  @Test
+  void defaults_survive_onlyIfAViewHadThemInEffect() {
+    put("rate", "0");
+    assertThatThrownBy(open(store)::value).isInstanceOf(UnavailableException.class);
+
+    store.kv().delete("/config/rate");
+    put("rate", "0");
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(100);
+  }
+
+  @Test
+  void history_contentBrokenByADelete_yieldsTheContentBeforeIt() {
+    put("ceiling", "5000");
+    put("rate", "2000");
+    store.kv().delete("/config/ceiling");
+
+    assertThat(open(store).value()).isEqualTo(new Limits(2_000, 5_000, "fast"));
+  }
+
+  @Test
+  void history_foundAtStartup_isSavedForLaterStarts() {
+    put("rate", "7");
+    put("rate", "0");
+    open(store).close();
+    compact();
+
+    assertThat(open(store).value().rate()).isEqualTo(7);
+  }
+
+  @Test
+  void twoVersions_eachRestartsWithWhatItAccepted() {
+    openAccepting(10);
+    openAccepting(100);
+    put("rate", "5");
+    put("rate", "50");
+    put("rate", "60");
+    compact();
+    assertThat(openAccepting(10).value().rate()).isEqualTo(5);
+
+    put("rate", "500");
+    compact();
+    assertThat(openAccepting(10).value().rate()).isEqualTo(5);
+    assertThat(openAccepting(100).value().rate()).isEqualTo(60);
+    assertThatThrownBy(openAccepting(2)::value).isInstanceOf(UnavailableException.class);
+
+    put("rate", "2");
+    assertThat(copies()).isEmpty();
+  }
+
+  @Test
+  void readOnlyView_usesTheCopyInItsNamespace_andSavesNone() {
+    ReplicatedStore team = store.namespace("/team");
+    team.kv().put("/config/rate", "7");
+    ConfigView<Limits> readOnly = open(team.readOnly());
+    team.kv().put("/config/rate", "0");
+    assertThat(readOnly.value().rate()).isEqualTo(7);
+    assertThat(store.kv().range(KeyRange.all()).keyValues()).hasSize(1);
+
+    open(team).close();
+    compact();
+
+    assertThat(open(team.readOnly()).value().rate()).isEqualTo(7);
+    assertThat(copies()).isEmpty();
+  }
+
+  @Test
+  void fullStore_copyIsSavedOnceThereIsSpace() {
+    put("ceiling", "5000");
+    put("rate", "2000");
+    ConfigView<Limits> config = open(store);
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 10_000; i++) {
+                store.kv().put("/filler/" + i, "x".repeat(100));
+              }
+            })
+        .isInstanceOf(NoSpaceException.class);
+    store.kv().delete("/config/ceiling");
+    assertThat(config.value().rate()).isEqualTo(2_000);
+    assertThat(copies()).isEmpty();
+
+    store.kv().delete(KeyRange.prefix("/filler/"));
+    compact();
+    clock.advance(Duration.ofSeconds(10));
+    config.close();
+
+    assertThat(open(store).value().rate()).isEqualTo(2_000);
+  }
+
+  /** A view that finds no local data, and goes live after {@code catchUp}. */
+  private ConfigView<Limits> openOnNewMember(Runnable catchUp) {
+    ReplicatedStore joining =
+        Proxies.of(
+            ReplicatedStore.class,
+            store,
+            (method, args) -> {
+              if (method.getReturnType() == Watches.class) {
+                catchUp.run();
+              }
+              return Proxies.call(store, method, args);
+            });
+    return new StoreConfig<>(
+        joining,
+        Bytes.utf8("/config/"),
+        Limits::read,
+        new RecipeContext(Runnable::run, clock),
+        new RejectedConfigs());
+  }
+
+  @Test
+  void newMember_replacesItsDefaultsWithTheCopy() {
+    ConfigView<Limits> config =
+        openOnNewMember(
+            () -> {
+              open(store);
+              put("rate", "7");
+              put("rate", "0");
+              compact();
+            });
+
+    assertThat(config.value().rate()).isEqualTo(7);
+  }
+
+  @Test
+  void newMember_withoutACopy_dropsItsDefaults() {
+    ConfigView<Limits> config =
+        openOnNewMember(
+            () -> {
+              put("rate", "7");
+              put("rate", "0");
+              compact();
+            });
+
+    assertThatThrownBy(config::value).isInstanceOf(UnavailableException.class);
+    assertThat(copies()).isEmpty();
+  }
+
+  @Test
+  void damagedCopy_isIgnored() {
+    open(store);
+    put("rate", "7");
+    put("rate", "0");
+    KeyValue copy = copies().get(0);
+    store.kv().put(copy.key(), copy.value().slice(0, copy.value().length() - 1));
+    compact();
+
+    assertThatThrownBy(open(store)::value).isInstanceOf(UnavailableException.class);
+  }
+
+  @Test
+  void prefixThatContainsTheCopies_savesNone() {
+    ConfigView<Limits> config = store.coordination().config("/", Limits::read);
+    store.kv().put("/rate", "0");
+
+    assertThat(config.rejected()).isPresent();
+    assertThat(copies()).isEmpty();
+  }
+
+  @Test
+  void rejection_raisesAnAlarm_untilCorrectedOrClosed() {
+    ConfigView<Limits> config = open(store);
+    put("rate", "0");
+    assertThat(store.monitoring().rejectedConfigurations())
+        .containsOnlyKeys(Bytes.utf8("/config/"))
+        .containsValue(config.rejected().orElseThrow());
+    assertThat(store.status().alarms()).containsExactly(Alarm.CONFIG_REJECTED);
+    assertThat(store.cluster().isReady()).isTrue();
+
+    put("rate", "7");
+    assertThat(store.status().alarms()).isEmpty();
+
+    put("rate", "0");
+    config.close();
+    assertThat(store.status().alarms()).isEmpty();
+    assertThat(store.monitoring().rejectedConfigurations()).isEmpty();
+  }
+}
