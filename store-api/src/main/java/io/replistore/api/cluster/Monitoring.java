@@ -1,10 +1,10 @@
 package io.replistore.api.cluster;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.config.ConfigRejection;
-import java.util.Map;
 import io.replistore.api.backup.BackupStatus;
+import io.replistore.api.config.ConfigRejection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -112,8 +112,8 @@ public interface Monitoring {
 
   /**
    * The open configuration views on this member that reject their stored values, by {@link
-   * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while there
-   * is one.
+   * io.replistore.api.config.ConfigView#prefix}. {@link Alarm#CONFIG_REJECTED} is raised while
+   * there is one.
    */
   default Map<Bytes, ConfigRejection> rejectedConfigurations() {
     return Map.of();

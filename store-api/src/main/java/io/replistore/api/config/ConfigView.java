@@ -20,9 +20,9 @@ import java.util.function.Consumer;
  * type. The view is kept up to date automatically.
  *
  * <p><b>Invalid content.</b> If the {@link ConfigReader} rejects the stored values, the last valid
- * configuration stays in effect, and {@link #rejected} and the listeners report why. The member also
- * raises {@link io.replistore.api.cluster.Alarm#CONFIG_REJECTED} until the view is closed. The changes of
- * one transaction are always seen together.
+ * configuration stays in effect, and {@link #rejected} and the listeners report why. The member
+ * also raises {@link io.replistore.api.cluster.Alarm#CONFIG_REJECTED} until the view is closed. The
+ * changes of one transaction are always seen together.
  *
  * <p><b>Restarts.</b> A view that rejects the content saves a copy of the last valid content under
  * {@code /coordination/config/}, which is deleted once the content is corrected. A view that opens

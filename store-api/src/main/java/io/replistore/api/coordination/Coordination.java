@@ -95,7 +95,8 @@ public interface Coordination extends SessionRecipes {
    * The configuration that {@code reader} creates from the keys that begin with {@code prefix}; see
    * {@link ConfigView}. It is read from the local data of this member before this returns. The
    * caller must close the view. Like a key space it works directly on these keys. It has a key
-   * under {@code /coordination/} only to keep the last valid content while newer content is rejected.
+   * under {@code /coordination/} only to keep the last valid content while newer content is
+   * rejected.
    *
    * @throws InvalidArgumentException if {@code prefix} is empty
    * @throws StoreClosedException if the store is closed

@@ -1,8 +1,6 @@
 package io.replistore.core.engine;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.config.ConfigRejection;
-import java.util.Map;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.CertificateStatus;
@@ -10,7 +8,9 @@ import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.cluster.TimingListener;
+import io.replistore.api.config.ConfigRejection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;

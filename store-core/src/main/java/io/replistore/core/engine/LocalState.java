@@ -1,6 +1,5 @@
 package io.replistore.core.engine;
 
-import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
@@ -25,6 +24,7 @@ import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;

@@ -1,6 +1,5 @@
 package io.replistore.core.engine;
 
-import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
@@ -24,6 +23,7 @@ import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.WithInner;
 import io.replistore.core.recipes.request.WithReserve;

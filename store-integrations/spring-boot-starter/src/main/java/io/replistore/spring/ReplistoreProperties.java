@@ -45,6 +45,7 @@ import org.springframework.util.unit.DataSize;
  * @param tls Encryption between the members.
  * @param registration Registration of this instance as a service.
  * @param backup Backups on a schedule.
+ * @param config Application configuration that is read from the store.
  */
 @ConfigurationProperties("replistore")
 record ReplistoreProperties(
@@ -69,7 +70,8 @@ record ReplistoreProperties(
     @DefaultValue List<String> elections,
     @DefaultValue Tls tls,
     @DefaultValue Registration registration,
-    @DefaultValue Backup backup) {
+    @DefaultValue Backup backup,
+    @DefaultValue Config config) {
 
   /** Where the data is. */
   enum Mode {
@@ -105,4 +107,14 @@ record ReplistoreProperties(
    * @param every The time from one backup to the next.
    */
   record Backup(@Nullable Path directory, @DefaultValue("1h") Duration every) {}
+
+  /**
+   * Application configuration that is read from the store.
+   *
+   * @param prefix Prefix of the keys that become Spring properties, such as /config/application/.
+   *     Without it, the store is not a property source.
+   * @param failFast Whether the start fails if a stored configuration is invalid and no earlier
+   *     valid one is known.
+   */
+  record Config(@Nullable String prefix, @DefaultValue("true") boolean failFast) {}
 }

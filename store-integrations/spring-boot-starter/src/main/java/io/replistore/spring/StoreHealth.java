@@ -1,5 +1,6 @@
 package io.replistore.spring;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
@@ -7,6 +8,7 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -44,6 +46,10 @@ record StoreHealth(String status, Map<String, Object> details) {
       details.put("leader", status.leader().map(MemberId::name).orElse("unknown"));
       details.put("revision", status.revision().value());
       details.put("alarms", status.alarms());
+      Set<Bytes> rejected = store.monitoring().rejectedConfigurations().keySet();
+      if (!rejected.isEmpty()) {
+        details.put("rejectedConfigurations", rejected.stream().map(Bytes::utf8).toList());
+      }
       LocalHealth health = store.cluster().localHealth();
       details.put("state", health.state());
       if (!health.healthy()) {

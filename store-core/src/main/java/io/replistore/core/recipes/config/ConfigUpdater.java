@@ -29,10 +29,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Writes validated changes. A change is only committed if nothing below the prefix has
- * changed since the configuration was read and validated. This is a condition on the modRevision of
- * all keys below the prefix. It does not detect deleted keys, so every change also puts the key
- * that equals the prefix.
+ * Writes validated changes. A change is only committed if nothing below the prefix has changed
+ * since the configuration was read and validated. This is a condition on the modRevision of all
+ * keys below the prefix. It does not detect deleted keys, so every change also puts the key that
+ * equals the prefix.
  */
 final class ConfigUpdater<T> {
   private static final int ATTEMPTS_MAX = 20;

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Readers can disagree, as two versions of an application do during a deployment. So there is
- * one key per distinct copy, and each records the content that it stands in for. A view that accepts
- * the current content deletes only copies that stand in for other content.
+ * one key per distinct copy, and each records the content that it stands in for. A view that
+ * accepts the current content deletes only copies that stand in for other content.
  */
 final class Fallbacks {
   private static final Logger log = LoggerFactory.getLogger(Fallbacks.class);
@@ -173,7 +173,9 @@ final class Fallbacks {
     }
 
     private static boolean isFor(KeyValue copy, Bytes digest) {
-      return Fallback.decode(copy.value()).filter(f -> f.rejectedDigest().equals(digest)).isPresent();
+      return Fallback.decode(copy.value())
+          .filter(f -> f.rejectedDigest().equals(digest))
+          .isPresent();
     }
 
     private void failed(StoreException failure) {

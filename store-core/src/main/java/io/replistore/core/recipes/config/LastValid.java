@@ -40,7 +40,10 @@ final class LastValid<T> {
     List<ValidContent<T>> found = new ArrayList<>();
     boolean hasGap = !searchHistory(rejected, known.revision(), found);
     // A new member starts without data. That is no evidence that the defaults were ever in effect.
-    known.valid().filter(own -> isLive || !hasGap || !own.content().isEmpty()).ifPresent(found::add);
+    known
+        .valid()
+        .filter(own -> isLive || !hasGap || !own.content().isEmpty())
+        .ifPresent(found::add);
     try {
       for (Fallback copy : fallbacks.read()) {
         if (copy.revision().isBefore(rejected)) {

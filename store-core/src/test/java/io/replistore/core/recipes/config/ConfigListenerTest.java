@@ -160,7 +160,12 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             ended -> {});
     view.start();
     ConfigView<Limits> config =
-        new StoreConfig<>(withView(view), Bytes.utf8("/config/"), Limits::read, new RecipeContext(Runnable::run, ticker), new RejectedConfigs());
+        new StoreConfig<>(
+            withView(view),
+            Bytes.utf8("/config/"),
+            Limits::read,
+            new RecipeContext(Runnable::run, ticker),
+            new RejectedConfigs());
     CompletableFuture<Void> served = config.ready().thenRun(() -> told.add("serves"));
 
     background.forEach(Runnable::run);
