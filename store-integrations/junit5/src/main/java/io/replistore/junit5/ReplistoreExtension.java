@@ -67,9 +67,11 @@ public final class ReplistoreExtension
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
     Class<?> type = parameter.getParameter().getType();
     // Compared by name, because store-raft is optional.
-    return type == ReplicatedStore.class
-        || type == ManualTicker.class
-        || type.getName().equals("io.replistore.raft.testing.TestCluster");
+    boolean isOwnType =
+        type == ReplicatedStore.class
+            || type == ManualTicker.class
+            || type.getName().equals("io.replistore.raft.testing.TestCluster");
+    return isOwnType && !SpringContext.resolves(parameter, context);
   }
 
   @Override
@@ -85,7 +87,13 @@ public final class ReplistoreExtension
     return findOrMake(
         context,
         StoreOfTest.class,
-        owner -> new StoreOfTest(owner, options.store, ClockRequests.isAny(context)));
+        owner -> newStore(owner, context));
+  }
+
+  private StoreOfTest newStore(String owner, ExtensionContext context) {
+    return SpringContext.bean(context, ReplicatedStore.class)
+        .map(bean -> StoreOfTest.ofBean(owner, bean, SpringContext.bean(context, ManualTicker.class).orElse(null)))
+        .orElseGet(() -> StoreOfTest.create(owner, options.store, ClockRequests.isAny(context)));
   }
 
   private ClusterOfTest clusterOf(ExtensionContext context) {

@@ -25,6 +25,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Constructors and methods such as {@code @BeforeEach} receive the objects of their test.
  * Objects that are injected into {@code @BeforeAll} are shared by all tests of the class.
  *
+ * <p>In a Spring test, such as a {@code @SpringBootTest}, whose context has a {@code
+ * ReplicatedStore}, that bean is injected instead and stays open. A {@code ManualTicker} must then be
+ * a bean too.
+ *
  * <p>To set options, register a {@link ReplistoreExtension} instead.
  *
  * <pre>{@code

@@ -13,14 +13,29 @@ final class StoreOfTest implements TestObject {
   private final String owner;
   private final @Nullable ManualTicker clock;
   private final ReplicatedStore store;
+  private final boolean isBean;
 
-  StoreOfTest(String owner, UnaryOperator<InMemoryOptions> options, boolean manualClock) {
+  private StoreOfTest(
+      String owner, ReplicatedStore store, @Nullable ManualTicker clock, boolean isBean) {
     this.owner = owner;
+    this.store = store;
+    this.clock = clock;
+    this.isBean = isBean;
+  }
+
+  /** A new in-memory store. */
+  static StoreOfTest create(
+      String owner, UnaryOperator<InMemoryOptions> options, boolean manualClock) {
     ManualTicker ticker = manualClock ? new ManualTicker() : null;
-    this.clock = ticker;
-    this.store =
+    ReplicatedStore store =
         InMemoryStore.create(
             o -> ticker == null ? options.apply(o) : options.apply(o).ticker(ticker));
+    return new StoreOfTest(owner, store, ticker, false);
+  }
+
+  /** The store of a Spring context, which other tests share and Spring closes. */
+  static StoreOfTest ofBean(String owner, ReplicatedStore store, @Nullable ManualTicker clock) {
+    return new StoreOfTest(owner, store, clock, true);
   }
 
   ReplicatedStore get() {
@@ -30,7 +45,10 @@ final class StoreOfTest implements TestObject {
   ManualTicker clock() {
     if (clock == null) {
       throw new IllegalStateException(
-          "@BeforeAll has already created a store with the system clock;"
+          isBean
+              ? "the store of the Spring context has no manual clock; declare a ManualTicker bean,"
+                  + " and a ReplicatedStore bean that uses it"
+              : "@BeforeAll has already created a store with the system clock;"
               + " add a ManualTicker parameter to it");
     }
     return clock;
@@ -49,6 +67,8 @@ final class StoreOfTest implements TestObject {
 
   @Override
   public void close() {
-    store.close();
+    if (!isBean) {
+      store.close();
+    }
   }
 }

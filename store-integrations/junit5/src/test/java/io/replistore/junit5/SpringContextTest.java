@@ -1,0 +1,74 @@
+package io.replistore.junit5;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.time.ManualTicker;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
+
+class SpringContextTest {
+  @Configuration(proxyBeanMethods = false)
+  static class WithStore {
+    @Bean
+    ManualTicker clock() {
+      return new ManualTicker();
+    }
+
+    @Bean
+    ReplicatedStore store(ManualTicker clock) {
+      return InMemoryStore.create(o -> o.ticker(clock));
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  static class WithoutStore {}
+
+  @Nested
+  @ReplistoreTest
+  @SpringJUnitConfig(WithStore.class)
+  class ContextWithAStore {
+    private final ReplicatedStore bean;
+
+    @Autowired
+    ContextWithAStore(ReplicatedStore bean) {
+      this.bean = bean;
+    }
+
+    @RepeatedTest(2)
+    @Execution(ExecutionMode.SAME_THREAD)
+    void store_isTheBean_andStaysOpen(
+        ReplicatedStore store, ManualTicker clock, @Autowired ManualTicker clockBean) {
+      assertThat(store).isSameAs(bean);
+      assertThat(clock).isSameAs(clockBean);
+      assertThat(store.kv().get("a").exists()).isFalse();
+    }
+
+    @Nested
+    class Inner {
+      @Test
+      void store_isTheBean(ReplicatedStore store) {
+        assertThat(store).isSameAs(bean);
+      }
+    }
+  }
+
+  @Nested
+  @ReplistoreTest
+  @SpringJUnitConfig(WithoutStore.class)
+  class ContextWithoutAStore {
+    @RepeatedTest(2)
+    void store_isANewOne(ReplicatedStore store) {
+      assertThat(store.kv().get("a").exists()).isFalse();
+      store.kv().put("a", "1");
+    }
+  }
+}
