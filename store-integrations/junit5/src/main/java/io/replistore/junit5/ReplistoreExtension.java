@@ -84,15 +84,15 @@ public final class ReplistoreExtension
   }
 
   private StoreOfTest storeOf(ExtensionContext context) {
-    return findOrMake(
-        context,
-        StoreOfTest.class,
-        owner -> newStore(owner, context));
+    return findOrMake(context, StoreOfTest.class, owner -> newStore(owner, context));
   }
 
   private StoreOfTest newStore(String owner, ExtensionContext context) {
     return SpringContext.bean(context, ReplicatedStore.class)
-        .map(bean -> StoreOfTest.ofBean(owner, bean, SpringContext.bean(context, ManualTicker.class).orElse(null)))
+        .map(
+            bean ->
+                StoreOfTest.ofBean(
+                    owner, bean, SpringContext.bean(context, ManualTicker.class).orElse(null)))
         .orElseGet(() -> StoreOfTest.create(owner, options.store, ClockRequests.isAny(context)));
   }
 

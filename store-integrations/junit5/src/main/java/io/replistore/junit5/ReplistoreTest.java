@@ -26,8 +26,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Objects that are injected into {@code @BeforeAll} are shared by all tests of the class.
  *
  * <p>In a Spring test, such as a {@code @SpringBootTest}, whose context has a {@code
- * ReplicatedStore}, that bean is injected instead and stays open. A {@code ManualTicker} must then be
- * a bean too.
+ * ReplicatedStore}, that bean is injected instead and stays open. A {@code ManualTicker} must then
+ * be a bean too.
  *
  * <p>To set options, register a {@link ReplistoreExtension} instead.
  *

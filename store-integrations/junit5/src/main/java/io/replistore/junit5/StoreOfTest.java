@@ -49,7 +49,7 @@ final class StoreOfTest implements TestObject {
               ? "the store of the Spring context has no manual clock; declare a ManualTicker bean,"
                   + " and a ReplicatedStore bean that uses it"
               : "@BeforeAll has already created a store with the system clock;"
-              + " add a ManualTicker parameter to it");
+                  + " add a ManualTicker parameter to it");
     }
     return clock;
   }

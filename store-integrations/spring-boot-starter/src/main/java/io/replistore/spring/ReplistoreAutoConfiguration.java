@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
@@ -39,6 +40,7 @@ public class ReplistoreAutoConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnProperty(name = "replistore.enabled", matchIfMissing = true)
   @EnableConfigurationProperties(ReplistoreProperties.class)
+  @Import(PropertySourceConfiguration.class)
   static class StoreConfiguration {
     @Bean
     StoreFactory replistoreFactory(ReplistoreProperties properties, Environment environment) {

@@ -42,7 +42,8 @@ final class Fallbacks {
   private final Bytes prefix;
   private final RecipeKeys keys;
   private final Ticker ticker;
-  private volatile Update newest = new Update(ConfigState.nothing(), new ConfigContent(new TreeMap<>()));
+  private volatile Update newest =
+      new Update(ConfigState.nothing(), new ConfigContent(new TreeMap<>()));
   private volatile boolean isClosed;
 
   Fallbacks(ReplicatedStore store, Bytes prefix, Ticker ticker) {

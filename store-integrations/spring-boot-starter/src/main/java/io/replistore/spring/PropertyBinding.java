@@ -1,0 +1,158 @@
+package io.replistore.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.boot.validation.MessageInterpolatorFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.PropertySource;
+import org.springframework.format.support.FormattingConversionService;
+import org.springframework.util.ClassUtils;
+import org.springframework.validation.Validator;
+import org.springframework.validation.annotation.Validated;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
+
+/**
+ * Binds with the converters, validators and advisors that the application's {@code
+ * ConfigurationProperties} beans get. Spring Boot's own binder for those is not public, and only
+ * reads the environment.
+ *
+ * <p>All beans are looked up in advance, because binding runs on the store's threads, possibly
+ * while the context is still starting.
+ */
+final class PropertyBinding {
+  private final ConfigurableApplicationContext context;
+  private final List<ConversionService> conversions;
+  private final List<ConfigurationPropertiesBindHandlerAdvisor> advisors;
+  private final List<Validator> sharedValidators = new ArrayList<>();
+
+  /** Guarded by this; created for the first {@code Validated} type. */
+  private @Nullable Validator beanValidator;
+
+  PropertyBinding(ConfigurableApplicationContext context) {
+    this.context = context;
+    this.conversions = conversions(context.getBeanFactory());
+    this.advisors =
+        context
+            .getBeanProvider(ConfigurationPropertiesBindHandlerAdvisor.class)
+            .orderedStream()
+            .toList();
+    String name = EnableConfigurationProperties.VALIDATOR_BEAN_NAME;
+    if (context.containsBean(name)) {
+      sharedValidators.add(context.getBean(name, Validator.class));
+    }
+  }
+
+  private static List<ConversionService> conversions(ConfigurableListableBeanFactory beans) {
+    String name = ConfigurableApplicationContext.CONVERSION_SERVICE_BEAN_NAME;
+    if (beans.containsBean(name) && beans.isTypeMatch(name, ConversionService.class)) {
+      return List.of(beans.getBean(name, ConversionService.class));
+    }
+    FormattingConversionService qualified = new FormattingConversionService();
+    DefaultConversionService.addCollectionConverters(qualified);
+    boolean hasQualified =
+        !ApplicationConversionService.addBeans(
+                qualified, beans, ConfigurationPropertiesBinding.VALUE)
+            .isEmpty();
+    return Stream.of(
+            hasQualified ? qualified : null,
+            beans.getConversionService(),
+            ApplicationConversionService.getSharedInstance())
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /**
+   * A binder for {@code sources}.
+   *
+   * @param placeholders where placeholders in the values are looked up
+   */
+  Binder binder(Iterable<PropertySource<?>> sources, Iterable<PropertySource<?>> placeholders) {
+    return new Binder(
+        ConfigurationPropertySources.from(sources),
+        new PropertySourcesPlaceholdersResolver(placeholders),
+        conversions,
+        context.getBeanFactory()::copyRegisteredEditorsTo,
+        null,
+        null);
+  }
+
+  /**
+   * A function that creates and validates a {@code type} from the properties below {@code name}.
+   */
+  <T> Function<Binder, T> creator(String name, Class<T> type) {
+    Validator[] validators = validators(type).toArray(Validator[]::new);
+    ConfigurationProperties options =
+        AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
+    return binder -> binder.bindOrCreate(name, Bindable.of(type), handler(options, validators));
+  }
+
+  /** Handlers have state, so each binding needs new ones. */
+  private BindHandler handler(@Nullable ConfigurationProperties options, Validator[] validators) {
+    BindHandler handler = BindHandler.DEFAULT;
+    if (options != null && options.ignoreInvalidFields()) {
+      handler = new IgnoreErrorsBindHandler(handler);
+    }
+    if (options != null && !options.ignoreUnknownFields()) {
+      handler = new NoUnboundElementsBindHandler(handler, new UnboundElementsSourceFilter());
+    }
+    handler = new ValidationBindHandler(handler, validators);
+    for (ConfigurationPropertiesBindHandlerAdvisor advisor : advisors) {
+      handler = advisor.apply(handler);
+    }
+    return handler;
+  }
+
+  private List<Validator> validators(Class<?> type) {
+    List<Validator> validators = new ArrayList<>(sharedValidators);
+    if (AnnotatedElementUtils.hasAnnotation(type, Validated.class)
+        && ClassUtils.isPresent("jakarta.validation.Validator", context.getClassLoader())) {
+      validators.add(Validator.forType(type, beanValidator()::validate));
+    }
+    if (Validator.class.isAssignableFrom(type)) {
+      validators.add(
+          Validator.forType(type, (self, errors) -> ((Validator) self).validate(self, errors)));
+    }
+    return validators;
+  }
+
+  private synchronized Validator beanValidator() {
+    if (beanValidator == null) {
+      beanValidator = BeanValidation.validator(context);
+    }
+    return beanValidator;
+  }
+
+  /** A separate class, so that the outer one loads without the Bean Validation API. */
+  private static final class BeanValidation {
+    static Validator validator(ApplicationContext context) {
+      LocalValidatorFactoryBean validator = new LocalValidatorFactoryBean();
+      validator.setApplicationContext(context);
+      validator.setMessageInterpolator(new MessageInterpolatorFactory(context).getObject());
+      validator.afterPropertiesSet();
+      return validator;
+    }
+  }
+}
