@@ -37,6 +37,14 @@
       <version>${project.version}</version>
     </dependency>
 
+    <!-- Only for applications that set replistore.gateway.*, which add it themselves. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-gateway</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- The versions are those of the application, which may lack all but the first. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

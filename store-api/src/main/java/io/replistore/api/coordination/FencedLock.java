@@ -25,9 +25,9 @@ import java.util.Optional;
  * thread can release it, and a thread that holds the lock and requests it again blocks until the
  * timeout. Per-thread hold counts would be useless for virtual threads and callbacks.
  *
- * <p><b>Keys.</b> {@code /coordination/lock/NAME/LEASE-NUMBER}, with an empty value, attached to
- * the lease of the session. The key that was created first is the holder's. This is the layout of a
- * mutex in etcd's concurrency package with the prefix {@code /coordination/lock/NAME}.
+ * <p><b>Keys.</b> {@code /coordination/lock/NAME/LEASE-NUMBER}, with the member's name as value,
+ * attached to the lease of the session. The key that was created first is the holder's. This is the
+ * layout of a mutex in etcd's concurrency package with the prefix {@code /coordination/lock/NAME}.
  *
  * <pre>{@code
  * FencedLock lock = store.coordination().lock("jobs/nightly");

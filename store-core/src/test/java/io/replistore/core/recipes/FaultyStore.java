@@ -67,7 +67,9 @@ public final class FaultyStore {
                       Cluster.class,
                       store.cluster(),
                       (m, a) ->
-                          unreachable ? Optional.empty() : Proxies.call(store.cluster(), m, a));
+                          unreachable && !m.getName().equals("self")
+                              ? Optional.empty()
+                              : Proxies.call(store.cluster(), m, a));
               case "watch" -> {
                 watches.incrementAndGet();
                 yield store.watch();

@@ -6,13 +6,14 @@ import io.micrometer.observation.ObservationRegistry;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.micrometer.ReplistoreMetrics;
 import io.replistore.micrometer.ReplistoreObservations;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /** Metrics, traces, health and an endpoint, as far as the application has what they need. */
@@ -64,15 +65,26 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
-    ReplistoreEndpoint replistoreEndpoint(ReplicatedStore store) {
-      return new ReplistoreEndpoint(store.cluster());
+    ReplistoreEndpoint replistoreEndpoint(
+        ReplicatedStore store, ObjectProvider<LeaderElections> elections) {
+      ApplicationState state =
+          new ApplicationState(
+              store, () -> elections.stream().flatMap(all -> all.names().stream()).toList());
+      return new ReplistoreEndpoint(store.cluster(), state::describe);
+    }
+
+    @Bean
+    @Conditional(PropertyConditions.MembershipAccess.class)
+    @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
+    MembershipOperations replistoreMembershipOperations(ReplicatedStore store) {
+      return new MembershipOperations(store.cluster());
     }
   }
 
   /** For Spring Boot 4. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
-  @ConditionalOnProperty(name = "management.health.replistore.enabled", matchIfMissing = true)
+  @Conditional(PropertyConditions.Health.class)
   static class HealthConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreLivenessHealthIndicator")
@@ -105,7 +117,7 @@ public class ReplistoreActuatorAutoConfiguration {
   /** For Spring Boot 3.5. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @ConditionalOnProperty(name = "management.health.replistore.enabled", matchIfMissing = true)
+  @Conditional(PropertyConditions.Health.class)
   static class HealthConfiguration3 {
     @Bean
     @ConditionalOnMissingBean(name = "replistoreLivenessHealthIndicator")

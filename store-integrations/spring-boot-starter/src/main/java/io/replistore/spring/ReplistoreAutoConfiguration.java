@@ -2,19 +2,22 @@ package io.replistore.spring;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.registry.ServiceRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
 
 /**
  * The store and what is built on it, as beans. Each of them gives way to one of the application.
@@ -39,13 +42,32 @@ public class ReplistoreAutoConfiguration {
 
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnProperty(name = "replistore.enabled", matchIfMissing = true)
-  @EnableConfigurationProperties(ReplistoreProperties.class)
-  @Import(PropertySourceConfiguration.class)
+  @Import({PropertySourceConfiguration.class, GatewayConfiguration.class})
   static class StoreConfiguration {
     @Bean
-    StoreFactory replistoreFactory(ReplistoreProperties properties, Environment environment) {
+    WrittenProperties replistoreWrittenProperties(Environment environment, ResourceLoader loader) {
+      WrittenProperties written = PropertyReader.read(environment);
+      String gateway = PropertyConditions.Gateway.enabledBy(environment).orElse(null);
+      if (gateway != null
+          && !ClassUtils.isPresent(GatewayConfiguration.GATEWAY_CLASS, loader.getClassLoader())) {
+        throw new InvalidConfigException(
+            gateway,
+            written.texts().getOrDefault(gateway, ""),
+            "needs the dependency io.replistore:store-gateway, which is not on the class path");
+      }
+      return written;
+    }
+
+    @Bean
+    ReplistoreProperties replistoreProperties(WrittenProperties written) {
+      return written.bound();
+    }
+
+    @Bean
+    StoreFactory replistoreFactory(WrittenProperties written, Environment environment) {
       return new StoreFactory(
-          properties, environment.getProperty("spring.application.name", "application"));
+          written,
+          PropertyReader.text(environment, "spring.application.name").orElse("application"));
     }
 
     @Bean(destroyMethod = "close")
@@ -81,7 +103,7 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnProperty("replistore.registration.service")
+    @Conditional(PropertyConditions.Registration.class)
     InstanceRegistration replistoreRegistration(
         ReplicatedStore store,
         ServiceRegistry registry,

@@ -2,26 +2,38 @@ package io.replistore.spring;
 
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.error.StoreException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * The members, their health and their leader, at {@code /actuator/replistore}. Like other endpoints
- * it is reached by HTTP only if the application exposes it.
+ * The members, their health and their leader, and the application's elections, locks and rejected
+ * configurations, at {@code /actuator/replistore}. Like other endpoints it is reached by HTTP only
+ * if the application exposes it.
  */
 @Endpoint(id = "replistore")
 public final class ReplistoreEndpoint {
   private final Cluster cluster;
+  private final Supplier<Map<String, Object>> application;
 
   /** An endpoint for {@code cluster}. */
   public ReplistoreEndpoint(Cluster cluster) {
+    this(cluster, Map::of);
+  }
+
+  ReplistoreEndpoint(Cluster cluster, Supplier<Map<String, Object>> application) {
     this.cluster = cluster;
+    this.application = application;
   }
 
   /** What the leader knows of all members; or what this one knows, if there is none. */
@@ -35,14 +47,20 @@ public final class ReplistoreEndpoint {
     answer.put("term", health.term().value());
     health.leaderAbsence().ifPresent(why -> answer.put("leaderAbsence", why.toString()));
     answer.put("members", health.members().stream().map(ReplistoreEndpoint::describe).toList());
+    answer.putAll(application.get());
     return answer;
   }
 
-  private static Map<String, Object> describe(MemberHealth member) {
+  static Map<String, Object> describe(Member member) {
     Map<String, Object> described = new LinkedHashMap<>();
-    described.put("name", member.member().id().name());
-    described.put("address", member.member().address());
-    described.put("voter", member.member().voter());
+    described.put("name", member.id().name());
+    described.put("address", member.address());
+    described.put("voter", member.voter());
+    return described;
+  }
+
+  private static Map<String, Object> describe(MemberHealth member) {
+    Map<String, Object> described = describe(member.member());
     described.put("condition", member.condition().name());
     described.put("lag", member.lag());
     member.report().ifPresent(report -> described.put("alarms", new TreeSet<>(report.alarms())));
@@ -57,7 +75,12 @@ public final class ReplistoreEndpoint {
    */
   @WriteOperation
   public Map<String, Object> transfer(String leader) {
-    cluster.transferLeadership(MemberId.of(leader));
+    try {
+      cluster.transferLeadership(MemberId.of(leader));
+    } catch (RequestException e) {
+      String reason = StoreException.describe(e);
+      throw new InvalidEndpointRequestException(reason, reason, e);
+    }
     return health();
   }
 }

@@ -18,10 +18,10 @@ import org.springframework.util.unit.DataSize;
  *     application.
  * @param member Name of this instance in the cluster. It must stay the same for its directory. With
  *     discover, by default the host name.
- * @param address Where the other instances reach the store of this one, as host:port. With
- *     discover, by default the address of this host.
- * @param peers All founding members including this one, each as name=host:port. By default this
- *     instance alone.
+ * @param address Where the other instances reach the store of this one, as host:port. By default
+ *     its entry in peers; with discover, the address of this host.
+ * @param peers All founding members including this one, each as name=host:port, or a map of names
+ *     to addresses. By default this instance alone.
  * @param join Members of an existing cluster that this instance joins, each as name=host:port.
  *     Instead of peers.
  * @param discover DNS name that leads to all instances, as host:port; the port is that of their
@@ -42,6 +42,7 @@ import org.springframework.util.unit.DataSize;
  * @param quota How much data the store may hold, history included.
  * @param elections Elections in which this instance takes part, besides those of methods with
  *     OnLeader.
+ * @param gateway The etcd API and the web console, if store-gateway is on the class path.
  * @param tls Encryption between the members.
  * @param registration Registration of this instance as a service.
  * @param backup Backups on a schedule.
@@ -68,6 +69,7 @@ record ReplistoreProperties(
     @Nullable Duration history,
     @DefaultValue("2GB") DataSize quota,
     @DefaultValue List<String> elections,
+    @DefaultValue Gateway gateway,
     @DefaultValue Tls tls,
     @DefaultValue Registration registration,
     @DefaultValue Backup backup,
@@ -80,6 +82,25 @@ record ReplistoreProperties(
     /** In this process alone, and gone when it ends. */
     MEMORY
   }
+
+  /**
+   * The port for etcd clients.
+   *
+   * @param enabled Whether to serve the etcd API. By default only if listen or console is set.
+   * @param listen Address to listen on, as host:port.
+   * @param console Whether to serve the read-only web console at /console/.
+   * @param clientUrls URLs that are advertised to clients. By default the listen address.
+   * @param plaintextAllowed Whether to listen beyond loopback without TLS. Anyone who reaches the
+   *     port can then read and write all data.
+   * @param tls Mutual TLS for clients.
+   */
+  record Gateway(
+      @Nullable Boolean enabled,
+      @DefaultValue("127.0.0.1:2379") String listen,
+      @DefaultValue("false") boolean console,
+      @DefaultValue List<String> clientUrls,
+      @DefaultValue("false") boolean plaintextAllowed,
+      @DefaultValue Tls tls) {}
 
   /**
    * Files in PEM format; they may be renewed while the store runs.

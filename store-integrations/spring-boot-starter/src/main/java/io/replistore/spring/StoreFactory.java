@@ -13,19 +13,42 @@ import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Opens the store that the properties describe. */
 final class StoreFactory {
+  private static final Logger log = LoggerFactory.getLogger(StoreFactory.class);
   private static final Duration HISTORY_DEFAULT = Duration.ofHours(1);
 
+  /** The properties that only a replicated store uses. */
+  private static final String[] RAFT_PROPERTIES =
+      Stream.of(
+              "cluster",
+              "member",
+              "address",
+              "peers",
+              "join",
+              "discover",
+              "founders",
+              "data-directory",
+              "bind-host",
+              "tls.",
+              "backup.")
+          .map(name -> "replistore." + name)
+          .toArray(String[]::new);
+
+  private final WrittenProperties written;
   private final ReplistoreProperties properties;
   private final String applicationName;
   private volatile @Nullable RaftStoreConfig opened;
 
-  StoreFactory(ReplistoreProperties properties, String applicationName) {
-    this.properties = properties;
+  StoreFactory(WrittenProperties written, String applicationName) {
+    this.written = written;
+    this.properties = written.bound();
     this.applicationName = applicationName;
   }
 
@@ -52,16 +75,81 @@ final class StoreFactory {
 
   private ReplicatedStore openWithoutBackups(Stream<RaftStoreCustomizer> customizers) {
     if (properties.mode() == ReplistoreProperties.Mode.MEMORY) {
+      written.requireExpanded("replistore.backup.");
       return InMemoryStore.create(
           o ->
               o.limits(o.limits().toBuilder().quotaBytes(properties.quota().toBytes()).build())
                   .autoCompaction(compaction()));
     }
-    RaftStoreConfig.Builder config = newConfig();
-    customizers.forEach(customizer -> customizer.customize(config));
-    RaftStoreConfig complete = config.build();
+    RaftStoreConfig complete = configure(customizers);
     opened = complete;
-    return RaftStore.open(complete);
+    try {
+      return RaftStore.open(complete);
+    } catch (InvalidConfigException e) {
+      throw translate(e);
+    }
+  }
+
+  /** The configuration of a replicated store. */
+  RaftStoreConfig configure(Stream<RaftStoreCustomizer> customizers) {
+    written.requireExpanded(RAFT_PROPERTIES);
+    if (properties.registration().service() != null) {
+      written.requireExpanded("replistore.registration.");
+    }
+    try {
+      RaftStoreConfig.Builder builder = newConfig();
+      customizers.forEach(customizer -> customizer.customize(builder));
+      RaftStoreConfig config = builder.build();
+      requireOthers(config);
+      return config;
+    } catch (InvalidConfigException e) {
+      throw translate(e);
+    }
+  }
+
+  /** With a variable that was not filled in, each instance would bootstrap its own cluster. */
+  private void requireOthers(RaftStoreConfig config) {
+    int voters = config.voters().orElse(1);
+    for (String property : List.of("replistore.peers", "replistore.discover")) {
+      if (voters > 1 && config.peers().size() == 1 && written.isSetButEmpty(property)) {
+        throw new InvalidConfigException(
+            property,
+            "",
+            "is set but empty although "
+                + voters
+                + " voters are wanted, so each instance would bootstrap its own cluster; fill it"
+                + " in, or remove it to start alone");
+      }
+    }
+  }
+
+  private InvalidConfigException translate(InvalidConfigException failure) {
+    if (failure.option().equals("clusterName")
+        && properties.cluster() == null
+        && failure.value().equals(applicationName)) {
+      return new InvalidConfigException(
+          "spring.application.name",
+          applicationName,
+          "is the cluster name unless replistore.cluster is set, and " + failure.reason());
+    }
+    return written.translate(failure, "replistore.");
+  }
+
+  /** The configured address, or this member's entry in {@code peers}. */
+  private @Nullable String address() {
+    if (properties.address() != null || properties.member() == null) {
+      return properties.address();
+    }
+    String own = properties.member() + "=";
+    Optional<String> entry =
+        properties.peers().stream().filter(peer -> peer.startsWith(own)).findFirst();
+    if (entry.isEmpty() && !properties.peers().isEmpty()) {
+      throw new InvalidConfigException(
+          "replistore.peers",
+          String.join(",", properties.peers()),
+          "must contain this member as " + own + "host:port");
+    }
+    return entry.map(peer -> peer.substring(own.length())).orElse(null);
   }
 
   /**
@@ -92,7 +180,7 @@ final class StoreFactory {
     RaftStoreConfig.Builder config = RaftStoreConfig.builder().clusterName(cluster());
     String discover = properties.discover();
     String member = properties.member();
-    String address = properties.address();
+    String address = address();
     // Who finds the others by discovery may be known by the name and the address of its machine.
     if (discover == null || member != null) {
       config.self(required("replistore.member", member));
@@ -131,6 +219,8 @@ final class StoreFactory {
       Path key = required("replistore.tls.private-key", tls.privateKey());
       Path authorities = required("replistore.tls.authorities", tls.authorities());
       config.tls(TlsConfig.pemFiles(tls.certificate(), key, authorities));
+    } else if (tls.privateKey() != null || tls.authorities() != null) {
+      log.warn("replistore.tls.* is ignored because replistore.tls.certificate is not set");
     }
     return config;
   }

@@ -26,9 +26,13 @@ final class StoreFailureAnalyzer extends AbstractFailureAnalyzer<StoreException>
       return null; // The application has used the store, and its stack trace tells where.
     }
     return new FailureAnalysis(
-        "The store could not be opened: " + StoreException.describe(cause),
-        actionFor(cause),
-        cause);
+        "The store could not be opened: " + describe(cause), actionFor(cause), cause);
+  }
+
+  private static String describe(StoreException cause) {
+    return cause instanceof InvalidConfigException invalid
+        ? "%s=\"%s\" %s".formatted(invalid.option(), invalid.value(), invalid.reason())
+        : StoreException.describe(cause);
   }
 
   private static boolean isOfStoreBean(Throwable failure) {
@@ -41,7 +45,7 @@ final class StoreFailureAnalyzer extends AbstractFailureAnalyzer<StoreException>
 
   private static String actionFor(StoreException cause) {
     if (cause instanceof InvalidConfigException) {
-      return "Correct the property replistore.*. For a test or a first try, set"
+      return "Correct the configuration. For a test or a first try, set"
           + " replistore.mode=memory.";
     }
     if (cause instanceof AddressInUseException || cause instanceof DataDirectoryInUseException) {

@@ -12,7 +12,6 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -176,7 +175,7 @@ class ReplistoreAutoConfigurationTest {
             context ->
                 assertThat(context)
                     .getFailure()
-                    .hasRootCauseInstanceOf(InvalidDurationException.class));
+                    .hasRootCauseInstanceOf(InvalidConfigException.class));
     raft.run(context -> assertThat(context).hasNotFailed());
   }
 

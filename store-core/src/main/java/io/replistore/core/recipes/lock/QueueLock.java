@@ -42,6 +42,7 @@ public record QueueLock(
 
   private Acquisition newPlace(BoundSession session, Mode mode) {
     Bytes key = keys.ticket(session.sessionLease());
-    return new Acquisition(new QueuedKey(session, key, Bytes.empty(), predecessors), mode);
+    Bytes member = Bytes.utf8(session.part().cluster().self().name());
+    return new Acquisition(new QueuedKey(session, key, member, predecessors), mode);
   }
 }

@@ -1,0 +1,81 @@
+package io.replistore.spring;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.kv.Sort;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Elections, locks and rejected configurations for the endpoint. Reads this member's data, so it
+ * works without a quorum, and may then be stale.
+ *
+ * @param elections the names of the application's elections
+ */
+record ApplicationState(ReplicatedStore store, Supplier<List<String>> elections) {
+  /** Bounds the response. The oldest keys are read, so a holder is never missed for its waiters. */
+  private static final int KEYS_MAX = 1_000;
+
+  Map<String, Object> describe() {
+    Map<String, Object> state = new LinkedHashMap<>();
+    try {
+      Map<String, Object> leaders = holders("/coordination/election/", "leader", state);
+      elections.get().forEach(name -> leaders.putIfAbsent(name, Map.of("leader", "")));
+      state.put("elections", leaders);
+      state.put("locks", holders("/coordination/lock/", "holder", state));
+      state.put("rejectedConfigurations", rejected());
+    } catch (StoreException e) {
+      state.put("error", StoreException.describe(e));
+    }
+    return state;
+  }
+
+  /**
+   * The oldest key of each queue under {@code prefix}. Notes in {@code state} if there are more.
+   */
+  private Map<String, Object> holders(String prefix, String role, Map<String, Object> state) {
+    RangeResult keys =
+        store
+            .kv()
+            .range(
+                KeyRange.prefix(prefix),
+                o ->
+                    o.serializable()
+                        .sort(Sort.ascending(Sort.Target.CREATE_REVISION))
+                        .limit(KEYS_MAX));
+    if (keys.more()) {
+      state.put("truncated", true);
+    }
+    Map<String, Object> holders = new TreeMap<>();
+    for (KeyValue key : keys.keyValues()) {
+      String escaped = key.key().utf8().substring(prefix.length()).split("/", 2)[0];
+      Map<String, Object> holder = new LinkedHashMap<>();
+      holder.put(role, key.value().utf8());
+      holder.put("lease", key.lease().toString());
+      holder.put("token", key.createRevision().value());
+      holders.putIfAbsent(escaped.replace("%2F", "/").replace("%25", "%"), holder);
+    }
+    return holders;
+  }
+
+  private Map<String, Object> rejected() {
+    Map<String, Object> rejected = new TreeMap<>();
+    store
+        .monitoring()
+        .rejectedConfigurations()
+        .forEach(
+            (prefix, rejection) ->
+                rejected.put(
+                    prefix.utf8(),
+                    Map.of(
+                        "revision", rejection.revision().value(),
+                        "reason", String.valueOf(rejection.cause().getMessage()))));
+    return rejected;
+  }
+}

@@ -1,0 +1,72 @@
+package io.replistore.spring;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.AddressInUseException;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.gateway.EtcdGateway;
+import io.replistore.gateway.GatewayConfig;
+import io.replistore.gateway.GatewayTls;
+import io.replistore.raft.TlsConfig;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/** Opens the etcd gateway. No other class may refer to {@code store-gateway}, which is optional. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(name = GatewayConfiguration.GATEWAY_CLASS)
+@Conditional(PropertyConditions.Gateway.class)
+class GatewayConfiguration {
+  static final String GATEWAY_CLASS = "io.replistore.gateway.EtcdGateway";
+
+  private static final String SECTION = "replistore.gateway.";
+
+  @Bean(destroyMethod = "close")
+  @Lazy(false)
+  @ConditionalOnMissingBean
+  EtcdGateway replistoreGateway(ReplicatedStore store, WrittenProperties written) {
+    written.requireExpanded(SECTION);
+    ReplistoreProperties.Gateway properties = written.bound().gateway();
+    try {
+      return EtcdGateway.open(store, config(properties));
+    } catch (InvalidConfigException e) {
+      throw written.translate(e, SECTION);
+    } catch (AddressInUseException e) {
+      throw new InvalidConfigException(
+          SECTION + "listen", properties.listen(), "is in use; give each instance its own port");
+    }
+  }
+
+  private static GatewayConfig config(ReplistoreProperties.Gateway properties) {
+    GatewayConfig.Builder config =
+        GatewayConfig.builder().listen(properties.listen()).clientUrls(properties.clientUrls());
+    if (properties.console()) {
+      config.console();
+    }
+    if (properties.plaintextAllowed()) {
+      config.allowPlaintextOutsideLoopback();
+    }
+    ReplistoreProperties.Tls tls = properties.tls();
+    if (tls.certificate() != null || tls.privateKey() != null || tls.authorities() != null) {
+      TlsConfig files =
+          TlsConfig.pemFiles(
+              required("certificate", tls.certificate()),
+              required("private-key", tls.privateKey()),
+              required("authorities", tls.authorities()));
+      // Without client certificates, TLS would let anyone in.
+      config.tls(new GatewayTls(files::sslContext, true));
+    }
+    return config.build();
+  }
+
+  private static Path required(String name, @Nullable Path file) {
+    if (file == null) {
+      throw new InvalidConfigException(SECTION + "tls." + name, "", "must be set for TLS");
+    }
+    return file;
+  }
+}

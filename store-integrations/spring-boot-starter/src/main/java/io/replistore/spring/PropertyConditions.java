@@ -1,0 +1,69 @@
+package io.replistore.spring;
+
+import java.util.Optional;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Conditions that, unlike {@code ConditionalOnProperty}, treat an empty value as unset. */
+final class PropertyConditions {
+  private PropertyConditions() {}
+
+  private static Optional<Boolean> flag(Environment environment, String name) {
+    return PropertyReader.text(environment, name)
+        .map(text -> (Boolean) PropertyFormats.simple(name, Boolean.class, text));
+  }
+
+  /** The instance registers as a service. */
+  static final class Registration implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return PropertyReader.text(context.getEnvironment(), "replistore.registration.service")
+          .filter(service -> !service.equalsIgnoreCase("false"))
+          .isPresent();
+    }
+  }
+
+  /** The gateway is enabled, explicitly or by its address or its console. */
+  static final class Gateway implements Condition {
+    /** The property that enables it; empty if it is disabled. */
+    static Optional<String> enabledBy(Environment environment) {
+      String enabled = "replistore.gateway.enabled";
+      String listen = "replistore.gateway.listen";
+      String console = "replistore.gateway.console";
+      Optional<Boolean> explicit = flag(environment, enabled);
+      if (explicit.isPresent()) {
+        return explicit.filter(isOn -> isOn).map(isOn -> enabled);
+      }
+      return PropertyReader.text(environment, listen)
+          .map(address -> listen)
+          .or(() -> flag(environment, console).filter(isOn -> isOn).map(isOn -> console));
+    }
+
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return enabledBy(context.getEnvironment()).isPresent();
+    }
+  }
+
+  /** Spring Boot's rule for health indicators, whose annotation moved between 3.5 and 4. */
+  static final class Health implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return flag(context.getEnvironment(), "management.health.replistore.enabled")
+          .or(() -> flag(context.getEnvironment(), "management.health.defaults.enabled"))
+          .orElse(true);
+    }
+  }
+
+  /** The application has granted unrestricted access to the endpoint, rather than by default. */
+  static final class MembershipAccess implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return PropertyReader.text(context.getEnvironment(), "management.endpoint.replistore.access")
+          .filter("unrestricted"::equalsIgnoreCase)
+          .isPresent();
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.replistore.spring;
+
+import io.replistore.api.error.InvalidConfigException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Binds {@link ReplistoreProperties}. Spring's own binding ignores a map where it expects a list,
+ * takes an empty variable for a value, and looks for directories on the class path. So each value
+ * is read and normalized first, and Spring only binds the result.
+ */
+final class PropertyReader {
+  static final String PREFIX = "replistore";
+
+  /** The lists of {@code name=host:port}, which may also be written as maps. */
+  static final Set<String> MEMBER_LISTS = Set.of("replistore.peers", "replistore.join");
+
+  private final Binder binder;
+  private final Iterable<ConfigurationPropertySource> sources;
+  private final Map<String, String> written = new HashMap<>();
+  private final Map<String, Object> normalized = new HashMap<>();
+
+  private PropertyReader(Environment environment) {
+    binder = Binder.get(environment);
+    sources = ConfigurationPropertySources.get(environment);
+  }
+
+  /**
+   * Reads all properties.
+   *
+   * @throws InvalidConfigException if one is unknown or malformed
+   */
+  static WrittenProperties read(Environment environment) {
+    Map<String, Class<?>> types = new LinkedHashMap<>();
+    collect(PREFIX, ReplistoreProperties.class, types);
+    PropertyReader reader = new PropertyReader(environment);
+    types.forEach(reader::read);
+    new UnknownProperties(types, reader.written.keySet()).check(reader.sources);
+    ReplistoreProperties properties =
+        new Binder(new MapConfigurationPropertySource(reader.normalized))
+            .bindOrCreate(PREFIX, ReplistoreProperties.class);
+    return new WrittenProperties(properties, reader.written);
+  }
+
+  /** The trimmed value of a single property; empty if it is unset or blank. */
+  static Optional<String> text(Environment environment, String name) {
+    return new PropertyReader(environment).scalar(name).filter(text -> !text.isEmpty());
+  }
+
+  private static void collect(String name, Class<?> type, Map<String, Class<?>> types) {
+    if (!type.isRecord()) {
+      types.put(name.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT), type);
+      return;
+    }
+    for (RecordComponent component : type.getRecordComponents()) {
+      collect(name + "." + component.getName(), component.getType(), types);
+    }
+  }
+
+  private void read(String name, Class<?> type) {
+    if (type == List.class) {
+      list(name).ifPresent(items -> put(name, String.join(",", items), items));
+      return;
+    }
+    Optional<String> text = scalar(name);
+    text.ifPresent(value -> written.put(name, value));
+    text.filter(value -> !value.isEmpty())
+        .ifPresent(value -> normalized.put(name, parse(name, type, value)));
+  }
+
+  private void put(String name, String text, List<String> items) {
+    written.put(name, text);
+    for (int i = 0; i < items.size(); i++) {
+      normalized.put(name + "[" + i + "]", items.get(i));
+    }
+  }
+
+  private static Object parse(String name, Class<?> type, String text) {
+    if (type == Duration.class) {
+      return PropertyFormats.duration(name, text);
+    }
+    if (type == DataSize.class) {
+      return PropertyFormats.size(name, text);
+    }
+    if (type == Path.class) {
+      // Certificates are only read, so they may well be on the class path.
+      return name.endsWith("directory") ? PropertyFormats.directory(name, text) : text;
+    }
+    return PropertyFormats.simple(name, type, text);
+  }
+
+  private Optional<String> scalar(String name) {
+    return Optional.ofNullable(binder.bind(name, Object.class).orElse(null))
+        .map(value -> value.toString().strip());
+  }
+
+  private Optional<List<String>> list(String name) {
+    List<String> items =
+        MEMBER_LISTS.contains(name) && isMap(ConfigurationPropertyName.of(name))
+            ? entries(ConfigurationPropertyName.of(name))
+            : binder.bind(name, Bindable.listOf(String.class)).orElse(null);
+    return Optional.ofNullable(items)
+        .map(all -> all.stream().map(String::strip).filter(item -> !item.isEmpty()).toList());
+  }
+
+  /** The source with the highest precedence decides on the form. */
+  private boolean isMap(ConfigurationPropertyName name) {
+    for (ConfigurationPropertySource source : sources) {
+      if (!keys(source, name).isEmpty()) {
+        return true;
+      }
+      if (source.getConfigurationProperty(name) != null
+          || source.getConfigurationProperty(name.append("[0]")) != null) {
+        return false;
+      }
+    }
+    return false;
+  }
+
+  /** The entries as {@code key=value}. As with any map in Spring, sources are merged. */
+  private List<String> entries(ConfigurationPropertyName name) {
+    Map<ConfigurationPropertyName, String> keys = new LinkedHashMap<>();
+    for (ConfigurationPropertySource source : sources) {
+      // The last spelling wins: a file has the hyphens that an environment variable lacks.
+      keys(source, name).forEach(key -> keys.put(key, spelling(key, name.getNumberOfElements())));
+    }
+    List<String> entries = new ArrayList<>();
+    keys.forEach(
+        (key, member) ->
+            entries.add(
+                member + "=" + binder.bind(key, Bindable.of(String.class)).orElse("").strip()));
+    return entries;
+  }
+
+  private static List<ConfigurationPropertyName> keys(
+      ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    return source instanceof IterableConfigurationPropertySource iterable
+        ? iterable.stream()
+            .filter(
+                key -> name.isAncestorOf(key) && !key.isNumericIndex(name.getNumberOfElements()))
+            .toList()
+        : List.of();
+  }
+
+  /** The elements of {@code name} from index {@code first}, as they were written. */
+  static String spelling(ConfigurationPropertyName name, int first) {
+    return IntStream.range(first, name.getNumberOfElements())
+        .mapToObj(i -> name.getElement(i, Form.ORIGINAL))
+        .collect(Collectors.joining("."));
+  }
+}

@@ -1,0 +1,264 @@
+package io.replistore.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.raft.RaftStoreConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.mock.env.MockEnvironment;
+
+/** Properties as people write them. */
+class PropertiesTest {
+  private static final Map<MemberId, String> PEERS =
+      Map.of(MemberId.of("node-a"), "127.0.0.1:7400", MemberId.of("Node_b.eu"), "127.0.0.1:7401");
+
+  private final MockEnvironment environment = new MockEnvironment();
+  private final Map<String, Object> file = new LinkedHashMap<>();
+
+  PropertiesTest() {
+    environment.getPropertySources().addFirst(new MapPropertySource("file", file));
+    set("member", "node-a");
+    set("address", "127.0.0.1:7400");
+    set("data-directory", "data");
+  }
+
+  private void set(String property, String value) {
+    file.put("replistore." + property, value);
+  }
+
+  private void variables(Map<String, Object> variables) {
+    environment
+        .getPropertySources()
+        .addFirst(
+            new SystemEnvironmentPropertySource(
+                StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables));
+  }
+
+  private ReplistoreProperties bound() {
+    return PropertyReader.read(environment).bound();
+  }
+
+  private RaftStoreConfig config() {
+    String application = environment.getProperty("spring.application.name", "orders");
+    return new StoreFactory(PropertyReader.read(environment), application)
+        .configure(Stream.empty());
+  }
+
+  private InvalidConfigException failure() {
+    return catchThrowableOfType(InvalidConfigException.class, this::config);
+  }
+
+  @Test
+  void peers_map_isAcceptedAndProvidesTheAddress() {
+    set("address", "");
+    set("peers.node-a", "127.0.0.1:7400");
+    set("peers.Node_b.eu", "127.0.0.1:7401");
+
+    assertThat(config().peers()).isEqualTo(PEERS);
+    assertThat(config().selfAddress()).isEqualTo("127.0.0.1:7400");
+  }
+
+  @Test
+  void peers_variableOverridesAMap_wins() {
+    set("peers.old", "127.0.0.1:1");
+    variables(Map.of("REPLISTORE_PEERS", "node-a=127.0.0.1:7400, Node_b.eu=127.0.0.1:7401,"));
+
+    assertThat(config().peers()).isEqualTo(PEERS);
+  }
+
+  @Test
+  void peers_mapOverridesAList_wins() {
+    set("peers", "old=127.0.0.1:1");
+    environment
+        .getPropertySources()
+        .addFirst(
+            new MapPropertySource("profile", Map.of("replistore.peers.node-a", "127.0.0.1:7400")));
+
+    assertThat(bound().peers()).containsExactly("node-a=127.0.0.1:7400");
+  }
+
+  @Test
+  void peers_indexedVariables_areAList() {
+    variables(
+        Map.of(
+            "REPLISTORE_PEERS_0", "node-a=127.0.0.1:7400",
+            "REPLISTORE_PEERS_1", "Node_b.eu=127.0.0.1:7401"));
+
+    assertThat(config().peers()).isEqualTo(PEERS);
+  }
+
+  @Test
+  void peers_emptyWithSeveralVoters_failsUnlessTheMembersAreKnownOtherwise() {
+    set("peers", "${PEERS:}");
+    assertThat(config().peers()).hasSize(1);
+
+    set("voters", "3");
+    assertThat(failure().option()).isEqualTo("replistore.peers");
+
+    set("join", "node-b=127.0.0.1:7401");
+    assertThat(config().contacts()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backup.every     | 60               | 60 milliseconds; write 60s
+          backup.every     | 60ms             | at least 100ms
+          history          | 24               | 24 milliseconds
+          history          | -1h              | negative
+          history          | a day            | such as 500ms
+          request-timeout  | 5                | 5 milliseconds
+          election-timeout | 5m               | must be from
+          quota            | 2                | 2 bytes; write 2MB or 2GB
+          quota            | lots             | such as 512MB
+          quota            | 99999999999TB    | too large
+          voters           | three            | whole number
+          voters           | 2                | 1, 3, 5 or 7
+          mode             | disk             | [raft, memory]
+          bind-port        | 70000            | at most 65535
+          data-directory   | /data/${POD_NAME} | placeholder
+          data-directory   | ~/data           | ${user.home}
+          backup.directory | ~/backups        | ${user.home}
+          member           | node a           | letters
+          cluster          | my.app           | letter
+          address          | 127.0.0.1        | host:port
+          address          | 192.0.2.1:7400   | replistore.plaintext-allowed=true
+          peers            | node-a=127.0.0.1:7400,b | has "b", which
+          peer             | a=127.0.0.1:1    | did you mean replistore.peers?
+          data.directory   | data             | did you mean replistore.data-directory?
+          elections.job    | true             | not a known property
+          """)
+  void invalidValue_namesThePropertyTheValueAndTheRemedy(String name, String value, String remedy) {
+    set(name, value);
+
+    InvalidConfigException failure = failure();
+
+    assertThat(failure.option()).isEqualTo("replistore." + name);
+    assertThat(failure.reason()).contains(remedy);
+    assertThat(new StoreFailureAnalyzer().analyze(failure).getDescription())
+        .contains("replistore." + name + "=\"" + value + "\"");
+  }
+
+  @Test
+  void applicationName_noValidClusterName_isNamed() {
+    file.put("spring.application.name", "my.app");
+
+    assertThat(failure().option()).isEqualTo("spring.application.name");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2GB", "2GiB", "2Gi", "2g", " 2 GB ", "2048MB", "2147483648", "2.0GiB"})
+  void quota_anySpelling_isBinary(String text) {
+    set("quota", text);
+
+    assertThat(bound().quota().toBytes()).isEqualTo(2L << 30);
+  }
+
+  @Test
+  void valuesOfEarlierReleases_keepTheirMeaning() {
+    set("requestTimeout", "5000");
+    set("election_timeout", "PT1S");
+    set("history", "0");
+    set("quota", "0");
+    set("backup.every", "3600000");
+    set("data-directory", Path.of("data").toAbsolutePath().toUri().toString());
+    set("tls", "");
+
+    assertThat(config().requestTimeout()).hasSeconds(5);
+    assertThat(config().electionTimeout()).hasSeconds(1);
+    assertThat(config().dataDirectory()).isEqualTo(Path.of("data").toAbsolutePath());
+    assertThat(bound().history()).isEqualTo(Duration.ZERO);
+    assertThat(bound().quota().toBytes()).isZero();
+    assertThat(bound().backup().every()).hasHours(1);
+  }
+
+  @Test
+  void dataDirectory_nameOfAClassPathFolder_isInTheWorkingDirectory() {
+    set("data-directory", "io");
+
+    assertThat(config().dataDirectory()).isEqualTo(Path.of("io"));
+  }
+
+  @Test
+  void variables_empty_areUnset() {
+    ReplistoreProperties unset = bound();
+    variables(
+        Stream.of(
+                "MODE",
+                "CLUSTER",
+                "DISCOVER",
+                "VOTERS",
+                "PEERS",
+                "BIND_HOST",
+                "QUOTA",
+                "HISTORY",
+                "PLAINTEXT_ALLOWED",
+                "REQUEST_TIMEOUT",
+                "TLS_CERTIFICATE",
+                "BACKUP_DIRECTORY",
+                "BACKUP_EVERY",
+                "REGISTRATION_SERVICE",
+                "GATEWAY_LISTEN")
+            .collect(Collectors.toMap(name -> "REPLISTORE_" + name, name -> "")));
+
+    assertThat(bound()).isEqualTo(unset);
+  }
+
+  @Test
+  void variables_ofOtherTools_areIgnored() {
+    variables(
+        Map.of(
+            "REPLISTORE_PORT", "tcp://192.0.2.1:7400",
+            "REPLISTORE_SERVICE_HOST", "192.0.2.1",
+            "REPLISTORE_DATA_DIRECTORY", "other"));
+
+    assertThat(bound().dataDirectory()).isEqualTo(Path.of("other"));
+  }
+
+  @Test
+  void variable_withATypo_isRejected() {
+    variables(Map.of("REPLISTORE_PEER", "node-a=127.0.0.1:7400"));
+
+    assertThat(failure().reason()).contains("replistore.peers");
+  }
+
+  @Test
+  void unknownProperty_secret_isNotShown() {
+    set("tls.password", "hunter2");
+
+    assertThat(failure()).hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void memoryMode_valuesForProduction_areNotChecked() {
+    ReplistoreAutoConfigurationTest.MEMORY
+        .withConfiguration(AutoConfigurations.of(ConfigurationPropertiesAutoConfiguration.class))
+        .withPropertyValues(
+            "replistore.member=${POD_NAME}",
+            "replistore.data-directory=/data/${POD_NAME}",
+            "replistore.voters=3",
+            "replistore.peers=",
+            "replistore.registration.service=")
+        .run(
+            context ->
+                assertThat(context).hasNotFailed().doesNotHaveBean(InstanceRegistration.class));
+  }
+}

@@ -1,0 +1,129 @@
+package io.replistore.spring;
+
+import static io.replistore.spring.ReplistoreAutoConfigurationTest.MEMORY;
+import static io.replistore.spring.ReplistoreAutoConfigurationTest.RUNNER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.core.LoopbackPorts;
+import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class ReplistoreEndpointTest {
+  private static final String EXPOSED = "management.endpoints.web.exposure.include=replistore";
+  private static final ApplicationContextRunner ENDPOINT = MEMORY.withPropertyValues(EXPOSED);
+
+  @TempDir Path directory;
+
+  record Limits(int rate) {}
+
+  @Test
+  void read_showsLeadersLockHoldersAndRejectedConfigurations() {
+    ENDPOINT
+        .withPropertyValues("replistore.elections=billing")
+        .run(
+            context -> {
+              ReplicatedStore store = context.getBean(ReplicatedStore.class);
+              ReplistoreEndpoint endpoint = context.getBean(ReplistoreEndpoint.class);
+              HeldLock lock = store.coordination().lock("jobs/1%").lock(Duration.ofMinutes(1));
+              store.kv().put("/limits/rate", "1");
+              context.getBean(LiveConfigurations.class).view("/limits/", Limits.class);
+              store.kv().put("/limits/rate", "fast");
+
+              await()
+                  .untilAsserted(
+                      () -> {
+                        assertThat(endpoint.health().get("elections"))
+                            .extracting("billing.leader")
+                            .isEqualTo("local");
+                        assertThat(endpoint.health().get("rejectedConfigurations"))
+                            .asInstanceOf(MAP)
+                            .containsOnlyKeys("/limits/");
+                      });
+              assertThat(endpoint.health().get("locks"))
+                  .asInstanceOf(MAP)
+                  .extractingByKey("jobs/1%", MAP)
+                  .containsEntry("holder", "local")
+                  .containsEntry("token", lock.token().value());
+              lock.close();
+              assertThat(endpoint.health().get("locks")).asInstanceOf(MAP).isEmpty();
+            });
+  }
+
+  @Test
+  void transfer_unknownOrMalformedMember_isABadRequest() {
+    ENDPOINT.run(
+        context -> {
+          for (String name : List.of("nobody", "no body")) {
+            assertThatThrownBy(() -> context.getBean(ReplistoreEndpoint.class).transfer(name))
+                .isInstanceOf(InvalidEndpointRequestException.class)
+                .hasMessageContaining(name);
+          }
+        });
+  }
+
+  @Test
+  void membership_accessNotGranted_hasNoRoutes() {
+    ENDPOINT.run(
+        context ->
+            assertThat(context)
+                .hasSingleBean(ReplistoreEndpoint.class)
+                .doesNotHaveBean(MembershipOperations.class));
+  }
+
+  @Test
+  void membership_accessGranted_addsAndRemoves() {
+    List<String> at = LoopbackPorts.free(2).stream().map(port -> "127.0.0.1:" + port).toList();
+    RaftStoreConfig joining =
+        RaftStoreConfig.builder()
+            .clusterName("application")
+            .self("b", at.get(1))
+            .join("a=" + at.get(0))
+            .dataDirectory(directory.resolve("b"))
+            .build();
+    RUNNER
+        .withPropertyValues(
+            EXPOSED,
+            "management.endpoint.replistore.access=UNRESTRICTED",
+            "replistore.member=a",
+            "replistore.peers.a=" + at.get(0),
+            "replistore.request-timeout=1m",
+            "replistore.data-directory=" + directory.resolve("a"))
+        .run(
+            context -> {
+              MembershipOperations members = context.getBean(MembershipOperations.class);
+              ReplicatedStore store = context.getBean(ReplicatedStore.class);
+              try (ReplicatedStore second = RaftStore.open(joining)) {
+                assertThat(members.add("b", "nowhere").getStatus()).isEqualTo(400);
+                assertThat(members.remove("c").getStatus()).isEqualTo(400);
+                assertThat(members.remove("a").getStatus()).isEqualTo(409);
+
+                String name = second.cluster().self().name();
+                await().until(() -> members.add(name, at.get(1)).getStatus() == 200);
+                assertThat(store.cluster().members()).hasSize(2);
+                await().until(() -> members.remove(name).getStatus() == 200);
+                assertThat(store.cluster().members()).hasSize(1);
+              }
+            });
+  }
+
+  @Test
+  void healthIndicators_followTheDefaultUnlessSetThemselves() {
+    ApplicationContextRunner off =
+        MEMORY.withPropertyValues("management.health.defaults.enabled=false");
+    off.run(context -> assertThat(context).doesNotHaveBean("replistoreHealthIndicator"));
+    off.withPropertyValues("management.health.replistore.enabled=true")
+        .run(context -> assertThat(context).hasBean("replistoreHealthIndicator"));
+  }
+}
