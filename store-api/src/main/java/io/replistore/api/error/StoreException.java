@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
  * The base class of all exceptions of the store. The subclass indicates whether the request may
  * have been applied:
  *
- * <table> <caption>Exception categories</caption> <tr><th>class</th><th>was the
- * request applied?</th><th>what to do</th></tr>
+ * <table>
+ * <caption>Exception categories</caption>
+ * <tr><th>class</th><th>was the request applied?</th><th>what to do</th></tr>
  * <tr><td>{@link RequestException}</td><td>no</td><td>correct the request</td></tr>
  * <tr><td>{@link UnavailableException}</td><td>no</td><td>retry later</td></tr>
  * <tr><td>{@link IndeterminateException}</td><td>unknown</td><td>read to find out</td></tr>

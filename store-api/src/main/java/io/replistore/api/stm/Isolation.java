@@ -1,10 +1,10 @@
 package io.replistore.api.stm;
 
 /**
- * How well a transaction function is protected from concurrent changes. These are the levels of
- * etcd's software transactional memory, the weakest first. At every level the function sees its own
- * writes, reading a key again gives the same answer, and either all of its writes take effect in
- * one revision or none does.
+ * The isolation level of a transaction function. These are the levels of etcd's software
+ * transactional memory, the weakest first. At every level the function sees its own writes, reading
+ * a key again returns the same result, and either all of its writes take effect in one revision or
+ * none does.
  */
 public enum Isolation {
   /**

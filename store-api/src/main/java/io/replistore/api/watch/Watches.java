@@ -99,7 +99,7 @@ public interface Watches {
    */
   LiveView view(KeyRange range, UnaryOperator<ViewOptions> options);
 
-  /** The same with the default limits; see {@link #view(KeyRange, UnaryOperator)}. */
+  /** As {@link #view(KeyRange, UnaryOperator)}, with the default limits. */
   default LiveView view(KeyRange range) {
     return view(range, o -> o);
   }
