@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /**
  * The limits of a store. Immutable. Each option of the {@link Builder} documents its unit, its
- * default and what happens when the limit is reached. Unless it says otherwise, a request that
+ * default and what happens when the limit is reached. Unless documented otherwise, a request that
  * exceeds a limit throws {@link io.replistore.api.error.LimitExceededException} and changes
  * nothing.
  *
@@ -19,13 +19,13 @@ import java.time.Duration;
  *
  * <p>Give every member of a cluster the same limits; this is not checked. A request is checked
  * against the limits of the member that receives it from the application. So a member with higher
- * limits lets larger requests into the cluster, and all members then carry them out.
+ * limits admits larger requests, and all members then apply them.
  */
 public final class StoreLimits {
-  /** The longest time that the clock of leases can count in nanoseconds. */
+  /** The longest TTL that the lease clock can represent in nanoseconds. */
   private static final Duration LEASE_TTL_LONGEST = Duration.ofHours(2_500_000);
 
-  /** The limits of a store that was not given any. */
+  /** The default limits. */
   public static final StoreLimits DEFAULT = builder().build();
 
   private final int keyBytesMax;
@@ -62,12 +62,12 @@ public final class StoreLimits {
     this.watcherBacklogEventsMax = builder.watcherBacklogEventsMax;
   }
 
-  /** A builder that begins with the default limits. */
+  /** A builder initialized with the default limits. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** A builder that begins with these limits. */
+  /** A builder initialized with these limits. */
   public Builder toBuilder() {
     Builder builder = new Builder();
     builder.keyBytesMax = keyBytesMax;
@@ -88,77 +88,77 @@ public final class StoreLimits {
     return builder;
   }
 
-  /** The longest key, in bytes. */
+  /** The maximum key size, in bytes. */
   public int keyBytesMax() {
     return keyBytesMax;
   }
 
-  /** The longest value, in bytes. */
+  /** The maximum value size, in bytes. */
   public int valueBytesMax() {
     return valueBytesMax;
   }
 
-  /** The largest request, in bytes. */
+  /** The maximum request size, in bytes. */
   public int requestBytesMax() {
     return requestBytesMax;
   }
 
-  /** The largest number of compares and operations in a transaction. */
+  /** The maximum number of compares and operations in a transaction. */
   public int txnOpsMax() {
     return txnOpsMax;
   }
 
-  /** The largest answer, in bytes. */
+  /** The maximum response size, in bytes. */
   public long answerBytesMax() {
     return answerBytesMax;
   }
 
-  /** The largest page of a stream, in bytes. */
+  /** The maximum page size of a stream, in bytes. */
   public int pageBytesMax() {
     return pageBytesMax;
   }
 
-  /** The largest page of a stream, in entries. */
+  /** The maximum page size of a stream, in entries. */
   public int pageEntriesMax() {
     return pageEntriesMax;
   }
 
-  /** The largest amount of data in the store, in bytes; 0 for no quota. */
+  /** The storage quota, in bytes; 0 for no quota. */
   public long quotaBytes() {
     return quotaBytes;
   }
 
-  /** The shortest time to live of a lease. */
+  /** The minimum TTL of a lease. */
   public Duration leaseTtlMin() {
     return leaseTtlMin;
   }
 
-  /** The longest time to live of a lease. */
+  /** The maximum TTL of a lease. */
   public Duration leaseTtlMax() {
     return leaseTtlMax;
   }
 
-  /** The largest number of expired leases that one proposal ends. */
+  /** The maximum number of expired leases that one proposal revokes. */
   public int leasesPerExpiryMax() {
     return leasesPerExpiryMax;
   }
 
-  /** The largest number of changes that may wait for their outcome at one member. */
+  /** The maximum number of pending writes on one member. */
   public int pendingRequestsMax() {
     return pendingRequestsMax;
   }
 
-  /** The largest number of reads that may wait at one member. */
+  /** The maximum number of waiting reads on one member. */
   public int waitingReadsMax() {
     return waitingReadsMax;
   }
 
-  /** The largest number of watchers at one member. */
+  /** The maximum number of watchers on one member. */
   public int watchersMax() {
     return watchersMax;
   }
 
-  /** The largest number of events that are kept in memory for one slow watcher. */
+  /** The maximum number of events that are buffered in memory for one slow watcher. */
   public int watcherBacklogEventsMax() {
     return watcherBacklogEventsMax;
   }
@@ -187,7 +187,7 @@ public final class StoreLimits {
         + "]";
   }
 
-  /** Collects limits. Not safe for use by several threads at once. */
+  /** A builder for limits. Not thread-safe. */
   public static final class Builder {
     private int keyBytesMax = 32 * 1024;
     private int valueBytesMax = 1536 * 1024;
@@ -207,22 +207,22 @@ public final class StoreLimits {
 
     private Builder() {}
 
-    /** The longest key, in bytes. Default 32 KiB. */
+    /** The maximum key size, in bytes. Default 32 KiB. */
     public Builder keyBytesMax(int bytes) {
       keyBytesMax = bytes;
       return this;
     }
 
-    /** The longest value, in bytes. Default 1.5 MiB, as in etcd. */
+    /** The maximum value size, in bytes. Default 1.5 MiB, as in etcd. */
     public Builder valueBytesMax(int bytes) {
       valueBytesMax = bytes;
       return this;
     }
 
     /**
-     * The largest request, in bytes: the sum of its keys, ends of ranges and values, plus 16 bytes
+     * The maximum request size, in bytes: the sum of its keys, range ends and values, plus 16 bytes
      * for each operation and compare. Default 1.5 MiB, as in etcd. That equals the default for a
-     * value, so the longest value that can be put is shorter than that by the key and these 16
+     * value, so the largest value that can be put is smaller than that by the key and these 16
      * bytes. A replicated store accepts no limit above 8 MiB.
      */
     public Builder requestBytesMax(int bytes) {
@@ -231,9 +231,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest number of compares and operations in a transaction. What counts is the longest of
-     * its three lists (compares, {@code then}, {@code orElse}); to this the count of its largest
-     * nested transaction is added, which is determined in the same way. Default 128, as in etcd.
+     * The maximum number of compares and operations in a transaction. What counts is the longest of
+     * its three lists (compares, {@code then}, {@code orElse}), plus the count of its largest
+     * nested transaction, which is determined in the same way. Default 128, as in etcd.
      * Independently of this limit, transactions can be nested at most 256 levels deep.
      */
     public Builder txnOpsMax(int count) {
@@ -242,17 +242,17 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest answer, in bytes: the keys and values of its entries, plus 128 bytes for each
-     * entry. Everything that has to be in memory to build the answer counts: all entries that match
-     * if they are to be sorted, deleted entries that were asked for, values that the puts of a
-     * transaction keep, and values that a transaction puts and then reads. An answer with a single
-     * entry is always allowed; a larger one that exceeds the limit is refused with {@link
+     * The maximum response size, in bytes: the keys and values of its entries, plus 128 bytes for
+     * each entry. Everything that has to be in memory to build the response counts: all matching
+     * entries if they are to be sorted, deleted entries that were requested, values that the puts
+     * of a transaction keep, and values that a transaction puts and then reads. A response with a
+     * single entry is always allowed; any other that exceeds the limit is rejected with {@link
      * AnswerTooLargeException}. {@code stream} has no such limit. Default 64 MiB.
      *
-     * <p>All answers that a member builds at a time may have an eighth of its heap, so one alone
-     * cannot have more; one to a change cannot have more than a sixteenth. A read that finds too
-     * little left is refused with {@link OverloadedException}. While an answer is sent from one
-     * member to another, it briefly takes a few times as much memory.
+     * <p>All responses that a member is building share a budget of 1/8 of its heap, which therefore
+     * also limits a single response; the response to a write is limited to 1/16. A read that does
+     * not fit in the remaining budget is rejected with {@link OverloadedException}. While a
+     * response is sent from one member to another, it briefly takes a few times as much memory.
      */
     public Builder answerBytesMax(long bytes) {
       answerBytesMax = bytes;
@@ -260,43 +260,43 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest amount of keys and values, in bytes, that a stream over a range holds in memory
-     * at a time. It always holds at least one entry, however large. Default 1 MiB.
+     * The maximum size of the keys and values, in bytes, that a range stream holds in memory at a
+     * time. It always holds at least one entry, however large. Default 1 MiB.
      */
     public Builder pageBytesMax(int bytes) {
       pageBytesMax = bytes;
       return this;
     }
 
-    /** The largest number of entries that a stream over a range holds in memory. Default 256. */
+    /** The maximum number of entries that a range stream holds in memory. Default 256. */
     public Builder pageEntriesMax(int count) {
       pageEntriesMax = count;
       return this;
     }
 
     /**
-     * The largest amount of data in the store, in bytes. Each version that can still be read counts
-     * with its key, its value and 256 bytes; a deletion with its key and 256 bytes; a lease with 64
-     * bytes. A put, a transaction that could put, or the grant of a lease that would exceed the
-     * quota is refused with {@link NoSpaceException}, and raises {@link Alarm#NO_SPACE}. From then
-     * on all such requests are refused until the store is down to 90 % of the quota, because of
-     * deletes followed by a compaction, or because of a larger quota. All other requests are still
-     * served. 0 means no quota. Default 2 GiB, as in etcd.
+     * The storage quota, in bytes. Each version that can still be read counts with its key, its
+     * value and 256 bytes; a deletion with its key and 256 bytes; a lease with 64 bytes. A put, a
+     * transaction that could put, or a lease grant that would exceed the quota is rejected with
+     * {@link NoSpaceException}, and raises {@link Alarm#NO_SPACE}. From then on all such requests
+     * are rejected until usage is down to 90 % of the quota, through deletes followed by a
+     * compaction, or through a larger quota. All other requests are still served. 0 means no quota.
+     * Default 2 GiB, as in etcd.
      */
     public Builder quotaBytes(long bytes) {
       quotaBytes = bytes;
       return this;
     }
 
-    /** The shortest time to live of a lease; a shorter one is raised to it. Default 1.5 s. */
+    /** The minimum TTL of a lease; a shorter one is raised to it. Default 1.5 s. */
     public Builder leaseTtlMin(Duration ttl) {
       leaseTtlMin = ttl;
       return this;
     }
 
     /**
-     * The longest time to live of a lease; a longer one is refused. At most, and by default,
-     * 2,500,000 hours.
+     * The maximum TTL of a lease; a longer one is rejected. At most, and by default, 2,500,000
+     * hours.
      */
     public Builder leaseTtlMax(Duration ttl) {
       leaseTtlMax = ttl;
@@ -304,9 +304,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest number of expired leases that one proposal ends. At most four such proposals are
-     * under way at once; other expired leases wait for their turn, and their keys exist until then.
-     * Default 500.
+     * The maximum number of expired leases that one proposal revokes. At most four such proposals
+     * are in flight at once; other expired leases are queued, and their keys exist until they are
+     * revoked. Default 500.
      */
     public Builder leasesPerExpiryMax(int count) {
       leasesPerExpiryMax = count;
@@ -314,9 +314,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest number of changes that may wait for their outcome at one member, including those
-     * that other members have forwarded to it. One more is refused with {@link
-     * OverloadedException}. Default 10,000.
+     * The maximum number of pending writes on one member, including those that other members have
+     * forwarded to it. Further writes are rejected with {@link OverloadedException}. Default
+     * 10,000.
      */
     public Builder pendingRequestsMax(int count) {
       pendingRequestsMax = count;
@@ -324,9 +324,10 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest number of linearizable reads that may wait at one member. The same limit applies
+     * The maximum number of waiting linearizable reads on one member. The same limit applies
      * separately to reads that wait for a revision, and to keep-alives and status requests of
-     * leases. One more of a kind is refused with {@link OverloadedException}. Default 10,000.
+     * leases. Further requests of that kind are rejected with {@link OverloadedException}. Default
+     * 10,000.
      */
     public Builder waitingReadsMax(int count) {
       waitingReadsMax = count;
@@ -334,7 +335,7 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest number of watchers at one member; one more is refused with {@link
+     * The maximum number of watchers on one member; further ones are rejected with {@link
      * OverloadedException}. Default 1,000,000.
      */
     public Builder watchersMax(int count) {
@@ -343,9 +344,9 @@ public final class StoreLimits {
     }
 
     /**
-     * The largest number of events that are kept in memory for one slow watcher. When it is behind
-     * by more than that, or by more than 8 MiB of keys and values, it reads the events from the
-     * storage instead, and loses none. Default 4,096.
+     * The maximum number of events that are buffered in memory for one slow watcher. When it lags
+     * by more than that, or by more than 8 MiB of keys and values, it reads the events from storage
+     * instead, and loses none. Default 4,096.
      */
     public Builder watcherBacklogEventsMax(int count) {
       watcherBacklogEventsMax = count;
@@ -353,11 +354,10 @@ public final class StoreLimits {
     }
 
     /**
-     * Checks the limits and makes them immutable.
+     * Validates and builds the limits.
      *
      * @throws InvalidConfigException if the quota is negative, another limit is not positive, the
-     *     shortest time to live of a lease exceeds the longest, or the longest exceeds 2,500,000
-     *     hours
+     *     minimum lease TTL exceeds the maximum, or the maximum exceeds 2,500,000 hours
      */
     public StoreLimits build() {
       requirePositive("watchersMax", watchersMax);

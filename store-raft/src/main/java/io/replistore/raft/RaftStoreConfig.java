@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class RaftStoreConfig {
-  /** The port of members that do not say where they are reached. */
+  /** The default peer port. */
   private static final int PORT = 7400;
 
-  /** The cache gets one of so many parts of the heap. */
+  /** The default cache size is the maximum heap size divided by this. */
   private static final int CACHE_PARTS_OF_HEAP = 16;
 
   private final String clusterName;
@@ -109,21 +109,21 @@ public final class RaftStoreConfig {
     return self;
   }
 
-  /** Where the others reach this member, as {@code host:port}. */
+  /** The advertised peer address of this member, as {@code host:port}. */
   public String selfAddress() {
     return selfAddress;
   }
 
   /**
-   * The founding members of the cluster, including this one, with their addresses as {@code
-   * host:port}; empty if this member joins an existing cluster. An address is empty if {@link
-   * #discovery} has to find it.
+   * The initial members that bootstrap the cluster, including this one, with their addresses as
+   * {@code host:port}; empty if this member joins an existing cluster. An address is empty if
+   * {@link #discovery} has to find it.
    */
   public Map<MemberId, String> peers() {
     return peers;
   }
 
-  /** Members of the existing cluster that this member joins; empty if it is a founding member. */
+  /** Members of the existing cluster that this member joins; empty if it is an initial member. */
   public Map<MemberId, String> contacts() {
     return contacts;
   }
@@ -133,7 +133,7 @@ public final class RaftStoreConfig {
     return dataDirectory;
   }
 
-  /** What says where members may be now; empty if nothing does. */
+  /** The source of current member addresses; empty if there is none. */
   public Optional<Discovery> discovery() {
     return discovery;
   }
@@ -148,7 +148,7 @@ public final class RaftStoreConfig {
     return bindPort;
   }
 
-  /** The encryption of connections between members; empty if they are not encrypted. */
+  /** The TLS configuration for connections between members; empty if they are not encrypted. */
   public Optional<TlsConfig> tls() {
     return tls;
   }
@@ -164,8 +164,8 @@ public final class RaftStoreConfig {
   }
 
   /**
-   * How long a member waits for a message of its leader before it stands for election; longer while
-   * the members are slow.
+   * How long a follower waits for a message from the leader before it starts an election; extended
+   * while the members are slow.
    */
   public Duration electionTimeout() {
     return electionTimeout;
@@ -181,7 +181,7 @@ public final class RaftStoreConfig {
     return snapshotLogBytes;
   }
 
-  /** How fast snapshots are sent and received, in bytes per second. */
+  /** The rate limit for sending and receiving snapshots, in bytes/s. */
   public long snapshotBytesPerSecond() {
     return snapshotBytesPerSecond;
   }
@@ -196,47 +196,49 @@ public final class RaftStoreConfig {
     return cacheBytes;
   }
 
-  /** Which part of the history is kept by automatic compaction. */
+  /** The retention policy for automatic compaction. */
   public AutoCompaction autoCompaction() {
     return autoCompaction;
   }
 
-  /** Whether the leader may answer reads without a round to a quorum while it holds a lease. */
+  /**
+   * Whether the leader may serve reads without a quorum round trip while it holds a leader lease.
+   */
   public boolean leaderLeaseReads() {
     return leaderLeaseReads;
   }
 
-  /** How many members the cluster lets vote; empty if it leaves that to people. */
+  /** The number of voters that the autopilot maintains; empty if membership is managed manually. */
   public OptionalInt voters() {
     return voters;
   }
 
-  /** How long a member may be silent before another one takes its place. */
+  /** The grace period: how long a member may be unreachable before the autopilot replaces it. */
   public Duration patience() {
     return patience;
   }
 
-  /** Where this member runs; empty if it does not say. */
+  /** The failure domain of this member; empty if it is not set. */
   public String zone() {
     return zone;
   }
 
-  /** Whether this member is never made a voter by the cluster itself. */
+  /** Whether the autopilot never promotes this member to a voter. */
   public boolean neverVotes() {
     return neverVotes;
   }
 
-  /** How many learners the cluster takes in by itself. */
+  /** The maximum number of learners that the autopilot adds. */
   public int learnersMax() {
     return learnersMax;
   }
 
-  /** Whether this member founds no cluster, unless it begins with a backup. */
+  /** Whether this member never bootstraps a cluster, except from a restored backup. */
   public boolean neverFounds() {
     return neverFounds;
   }
 
-  /** All options, for logs; nothing secret is in them. */
+  /** All options, for logs; they contain no secrets. */
   @Override
   public String toString() {
     return "RaftStoreConfig["
@@ -271,7 +273,7 @@ public final class RaftStoreConfig {
         + "]";
   }
 
-  /** Collects options. Not safe for use by several threads at once. */
+  /** A builder for the configuration. Not thread-safe. */
   public static final class Builder {
     private @Nullable String clusterName;
     private @Nullable String selfName;
@@ -315,11 +317,11 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The name of this member, and the address at which the others reach it. Required, except with
-     * {@link #discover}: there the default is what this machine is called, and its address with
-     * {@link #bindPort} or 7400. Both must also be in the list of {@link #peers}, if there is one.
-     * The name of a member can never change. Its address can: open the member at the new one, and
-     * it tells the others.
+     * The name of this member, and its advertised peer address. Required, except with {@link
+     * #discover}: then the default is the host name of this machine, and its address with {@link
+     * #bindPort} or 7400. Both must also be in the list of {@link #peers}, if there is one. The
+     * name of a member can never change. Its address can: open the member at the new one, and it
+     * announces that to the other members.
      *
      * @param name a valid name for a {@link MemberId}
      * @param address {@code host:port}, where the host is a host name, an IPv4 address or an IPv6
@@ -330,8 +332,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The name of this member alone, for {@link #discover}: its address is then that of the
-     * machine.
+     * Sets only the name of this member, for {@link #discover}: its address then defaults to that
+     * of the machine.
      */
     public Builder self(String name) {
       selfName = Objects.requireNonNull(name, "name");
@@ -339,7 +341,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The address of this member alone, for {@link #discover}: it is then called like the machine.
+     * Sets only the address of this member, for {@link #discover}: its name then defaults to the
+     * host name.
      */
     public Builder selfAddress(String address) {
       selfAddress = Objects.requireNonNull(address, "address");
@@ -347,15 +350,15 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * All founding members of the cluster, including this one, each as {@code name=host:port}. The
-     * list must be the same on all of them, and no name or address may occur twice. Addresses are
-     * compared as text, so {@code localhost} and {@code 127.0.0.1} count as different. Default:
-     * this member alone.
+     * The initial members that bootstrap the cluster, including this one, each as {@code
+     * name=host:port}. The list must be the same on all of them, and no name or address may occur
+     * twice. Addresses are compared as text, so {@code localhost} and {@code 127.0.0.1} count as
+     * different. Default: this member alone.
      *
-     * <p>The names only count when the cluster is founded. After that, the cluster itself stores
-     * who its members are, including all changes by {@link io.replistore.api.cluster.Membership},
-     * and the list need not be updated. Its addresses are still tried if a member is not where it
-     * was: so members that have all moved find each other.
+     * <p>The names are only used at bootstrap. After that, the cluster itself stores its
+     * membership, including all changes through {@link io.replistore.api.cluster.Membership}, and
+     * the list need not be updated. Its addresses are still tried if a member is unreachable at its
+     * last known address, so members find each other even if all of them have moved.
      *
      * <p>The exception is a cluster with fewer than three voters, such as an instance that has run
      * alone: it adds the listed peers when they start with this option and an empty directory.
@@ -366,10 +369,10 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Makes this member join an existing cluster, instead of founding one with {@link #peers}.
+     * Makes this member join an existing cluster, instead of bootstrapping one with {@link #peers}.
      * After it has been opened, it waits until it is added by a call of {@link
-     * io.replistore.api.cluster.Membership#add} on a member of the cluster, and then gets its data
-     * from the leader. The option need not be removed when this member is opened again.
+     * io.replistore.api.cluster.Membership#add} on a member of the cluster, and then receives its
+     * data from the leader. The option need not be removed when this member is reopened.
      *
      * @param nameAndAddress one or more other members of the cluster, each as {@code
      *     name=host:port}
@@ -380,9 +383,9 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Asks {@code discovery} for addresses when members are not where they were. Without {@link
-     * #peers}, this member joins an existing cluster, as with {@link #join}, and waits to be added.
-     * Default: nobody is asked.
+     * Queries {@code discovery} for addresses when members are unreachable at their last known
+     * ones. Without {@link #peers}, this member joins an existing cluster, as with {@link #join},
+     * and waits to be added. Default: no discovery.
      */
     public Builder discover(Discovery discovery) {
       this.discovery = Optional.of(discovery);
@@ -390,16 +393,16 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Names the members that found the cluster, instead of {@link #peers} with their addresses,
-     * which {@link #discover} finds. Must be the same on all members. All founders have to be there
-     * once before anything is stored, so the cluster is never founded twice. All other members only
-     * join.
+     * Names the founders: the initial members that bootstrap the cluster. Use this instead of
+     * {@link #peers} when {@link #discover} finds their addresses. Must be the same on all members.
+     * All of them must have been reachable once before anything is stored, so the cluster is never
+     * bootstrapped twice. All other members only join.
      *
-     * <p>Default: if the name of this member ends in a number and the number of {@link #voters} is
-     * set, as many names with the numbers from 0 on. So of the pods {@code orders-0}, {@code
-     * orders-1} and so on the first three found a cluster with {@code voters(3)}. If also the host
-     * in the address of this member begins with its name, that of the others follows from it, and
-     * nothing has to be discovered.
+     * <p>Default: if the name of this member ends in a number and {@link #voters} is set, that many
+     * names, numbered from 0. So with {@code voters(3)}, the pods {@code orders-0}, {@code
+     * orders-1} and {@code orders-2} bootstrap the cluster. If the host in the address of this
+     * member also begins with its name, the addresses of the other members are derived from it, and
+     * no discovery is needed.
      */
     public Builder founders(String... names) {
       founders = List.of(names);
@@ -407,9 +410,10 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Forbids this member to found an empty cluster. Once the members run, set it on all of them:
-     * then not even a loss of all disks at once leads to a new cluster under the old name, unless
-     * you restore a backup. Default: it founds one with the others if all of them are new.
+     * Prevents this member from bootstrapping ("founding") an empty cluster. Once the cluster is
+     * running, set it on all members: then not even the loss of all disks at once creates a new
+     * cluster under the old name, unless you restore a backup. Default: the member bootstraps a
+     * cluster with the other initial members if all of them are new.
      */
     public Builder neverFounds() {
       neverFounds = true;
@@ -420,11 +424,11 @@ public final class RaftStoreConfig {
      * The directory in which this member keeps its data. Required. It is created if it does not
      * exist. It must not be used for anything else, and must not be copied to another member.
      *
-     * <p>A member that has lost its directory may be opened again with an empty one. The others
-     * bring it up to date, and then it votes again. Until that is over, they must be a majority
-     * without it. <b>Never open it with an old copy</b>: it would have forgotten how it voted since
-     * then. The store detects if a part of the directory is missing or older than the rest, but not
-     * if all of it is old.
+     * <p>A member that has lost its directory may be reopened with an empty one. It catches up from
+     * the other members, and then votes again. Until then, they must form a quorum without it.
+     * <b>Never open it with an old copy</b>: it would have forgotten how it voted since then. The
+     * store detects if a part of the directory is missing or older than the rest, but not if all of
+     * it is old.
      */
     public Builder dataDirectory(Path directory) {
       dataDirectory = Objects.requireNonNull(directory, "directory");
@@ -432,8 +436,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The host name or address to listen on, if it differs from the one by which the others reach
-     * this member. Default: the host in the address of this member.
+     * The host name or address to listen on, if it differs from the advertised one. Default: the
+     * host in the address of this member.
      */
     public Builder bindHost(String host) {
       bindHost = Optional.of(host);
@@ -441,8 +445,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The port to listen on, if it differs from the one by which the others reach this member, as
-     * with {@code docker run -p 17400:7400}. Default: the port in the address of this member.
+     * The port to listen on, if it differs from the advertised one, as with {@code docker run -p
+     * 17400:7400}. Default: the port in the address of this member.
      */
     public Builder bindPort(int port) {
       bindPort = Optional.of(port);
@@ -450,8 +454,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Encrypts all connections between members, and accepts only those from other members with a
-     * certificate. Must be used on all members or on none. Default: no encryption.
+     * Enables mutual TLS: encrypts all connections between members, and accepts only peers with a
+     * trusted certificate. Must be used on all members or on none. Default: no encryption.
      */
     public Builder tls(TlsConfig config) {
       tls = Optional.of(config);
@@ -459,11 +463,10 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Allows this member to listen on an address that is not a loopback address, although {@link
-     * #tls} is not set. <b>Everybody who can reach this address can then read and change the
-     * store</b>, because connections are neither encrypted nor authenticated. Use this only in a
-     * network that nobody else can reach. Without this option and without {@link #tls}, {@link
-     * #build} accepts only loopback addresses.
+     * Allows this member to listen on a non-loopback address although {@link #tls} is not set.
+     * <b>Any host that can reach this address can then read and write the store</b>, because
+     * connections are neither encrypted nor authenticated. Use this only in an isolated network.
+     * Without this option and without {@link #tls}, {@link #build} accepts only loopback addresses.
      */
     public Builder allowPlaintextOutsideLoopback() {
       plaintextAllowed = true;
@@ -492,16 +495,16 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * How long a member waits for a message of its leader before it stands for election. The leader
-     * sends a heartbeat five times in this period. From 50 ms to 1 minute; default 400 ms; should
+     * How long a follower waits for a message from the leader before it starts an election. The
+     * leader sends five heartbeats in this period. From 50 ms to 1 minute; default 400 ms; should
      * be the same on all members.
      *
-     * <p>While nobody leads, nothing can be changed. When a leader dies, that lasts for one to one
-     * and a half election timeouts, so a larger one costs as much. If the JVM of the leader pauses
-     * for longer than this, another leader is elected, so a smaller one costs needless changes of
-     * leaders. The members measure how long their messages take, and wait up to eight times as long
-     * while they are slow. Choose more, 1 to 2 s, on small machines and in containers with a
-     * processor limit, and if members are in different regions or often pause for longer.
+     * <p>Without a leader, writes are unavailable. When a leader dies, failover takes 1 to 1.5
+     * election timeouts, so a larger value lengthens the outage. If the JVM of the leader pauses
+     * for longer than this, another leader is elected, so a smaller value causes needless
+     * elections. The members measure their message latency, and wait up to 8x as long while it is
+     * high. Choose 1 to 2 s on small machines, in containers with a CPU limit, and if members are
+     * in different regions or often have longer pauses.
      */
     public Builder electionTimeout(Duration timeout) {
       electionTimeout = Objects.requireNonNull(timeout, "timeout");
@@ -510,9 +513,9 @@ public final class RaftStoreConfig {
 
     /**
      * The number of applied entries after which a snapshot is taken and older entries are removed
-     * from the log. Positive; default 100,000. A member that needs entries which were already
-     * removed gets the snapshot instead; meanwhile the leader removes no entry that the member will
-     * need next.
+     * from the log. Positive; default 100,000. A member that needs entries that were already
+     * removed receives the snapshot instead; meanwhile the leader removes no entry that the member
+     * will need next.
      */
     public Builder snapshotEntries(long entries) {
       snapshotEntries = entries;
@@ -521,10 +524,10 @@ public final class RaftStoreConfig {
 
     /**
      * The size of applied entries, in bytes, after which a snapshot is taken, even if {@link
-     * #snapshotEntries} is not reached. Positive; default 256 MiB. The log can take up to about
-     * three times as much space on disk, and up to six times on a leader that is bringing another
-     * member up to date. If that takes even longer, the member gets a newer snapshot and starts
-     * again: set a larger value where there is much data and many writes.
+     * #snapshotEntries} is not reached. Positive; default 256 MiB. The log can take up to about 3x
+     * this much disk space, and up to 6x on a leader while another member is catching up. If
+     * catching up takes even longer, the member receives a newer snapshot and starts again, so set
+     * a larger value for a large store with a high write rate.
      */
     public Builder snapshotLogBytes(long bytes) {
       snapshotLogBytes = bytes;
@@ -532,8 +535,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The highest speed at which a snapshot is sent to another member, in bytes per second, so that
-     * enough of the network and the disks remains for writes. At least 1 MiB; default 200 MiB.
+     * The rate limit for sending a snapshot to another member, in bytes/s, which leaves network and
+     * disk bandwidth for writes. At least 1 MiB/s; default 200 MiB/s.
      */
     public Builder snapshotBytesPerSecond(long bytes) {
       snapshotBytesPerSecond = bytes;
@@ -541,9 +544,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The native memory that RocksDB may use for the data, in bytes: write buffers, and a cache of
-     * blocks that were read. At least 16 MiB; default 128 MiB. The log uses up to about 50 MiB in
-     * addition.
+     * The native memory that RocksDB may use for the data, in bytes: write buffers and the block
+     * cache. At least 16 MiB; default 128 MiB. The log uses up to about 50 MiB in addition.
      */
     public Builder rocksDbMemoryBytes(long bytes) {
       rocksDbMemoryBytes = bytes;
@@ -551,10 +553,9 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * The size of the cache on the heap, in bytes. It holds the newest versions of keys that are
-     * read often. Not negative; by default a sixteenth of what the heap may grow to. Ranges that
-     * are read again and again take up to as much in addition, and what changes need to know of
-     * keys up to half as much.
+     * The size of the on-heap cache, in bytes. It holds the latest versions of frequently read
+     * keys. Not negative; by default 1/16 of the maximum heap size. Repeatedly read ranges take up
+     * to as much in addition, and the key metadata that writes need takes up to half as much.
      */
     public Builder cacheBytes(long bytes) {
       cacheBytes = bytes;
@@ -562,8 +563,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Which part of the history is kept by automatic compaction; should be the same on all members.
-     * Default: {@link AutoCompaction#nearQuota()}.
+     * The retention policy for automatic compaction; should be the same on all members. Default:
+     * {@link AutoCompaction#nearQuota()}.
      */
     public Builder autoCompaction(AutoCompaction rule) {
       autoCompaction = Objects.requireNonNull(rule, "rule");
@@ -571,26 +572,25 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Allows the leader to answer linearizable reads and to renew leases immediately, while it
-     * holds a lease itself. Must be set on all members or on none, and with it the {@link
+     * Allows the leader to serve linearizable reads and to renew leases immediately, while it holds
+     * a leader lease. Must be set on all members or on none, and with it the {@link
      * #electionTimeout} must be the same on all; close all of them before you change either. Off by
-     * default. The leader gets a lease when a majority of the members has confirmed that it leads.
-     * The lease lasts for three quarters of the election timeout, and reads renew it when half of
-     * that has passed. Without a lease, and on all other members, a read first waits for such a
-     * confirmation, as it does without this option.
+     * default. The leader obtains its lease when a quorum has confirmed its leadership. The lease
+     * lasts for 3/4 of the election timeout, and reads renew it when half of that has passed.
+     * Without a lease, and on followers, a read first waits for such a confirmation, as it does
+     * without this option.
      *
-     * <p><b>What it relies on:</b> the clocks of the members must run at about the same speed.
-     * While the clock of the leader counts three quarters of the election timeout, that of another
-     * member must not count all of it. The time that clocks show does not matter, and neither do
-     * pauses of a process and delays of messages. If this assumption is wrong, for example in
-     * virtual machines that are migrated while they run, or on a machine that sleeps, a read may
-     * miss the newest writes, and a lease may end a moment before its holder expects it. Without
-     * this option that never happens.
+     * <p><b>Assumption:</b> clock drift is bounded. While the clock of the leader counts 3/4 of the
+     * election timeout, that of another member must not count all of it. Clock offsets do not
+     * matter, and neither do process pauses and message delays. If this assumption is violated, for
+     * example by live migration of a virtual machine, or on a machine that suspends, a read may be
+     * stale, and a lease may expire slightly before its holder expects it. Without this option that
+     * never happens.
      *
-     * <p><b>What it costs:</b> a member that has confirmed a leader does not vote for another one
-     * for an election timeout, and neither does a member that has just been opened. So an election
-     * after the loss of a leader can take longer. When a leader hands over or is closed, it first
-     * releases the others from this promise.
+     * <p><b>Cost:</b> a member that has confirmed a leader does not vote for another one for an
+     * election timeout, and neither does a member that has just been opened. So failover can take
+     * longer. When a leader transfers leadership or is closed, it first releases the other members
+     * from this promise.
      */
     public Builder leaderLeaseReads() {
       leaderLeaseReads = true;
@@ -598,11 +598,11 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Has the cluster keep so many voters by itself: 1, 3, 5 or 7. It takes in instances that want
-     * to {@link #join} as learners, gives them the vote of a member that is silent for longer than
-     * its {@link #patience}, and forgets learners that are gone. Must be the same on all members;
-     * while it is not, as during an update, nothing is changed. Default: members only change by
-     * calls of {@link io.replistore.api.cluster.Membership}.
+     * Enables the autopilot, which maintains this number of voters: 1, 3, 5 or 7. It adds instances
+     * that {@link #join} as learners, promotes one to replace a voter that is unreachable for
+     * longer than {@link #patience}, and removes learners that are gone. Must be the same on all
+     * members; while it is not, as during a rolling update, the autopilot makes no changes.
+     * Default: the membership only changes through {@link io.replistore.api.cluster.Membership}.
      */
     public Builder voters(int number) {
       voters = OptionalInt.of(number);
@@ -610,10 +610,10 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * How long a member may be silent before the cluster replaces or forgets it. From 1 s to 30
-     * days; default 15 minutes. It should be longer than any restart: a member that returns in time
-     * keeps its place. Only counts with {@link #voters}, and must then be the same on all members.
-     * The cluster also waits a fifteenth of it after every change.
+     * The autopilot's grace period: how long a member may be unreachable before it is replaced or
+     * removed. From 1 s to 30 days; default 15 minutes. It should be longer than any restart: a
+     * member that returns in time keeps its role. Only used with {@link #voters}, and must then be
+     * the same on all members. The autopilot also waits 1/15 of it after every change.
      */
     public Builder patience(Duration duration) {
       patience = Objects.requireNonNull(duration, "duration");
@@ -621,9 +621,9 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Where this member runs, such as the name of a data centre or an availability zone. The
-     * cluster spreads its {@link #voters} over as many zones as there are. Up to 64 printable ASCII
-     * characters. Default: none.
+     * The failure domain of this member, such as the name of a data centre or an availability zone.
+     * The autopilot spreads the {@link #voters} over as many zones as there are. Up to 64 printable
+     * ASCII characters. Default: none.
      */
     public Builder zone(String name) {
       zone = Objects.requireNonNull(name, "name");
@@ -631,8 +631,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Keeps the cluster from making this member a voter by itself. For instances that come and go,
-     * or keep no disk. Default: it may vote.
+     * Prevents the autopilot from promoting this member to a voter. For short-lived instances, and
+     * those without a persistent disk. Default: it may be promoted.
      */
     public Builder neverVotes() {
       neverVotes = true;
@@ -640,8 +640,8 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * How many learners the cluster takes in by itself, with {@link #voters}. From 0 to 100, which
-     * is the default. Others wait until there is room.
+     * The maximum number of learners that the autopilot adds; see {@link #voters}. From 0 to 100,
+     * which is the default. Further instances wait until a learner slot is free.
      */
     public Builder learnersMax(int number) {
       learnersMax = number;
@@ -663,7 +663,7 @@ public final class RaftStoreConfig {
     }
 
     /**
-     * Checks all options and makes them immutable.
+     * Validates all options and builds the configuration.
      *
      * @throws InvalidConfigException if a required option is missing, or an option has an invalid
      *     value

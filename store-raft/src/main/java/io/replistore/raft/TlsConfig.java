@@ -13,24 +13,24 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * The certificates with which a member authenticates itself to other members, and those by which it
- * recognizes them. With a TLS configuration, all connections between members are encrypted, and
- * connections from anybody else are refused.
+ * The mutual TLS configuration of a member: the certificate with which it authenticates itself to
+ * other members, and the CAs by which it verifies them. With a TLS configuration, all connections
+ * between members are encrypted, and unauthenticated connections are rejected.
  *
- * <p>Both sides of each connection present a certificate, and refuse the other side if its
- * certificate was not issued by a trusted authority. <b>Everybody who has a certificate of that
- * authority can read and change the store</b>, so use an authority that issues certificates only
- * for members of this cluster, or say with {@link #trustOnly} which ones are theirs. The side that
- * connects also checks that the certificate contains the host of the other member's address as an
- * alternative name: for the address {@code db1.example:7400}, that is {@code db1.example}. The host
- * may be an IP address. If the certificate has an extended key usage, that must contain both {@code
- * serverAuth} and {@code clientAuth}, because every member accepts connections and makes some. TLS
+ * <p>Both sides of each connection present a certificate, and reject the other side if its
+ * certificate was not issued by a trusted CA. <b>Any holder of a certificate from that CA can read
+ * and write the store</b>, so use a CA that issues certificates only for members of this cluster,
+ * or restrict the accepted certificates with {@link #trustOnly}. The connecting side also checks
+ * that the certificate contains the host of the other member's address as a subject alternative
+ * name (SAN): for the address {@code db1.example:7400}, that is {@code db1.example}. The host may
+ * be an IP address. If the certificate has an extended key usage, that must contain both {@code
+ * serverAuth} and {@code clientAuth}, because every member both accepts and opens connections. TLS
  * 1.3 and 1.2 are supported.
  *
- * <p>Files are checked for changes whenever a connection is made. So certificates can be replaced
+ * <p>Files are checked for changes whenever a connection is made. So certificates can be rotated
  * without a restart: new connections use the new files, and existing connections stay open. If the
- * new files do not fit together, for example because only one of two was replaced yet, the previous
- * content stays in use, and a warning is logged.
+ * new files do not match each other, for example because only one of two has been replaced so far,
+ * the previous content stays in use, and a warning is logged.
  *
  * <pre>{@code
  * RaftStoreConfig config = RaftStoreConfig.builder()
@@ -56,17 +56,17 @@ public final class TlsConfig {
    * @param certificates the certificate of this member, followed by intermediate certificates, if
    *     any
    * @param privateKey the private key of this member, without a password: RSA, EC or EdDSA
-   * @param authorities the certificates of the authorities that issue certificates for members
+   * @param authorities the certificates of the CAs that issue certificates for members
    */
   public static TlsConfig pemFiles(Path certificates, Path privateKey, Path authorities) {
     return pemFiles(new PemFiles(certificates, privateKey, authorities, Optional.empty()));
   }
 
   /**
-   * The same, but refuses certificates that an authority has revoked.
+   * As {@link #pemFiles(Path, Path, Path)}, but rejects certificates that a CA has revoked.
    *
-   * @param revoked the lists of revoked certificates (CRL) of the authorities. Replace the file
-   *     when there is a newer one; connections that are open stay open
+   * @param revoked the certificate revocation lists (CRLs) of the CAs. Replace the file when there
+   *     is a newer one; existing connections stay open
    */
   public static TlsConfig pemFiles(
       Path certificates, Path privateKey, Path authorities, Path revoked) {
@@ -81,8 +81,7 @@ public final class TlsConfig {
    * Reads keys and certificates from Java key stores in PKCS#12 or JKS format.
    *
    * @param keyStore contains the private key and the certificates of this member, and no other key
-   * @param trustStore contains the certificates of the authorities that issue certificates for
-   *     members
+   * @param trustStore contains the certificates of the CAs that issue certificates for members
    * @param password returns the password of both stores and of the key; the array is overwritten
    *     with zeros after use, so return a new one each time
    */
@@ -95,26 +94,26 @@ public final class TlsConfig {
    * Uses contexts that the application creates, for example with keys from a vault or a hardware
    * token.
    *
-   * @param contexts returns a context with the key of this member and the authorities that it
-   *     trusts. It is called by threads of the store for each new connection, so it should return
-   *     the same context until something has changed. The store itself sets the protocol versions,
-   *     and requires certificates from both sides
+   * @param contexts returns a context with the key of this member and the CAs that it trusts. It is
+   *     called by threads of the store for each new connection, so it should return the same
+   *     context until something has changed. The store itself sets the protocol versions, and
+   *     requires certificates from both sides
    */
   public static TlsConfig contexts(Supplier<SSLContext> contexts) {
     return new TlsConfig(Objects.requireNonNull(contexts, "contexts"));
   }
 
   /**
-   * The same, but trusts only whose certificate is {@code accepted}: for authorities that issue
-   * certificates for others than the members of this cluster.
+   * Returns a copy that trusts only the certificates that {@code accepted} matches. Use it with a
+   * CA that also issues certificates outside this cluster.
    *
    * <pre>{@code
    * tls.trustOnly(shown -> members.contains(shown.getSubjectX500Principal()))
    * }</pre>
    *
-   * @param accepted is asked about the certificate of the other side, on both sides of each new
-   *     connection, once the authority has vouched for it; may be called by several threads
-   * @throws IllegalStateException for {@link #contexts}, which decide themselves whom they trust
+   * @param accepted tests the peer's certificate, on both sides of each new connection, after its
+   *     chain has been validated; may be called by several threads
+   * @throws IllegalStateException for {@link #contexts}, whose trust managers make this decision
    */
   public TlsConfig trustOnly(Predicate<X509Certificate> accepted) {
     Objects.requireNonNull(accepted, "accepted");
@@ -122,11 +121,11 @@ public final class TlsConfig {
       return new TlsConfig(files.accepting(accepted));
     }
     throw new IllegalStateException(
-        "let the trust managers of your contexts refuse certificates that you do not accept");
+        "trustOnly does not apply to custom contexts; reject certificates in their trust managers");
   }
 
   /**
-   * The context for a connection that is made now. May read files.
+   * The context for a new connection. May read files.
    *
    * @throws InvalidConfigException if the files cannot be used, and there is no previous content to
    *     fall back on

@@ -4,16 +4,16 @@ package io.replistore.api.cluster;
 public enum Alarm {
   /**
    * The store has reached its quota, see {@link io.replistore.api.StoreLimits.Builder#quotaBytes}.
-   * Puts and new leases are refused with {@link io.replistore.api.error.NoSpaceException} until
-   * there is room again. The alarm ends by itself: with the compaction that makes room, or with the
-   * first such request that a member with a larger quota accepts. It is part of the replicated
-   * state, so all members that have applied the same entries report it.
+   * Puts and new leases are rejected with {@link io.replistore.api.error.NoSpaceException} until
+   * there is space again. The alarm clears automatically: with the compaction that frees enough
+   * space, or with the first such request that a member with a larger quota accepts. It is part of
+   * the replicated state, so all members that have applied the same entries report it.
    */
   NO_SPACE(true),
   /**
    * A scheduled backup has failed or is late, see {@link
-   * io.replistore.api.maintenance.Maintenance#scheduleBackups}. Only the member that makes them
-   * reports this, which is the leader. The alarm ends with the next good backup.
+   * io.replistore.api.maintenance.Maintenance#scheduleBackups}. Only the leader reports this,
+   * because it makes the backups. The alarm clears with the next successful backup.
    */
   NO_BACKUP(false),
   /**

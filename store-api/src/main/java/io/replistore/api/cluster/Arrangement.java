@@ -6,24 +6,26 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Who votes, what the cluster is about to change by itself, and why, as the leader sees it.
+ * The status of the autopilot, as the leader sees it: the voters, the next automatic membership
+ * change, and the reason for it. (The API calls the autopilot's work "arranging".)
  *
  * <pre>{@code
  * Arrangement now = store.cluster().membership().arrangement();
  * System.out.println(now.canLose() + " more voters may fail; next: " + now.next() + ", " + now.reason());
  * }</pre>
  *
- * @param members in order of their names. A learner is no fault: it takes the place of a voter when
- *     that is needed
- * @param votersWanted how many are to vote; empty if the cluster leaves that to people
- * @param canLose how many voters more may fail before nothing can be changed: 1 for three that
- *     answer, 0 while one of them is gone. Whoever restarts members one by one should wait until it
- *     is what it was
- * @param waiting instances that want to become members
- * @param heldBy who has called {@link Membership#holdArranging}; empty if nobody has
- * @param next what the leader is doing; empty if it rests
- * @param reason why, or why it rests; for people
- * @param steps what it has done so far
+ * @param members the members, sorted by name. A learner does not indicate a fault: it is a standby
+ *     that replaces a voter when needed
+ * @param votersWanted the target number of voters; empty if membership is managed manually
+ * @param canLose the failure tolerance: how many more voters may fail before the quorum is lost. 1
+ *     for three reachable voters, 0 while one of them is down. In a rolling restart, wait until it
+ *     is back at its previous value
+ * @param waiting instances that are waiting to become members
+ * @param heldBy the member on which {@link Membership#holdArranging} was called; empty if the
+ *     autopilot is not paused
+ * @param next the step that the leader is executing; empty if it is idle
+ * @param reason a human-readable reason for the step, or for being idle
+ * @param steps counters of the steps so far
  */
 public record Arrangement(
     List<Member> members,
@@ -35,13 +37,13 @@ public record Arrangement(
     String reason,
     Steps steps) {
 
-  /** Makes an arrangement; lists are copied if they can change. */
+  /** Stores unmodifiable copies of the lists. */
   public Arrangement {
     members = List.copyOf(members);
     waiting = List.copyOf(waiting);
   }
 
-  /** That of a store that never changes its members by itself, and whose members all answer. */
+  /** The status of a store without an autopilot, all of whose members are reachable. */
   static Arrangement ofPeople(List<Member> members) {
     int voters = (int) members.stream().filter(Member::voter).count();
     return new Arrangement(
@@ -51,39 +53,39 @@ public record Arrangement(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        "members are changed by calls only",
+        "membership is managed manually",
         Steps.NONE);
   }
 
-  /** What can be done to a member. */
+  /** A kind of automatic membership change. */
   public enum Action {
-    /** It becomes a learner. */
+    /** Adds an instance as a learner. */
     TAKE_IN,
-    /** From a learner it becomes a voter. */
+    /** Promotes a learner to a voter. */
     PROMOTE,
-    /** From a voter it becomes a learner. */
+    /** Demotes a voter to a learner. */
     DEMOTE,
-    /** It is removed, but may come back. */
+    /** Removes a member, which may rejoin later. */
     FORGET
   }
 
   /**
-   * A change that the cluster makes by itself.
+   * An automatic membership change.
    *
-   * @param action what is done
-   * @param member to whom
+   * @param action the kind of change
+   * @param member the member that it applies to
    */
   public record Step(Action action, MemberId member) {}
 
   /**
-   * What the present leader has done since it was elected.
+   * The steps of the current leader since it was elected.
    *
-   * @param done how many steps
-   * @param failed how many it had to give up, and will try again
+   * @param done the number of completed steps
+   * @param failed the number of steps that it had to abandon, and will retry
    * @param sinceLast how long ago the last one ended; empty if there was none
    */
   public record Steps(long done, long failed, Optional<Duration> sinceLast) {
-    /** Nothing yet. */
+    /** No steps yet. */
     public static final Steps NONE = new Steps(0, 0, Optional.empty());
   }
 }

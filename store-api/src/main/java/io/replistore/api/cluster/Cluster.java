@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * The members of the cluster and their leader, as far as this member knows. Only {@link
- * #transferLeadership} and {@link #membership()} need a quorum; {@link #health} asks the leader if
- * there is one.
+ * #transferLeadership} and {@link #membership()} need a quorum; {@link #health} queries the leader
+ * if there is one.
  *
  * <pre>{@code
  * store.cluster().leader().ifPresent(leader -> System.out.println(leader + " leads"));
@@ -27,13 +27,13 @@ public interface Cluster {
   /** This member. */
   MemberId self();
 
-  /** The members, in order of their names; never blocks. */
+  /** The members, sorted by name; never blocks. */
   List<Member> members();
 
   /**
-   * What {@code member} tells of itself, by name; for example where its clients find it. This asks
-   * the member, and blocks for at most an election timeout. If it does not answer, this is what it
-   * said last, and nothing if it was not asked before.
+   * The attributes that {@code member} publishes, for example its client address. This queries the
+   * member, and blocks for at most an election timeout. If it does not respond, this returns its
+   * last known attributes, or none if it was not queried before.
    */
   default Map<String, String> attributes(MemberId member) {
     Objects.requireNonNull(member, "member");
@@ -41,8 +41,8 @@ public interface Cluster {
   }
 
   /**
-   * Has this member tell {@code value} under {@code name} to whoever asks for its {@link
-   * #attributes}, until it is closed.
+   * Publishes {@code value} under {@code name} in the {@link #attributes} of this member, until it
+   * is closed.
    *
    * @throws io.replistore.api.error.InvalidArgumentException if the two have more than 4096
    *     characters, or if there are 16 attributes already
@@ -53,28 +53,28 @@ public interface Cluster {
   Optional<MemberId> leader();
 
   /**
-   * Asks the leader to hand leadership over to {@code target}. Returns when this member has learned
-   * that {@code target} leads, which is at once if it already does. Blocks for at most twice the
+   * Transfers leadership to {@code target}. Returns when this member has learned that {@code
+   * target} is the leader, which is immediately if it already is. Blocks for at most twice the
    * store's request timeout.
    *
    * @throws InvalidConfigException if {@code target} is not a voting member
    * @throws StoreClosedException if the store is closed
-   * @throws UnavailableException if there is no leader, or it did not hand over in time; {@link
-   *     #leader()} then tells who leads
+   * @throws UnavailableException if there is no leader, or the transfer did not complete in time;
+   *     {@link #leader()} then returns the current leader
    */
   void transferLeadership(MemberId target);
 
   /**
-   * Adds and removes members while the cluster runs. A store in memory always has exactly one
-   * member, and refuses every change with {@link io.replistore.api.error.InvalidArgumentException}.
+   * Adds and removes members while the cluster runs. An in-memory store always has exactly one
+   * member, and rejects every change with {@link io.replistore.api.error.InvalidArgumentException}.
    */
   Membership membership();
 
   /**
    * The health of all members, as reported by the leader. If there is no leader, or if it does not
-   * answer soon, this returns what this member knows by itself, with the reason why there is no
-   * leader. Blocks for four election timeouts at most, or for two seconds if they are shorter.
-   * Needs no quorum, and also works after this member has stopped itself.
+   * respond promptly, this returns the local knowledge of this member, with the reason why there is
+   * no leader. Blocks for at most four election timeouts or two seconds, whichever is longer. Needs
+   * no quorum, and also works after this member has stopped itself.
    *
    * @throws StoreClosedException if the store is closed
    */
@@ -105,9 +105,11 @@ public interface Cluster {
   }
 
   /**
-   * Waits until {@link #isReady}. If this member has stopped itself, throws what has stopped it.
+   * Waits until {@link #isReady}. If this member has stopped itself, throws the failure that
+   * stopped it.
    *
-   * @throws UnavailableException if it is not ready within {@code timeout}; the message says why
+   * @throws UnavailableException if it is not ready within {@code timeout}; the message gives the
+   *     reason
    * @throws StoreClosedException if the store is closed
    */
   default void awaitReady(Duration timeout) {
@@ -118,28 +120,28 @@ public interface Cluster {
   }
 
   /**
-   * Calls {@code listener} whenever the leader changes; {@link LeadershipListener} says on which
-   * thread and in which order. The first call reports the present leader, and may come before this
+   * Calls {@code listener} whenever the leader changes; see {@link LeadershipListener} for
+   * threading and order. The first call reports the current leader, and may occur before this
    * method returns. Does not block. After the store has been closed, no call is made.
    *
-   * @return close it to end the calls
+   * @return a subscription to close to remove the listener
    */
   Subscription addListener(LeadershipListener listener);
 
   /**
-   * Calls {@code listener} whenever the members change; {@link MembershipListener} says on which
-   * thread and in which order. The first call reports the present members, and may come before this
+   * Calls {@code listener} whenever the membership changes; see {@link MembershipListener} for
+   * threading and order. The first call reports the current members, and may occur before this
    * method returns. Does not block.
    *
-   * @return close it to end the calls
+   * @return a subscription to close to remove the listener
    */
   Subscription addMembershipListener(MembershipListener listener);
 
   /**
-   * Calls {@code listener} whenever the health of the cluster changes; {@link HealthListener} says
-   * on which thread and in which order. The first call reports the present health. Does not block.
+   * Calls {@code listener} whenever the health of the cluster changes; see {@link HealthListener}
+   * for threading and order. The first call reports the current health. Does not block.
    *
-   * @return close it to end the calls
+   * @return a subscription to close to remove the listener
    */
   Subscription addHealthListener(HealthListener listener);
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The health of the members of a cluster, as reported by one of them. That is the leader if it can
- * be asked, because all other members report to it.
+ * The health of the members of a cluster, as reported by one of them. That is the leader if it is
+ * reachable, because all other members report to it.
  *
  * <pre>{@code
  * ClusterHealth health = store.cluster().health();
@@ -20,9 +20,9 @@ import java.util.Optional;
  * @param leader the leader, if {@code reportedBy} knows one
  * @param term the term that {@code reportedBy} is in
  * @param leaderAbsence why there is no leader; empty if there is one
- * @param members in order of their names. All members, with one exception: a {@link HealthListener}
- *     on a member that follows a leader is only told of that member and of the leader, because such
- *     a member asks nobody else
+ * @param members all members, sorted by name. There is one exception: a {@link HealthListener} on a
+ *     follower only receives that follower and the leader, because a follower does not probe other
+ *     members
  */
 public record ClusterHealth(
     MemberId reportedBy,
@@ -30,7 +30,7 @@ public record ClusterHealth(
     Term term,
     Optional<LeaderAbsence> leaderAbsence,
     List<MemberHealth> members) {
-  /** Makes a report; {@code members} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code members}. */
   public ClusterHealth {
     members = List.copyOf(members);
   }

@@ -1,12 +1,12 @@
 package io.replistore.api.cluster;
 
 /**
- * Is called when the health of the cluster changes, as far as one member knows. The leader knows
+ * Is notified when the health of the cluster changes, as far as one member knows. The leader knows
  * the health of all members. Every other member knows its own, and whether there is a leader.
  *
- * <p>The threads, the order and exceptions are as documented for {@link LeadershipListener}. A call
- * is made when the {@link MemberHealth.Condition} or the alarms of a member, the leader, the reason
- * why there is no leader, or {@link Cluster#isReady} changes, but not when only numbers do.
+ * <p>Threads, order and exceptions are as documented for {@link LeadershipListener}. A call is made
+ * when the {@link MemberHealth.Condition} or the alarms of a member, the leader, the reason why
+ * there is no leader, or {@link Cluster#isReady} changes, but not when only numbers do.
  *
  * <pre>{@code
  * store.cluster().addHealthListener(health -> {
@@ -18,6 +18,6 @@ package io.replistore.api.cluster;
  */
 @FunctionalInterface
 public interface HealthListener {
-  /** The health has changed to {@code health}. */
+  /** Called with the new {@code health}. */
   void onHealthChanged(ClusterHealth health);
 }

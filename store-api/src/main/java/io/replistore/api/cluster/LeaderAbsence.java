@@ -3,7 +3,7 @@ package io.replistore.api.cluster;
 import java.util.Set;
 
 /**
- * Why a member knows no leader.
+ * The reason why a member has no leader.
  *
  * <pre>{@code
  * if (why instanceof LeaderAbsence.NoQuorum noQuorum) {
@@ -13,30 +13,30 @@ import java.util.Set;
  */
 public sealed interface LeaderAbsence {
   /**
-   * Too few voting members can be reached to elect one.
+   * Quorum loss: too few voters are reachable to elect a leader.
    *
-   * @param unreachable the voting members that do not answer
-   * @param quorum how many voting members are needed
+   * @param unreachable the voters that do not respond
+   * @param quorum the number of voters that are needed
    */
   record NoQuorum(Set<MemberId> unreachable, int quorum) implements LeaderAbsence {
-    /** Makes a reason; {@code unreachable} is copied if it can change. */
+    /** Stores an unmodifiable copy of {@code unreachable}. */
     public NoQuorum {
       unreachable = Set.copyOf(unreachable);
     }
   }
 
   /**
-   * Enough voting members answer, so a leader will be elected, usually within one or two election
+   * Enough voters are reachable, so a leader will be elected, usually within one or two election
    * timeouts.
    */
   record Electing() implements LeaderAbsence {}
 
-  /** This member waits to be added to the cluster, or to hear of it for the first time. */
+  /** This member is waiting to be added to the cluster, or for its first contact with it. */
   record NotAdded() implements LeaderAbsence {}
 
   /** This member was removed from the cluster. */
   record Removed() implements LeaderAbsence {}
 
-  /** This member has stopped itself; its {@code status()} tells why. */
+  /** This member has stopped itself; its {@code status()} reports the failure. */
   record Stopped() implements LeaderAbsence {}
 }

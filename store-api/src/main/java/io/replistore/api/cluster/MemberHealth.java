@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The health of one member, as reported by the leader, or by the member that was asked if there is
- * no leader.
+ * The health of one member, as reported by the leader, or by the queried member if there is no
+ * leader.
  *
  * @param member its name, its address, and whether it votes
- * @param condition a summary of what follows
- * @param lag how many committed entries of the log it had not applied yet when it last answered; 0
- *     if that is not known
- * @param lastContact how long ago it last answered the reporting member; empty if it never did
- * @param lastError why the last attempt to ask it failed, or why it cannot reach the leader
- * @param report what it last reported about itself; empty if it never answered
+ * @param condition a summary of the other components
+ * @param lag the number of committed log entries that it had not applied at its last response; 0 if
+ *     that is not known
+ * @param lastContact the time since it last responded to the reporting member; empty if it never
+ *     did
+ * @param lastError why the last probe failed, or why the member cannot reach the leader
+ * @param report what it last reported about itself; empty if it never responded
  */
 public record MemberHealth(
     Member member,
@@ -25,16 +26,16 @@ public record MemberHealth(
 
   /** A summary of what is known about a member. */
   public enum Condition {
-    /** It answers, and is at most 1,000 entries behind. */
+    /** The member responds, and is at most 1,000 entries behind. */
     HEALTHY,
     /** It responds, but is joining, catching up, or more than 1,000 entries behind. */
     LAGGING,
     /**
-     * It answers, but is behind and has made no progress for a long time. The leader's log file
-     * says more.
+     * The member responds, but is behind and has made no progress for a long time. See the leader's
+     * log output for details.
      */
     STALLED,
-    /** It answers, and says that it has stopped itself. */
+    /** The member responds, and reports that it has stopped itself. */
     STOPPED,
     /** It has not responded within an election timeout, or it cannot reach the leader. */
     UNREACHABLE

@@ -16,9 +16,10 @@ public record MemberId(String name) implements Comparable<MemberId> {
   private static final Pattern LEGAL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
   /**
-   * Makes an id.
+   * Validates the name.
    *
-   * @throws InvalidConfigException if {@code name} is not of the form above
+   * @throws InvalidConfigException if {@code name} is not 1 to 64 letters, digits, dots,
+   *     underscores and hyphens
    */
   public MemberId {
     if (!LEGAL.matcher(name).matches()) {
@@ -28,9 +29,9 @@ public record MemberId(String name) implements Comparable<MemberId> {
   }
 
   /**
-   * The member called {@code name}.
+   * Returns the ID with the given name.
    *
-   * @throws InvalidConfigException if it is not of the form above
+   * @throws InvalidConfigException if {@code name} is not a valid member name
    */
   public static MemberId of(String name) {
     return new MemberId(name);

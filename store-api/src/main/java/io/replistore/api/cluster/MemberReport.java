@@ -13,7 +13,7 @@ import java.util.Set;
  * @param term the term that it is in
  * @param committedIndex the last log entry that it knows to be committed
  * @param appliedIndex the last log entry that it has applied
- * @param revision its newest revision
+ * @param revision its current revision
  * @param liveBytes the amount of data in the store, as its quota counts it
  * @param storageBytes the approximate size of its data on disk; empty if the storage has failed
  * @param alarms the alarms that are raised
@@ -29,7 +29,7 @@ public record MemberReport(
     OptionalLong storageBytes,
     Set<Alarm> alarms,
     Optional<String> failure) {
-  /** Makes a report; {@code alarms} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code alarms}. */
   public MemberReport {
     alarms = Set.copyOf(alarms);
   }

@@ -3,10 +3,10 @@ package io.replistore.api.cluster;
 import java.util.List;
 
 /**
- * Is called when the members of the cluster change, as far as one member knows.
+ * Is notified when the membership of the cluster changes, as far as one member knows.
  *
- * <p>The threads, the order and exceptions are as documented for {@link LeadershipListener}; if the
- * members change several times before a call can be made, only the newest list is reported. A
+ * <p>Threads, order and exceptions are as documented for {@link LeadershipListener}; if the
+ * membership changes several times before a call can be made, only the latest list is reported. A
  * member that learns that it was removed reports a list without itself before it stops.
  *
  * <pre>{@code
@@ -15,6 +15,6 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface MembershipListener {
-  /** The members have changed to {@code members}, in order of their names. */
+  /** Called with the new {@code members}, sorted by name. */
   void onMembersChanged(List<Member> members);
 }

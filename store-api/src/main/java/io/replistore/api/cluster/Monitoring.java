@@ -10,77 +10,76 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * What monitoring wants to know of one member beyond {@link StoreMetrics}: how long things take,
- * and what is kept for clients. Nothing here blocks or needs a quorum.
+ * Monitoring data of one member beyond {@link StoreMetrics}: latencies, and the resources held for
+ * clients. Nothing here blocks or needs a quorum.
  *
  * <pre>{@code
  * store.monitoring().addTimingListener(listener);
  * gauge("leases", store.monitoring().leases());
  * }</pre>
  *
- * <p>More figures may be added. A store that does not know one reports 0.
+ * <p>More metrics may be added. A store that does not support one reports 0.
  */
 public interface Monitoring {
   /**
-   * Calls {@code listener} for each request and each piece of work on the log from now on. While
-   * there is no listener, requests are not measured.
+   * Calls {@code listener} for each request and each log operation from now on. While there is no
+   * listener, requests are not timed.
    *
-   * @return close it to end the calls
+   * @return a subscription to close to remove the listener
    */
   default Subscription addTimingListener(TimingListener listener) {
     return () -> {};
   }
 
-  /** How many leases exist. */
+  /** The number of leases. */
   default int leases() {
     return 0;
   }
 
   /**
-   * How many puts this member has applied since it was opened, whoever has asked for them. Those in
-   * transactions count too.
+   * The number of puts that this member has applied since it was opened, whichever member received
+   * them, including those in transactions.
    */
   default long puts() {
     return 0;
   }
 
   /**
-   * How many deletes this member has applied since it was opened. That of a range is one, whatever
-   * was there; when a lease ends, each of its keys is one.
+   * The number of deletes that this member has applied since it was opened. A range delete counts
+   * as one, however many keys it matched; when a lease ends, each of its keys counts as one.
    */
   default long deletes() {
     return 0;
   }
 
   /**
-   * How many watchers have fallen behind, and read what they missed from the history. Their
-   * listeners are slower than the changes, or they began at an old revision.
+   * The number of slow watchers, which are catching up from the history. Their listeners cannot
+   * keep up with the writes, or they started at an old revision.
    */
   default int watchersBehind() {
     return 0;
   }
 
-  /** How many revisions the slowest of {@link #watchersBehind} still has to read; 0 without any. */
+  /** The lag of the slowest of {@link #watchersBehind}, in revisions; 0 if there is none. */
   default long watcherLagMax() {
     return 0;
   }
 
-  /** What this member has sent to the others and received from them. */
+  /** The bytes that this member has sent to and received from its peers. */
   default PeerTraffic peerTraffic() {
     return PeerTraffic.NONE;
   }
 
   /**
-   * How the backups are going that this member was told to make by itself, in the order in which it
-   * was told.
+   * The status of each backup schedule of this member, in the order in which they were scheduled.
    */
   default List<BackupStatus> scheduledBackups() {
     return List.of();
   }
 
   /**
-   * On the leader, who votes and what the cluster does about it; empty on all other members. {@link
-   * Membership#arrangement} asks the leader instead.
+   * On the leader, the status of the autopilot; empty on all other members. {@link
+   * Membership#arrangement} queries the leader instead.
    */
   default Optional<Arrangement> arrangement() {
     return Optional.empty();

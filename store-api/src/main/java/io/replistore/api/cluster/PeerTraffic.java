@@ -1,13 +1,12 @@
 package io.replistore.api.cluster;
 
 /**
- * How many bytes a member has exchanged with the others since it was opened, as they went over the
- * network.
+ * The network traffic between a member and its peers since it was opened, in bytes on the wire.
  *
- * @param sentBytes how many it has sent
- * @param receivedBytes how many it has received
+ * @param sentBytes the bytes sent
+ * @param receivedBytes the bytes received
  */
 public record PeerTraffic(long sentBytes, long receivedBytes) {
-  /** That of a member without others, or in the same JVM with them. */
+  /** No traffic: the member has no peers, or they run in the same JVM. */
   public static final PeerTraffic NONE = new PeerTraffic(0, 0);
 }

@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the data directory of a member holds. If several members are left of a cluster, the one with
- * the highest term has the most; among those with the same term, the one with the highest index.
+ * A summary of the data that survives in the data directory of a member, for disaster recovery.
+ * Among the surviving members of a cluster, the one with the highest term is the most up to date;
+ * for equal terms, the one with the highest index.
  *
  * @param cluster the name of the cluster
  * @param member the member
- * @param founding the random id of the founding that the data comes from, as 16 hexadecimal digits;
+ * @param founding the cluster ID, a random number chosen at bootstrap, as 16 hexadecimal digits;
  *     empty if the cluster has none
- * @param members who belongs to the cluster, as far as this member knows
+ * @param members the membership, as far as this member knows
  * @param lastTerm the term of its last log entry
- * @param lastIndex its last log entry
- * @param revision the revision that its data comes to with that entry
+ * @param lastIndex the index of its last log entry
+ * @param revision the revision of its data after applying that entry
  */
 public record Remains(
     String cluster,
@@ -26,7 +27,7 @@ public record Remains(
     Term lastTerm,
     long lastIndex,
     Revision revision) {
-  /** Makes it; {@code members} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code members}. */
   public Remains {
     members = List.copyOf(members);
   }

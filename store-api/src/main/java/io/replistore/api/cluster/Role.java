@@ -2,11 +2,11 @@ package io.replistore.api.cluster;
 
 /** The role of a member in its cluster (Raft paper, section 5.1). */
 public enum Role {
-  /** Orders the changes of the whole cluster. */
+  /** Orders the writes of the whole cluster. */
   LEADER,
   /** Follows a leader, or waits for one. */
   FOLLOWER,
-  /** Stands for election. */
+  /** Campaigns to become the leader. */
   CANDIDATE,
   /** Receives all data, but does not vote; or has not been added to the cluster yet. */
   LEARNER,

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The state of one member, as far as it knows by itself. The parts are read one after the other, so
- * they may belong to slightly different moments.
+ * The status of one member, from its local state. The components are not read atomically, so they
+ * may belong to slightly different moments.
  *
  * <pre>{@code
  * StoreStatus status = store.status();
@@ -17,11 +17,11 @@ import java.util.Set;
  * boolean full = status.alarms().contains(Alarm.NO_SPACE);
  * }</pre>
  *
- * @param member which member
+ * @param member the member that reports it
  * @param role its role in the cluster
  * @param leader the leader; empty if this member knows none
  * @param term the Raft term that it is in
- * @param revision its newest revision
+ * @param revision its current revision
  * @param compactRevision the oldest revision that can be read; empty if the store was never
  *     compacted
  * @param appliedIndex the last log entry that it has applied
@@ -48,12 +48,12 @@ public record StoreStatus(
     OptionalLong storageBytes,
     Set<Alarm> alarms,
     Optional<StoreException> failure) {
-  /** Makes a status; {@code alarms} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code alarms}. */
   public StoreStatus {
     alarms = Set.copyOf(alarms);
   }
 
-  /** Whether this member leads. */
+  /** Whether this member is the leader. */
   public boolean isLeader() {
     return role == Role.LEADER;
   }

@@ -3,23 +3,22 @@ package io.replistore.api.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is told how long requests, the work on the log, and answers of other members have taken at one
- * member.
+ * Receives the latencies of requests, log operations and peer round trips on one member.
  *
  * <ul>
- *   <li>Thread: the one that has just done the work, often one that others wait for, and several at
- *       once. So a call must be quick and must not block.
+ *   <li>Thread: the one that has just done the work, often on the critical path of other requests,
+ *       and several at once. So a call must be fast and must not block.
  *   <li>Order: none.
- *   <li>An exception is logged and changes nothing.
- *   <li>Last call: none in particular.
+ *   <li>Exceptions: logged and otherwise ignored.
+ *   <li>Last call: there is no final notification.
  * </ul>
  */
 public interface TimingListener {
-  /** What was asked for. Recipes make such requests too. */
+  /** The type of a request. Recipes make such requests too. */
   enum Operation {
     /** Reading one key. */
     GET,
-    /** Reading a range; not as a stream, whose end is up to the reader. */
+    /** Reading a range; streams are excluded, because their duration depends on the consumer. */
     RANGE,
     /** A put or a touch. */
     PUT,
@@ -33,52 +32,52 @@ public interface TimingListener {
     LEASE_GRANT,
     /** Revoking a lease. */
     LEASE_REVOKE,
-    /** Renewing a lease; sessions do that by themselves. */
+    /** Renewing a lease; sessions do this automatically. */
     LEASE_KEEP_ALIVE,
-    /** Asking for the remaining time of a lease. */
+    /** Querying the remaining TTL of a lease. */
     LEASE_TIME_TO_LIVE
   }
 
-  /** The work on the log. A store in memory has no log, and reports none of it. */
+  /** A log operation. An in-memory store has no log, and reports none. */
   enum LogStep {
-    /** This member has written entries to its log and synced them. */
+    /** Appending entries to the log of this member and syncing them to disk. */
     SYNC,
     /**
-     * An entry was agreed on by a majority and has come to be applied, counted from when it was
-     * proposed. Only the leader measures this.
+     * The time from proposing an entry until a quorum has committed it and it is about to be
+     * applied. Only the leader measures this.
      */
     COMMIT,
-    /** This member has applied a batch of entries to its data. */
+    /** Applying a batch of entries to the data of this member. */
     APPLY
   }
 
   /**
-   * A request begins. Other than the rest, this is called by the thread that makes the request, so
-   * that a trace can find out what it belongs to.
+   * Called when a request begins. Unlike the other methods, this runs on the thread that makes the
+   * request, so that a tracer can capture its context.
    *
-   * @return whom to tell of the answer: this listener, or one for this request alone
+   * @return the listener to notify of the response: this one, or one for this request alone
    */
   default TimingListener onRequestBegun(Operation operation) {
     return this;
   }
 
   /**
-   * A request has been answered. Requests whose arguments were refused are not reported.
+   * Called when a request has completed. Requests with invalid arguments are not reported.
    *
-   * @param failure why it has failed; null if it has not
-   * @param nanos the time from the call to the answer
+   * @param failure why it failed; null if it succeeded
+   * @param nanos the time from the call to the response
    */
   default void onRequest(Operation operation, @Nullable Throwable failure, long nanos) {}
 
-  /** A piece of work on the log has been done, which took {@code nanos}. */
+  /** Called when a log operation has completed, which took {@code nanos}. */
   default void onLogStep(LogStep step, long nanos) {}
 
   /**
-   * Another member has answered a short message of this one, or has failed to. The leader sends
-   * such messages all the time, the others only while they look for a leader.
+   * Called when a peer has responded to a probe from this member, or has failed to. The leader
+   * sends probes continuously, other members only while they look for a leader.
    *
-   * @param answered whether there was an answer in time
-   * @param nanos the time from the message to its answer, or until it was given up
+   * @param answered whether there was a response in time
+   * @param nanos the time from the probe to its response, or until it was abandoned
    */
   default void onRoundTrip(MemberId other, boolean answered, long nanos) {}
 }

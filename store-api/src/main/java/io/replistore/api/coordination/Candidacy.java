@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A candidate in an election. It takes part until it is closed, and needs no thread for that.
+ * A candidate in an election. It participates until it is closed, and needs no thread.
  *
  * <pre>{@code
  * try (Candidacy candidacy = election.join("node-a", listener)) { ... }
@@ -12,30 +12,29 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Candidacy extends AutoCloseable {
   /**
-   * The leadership of this candidate; empty if it does not lead as far as this process knows. Never
-   * blocks.
+   * The leadership of this candidate; empty if it is not the leader as far as this process knows.
+   * Never blocks.
    */
   Optional<Leadership> leadership();
 
   /**
-   * Withdraws the candidate: gives up its leadership if it has one, and its place in the queue.
-   * Like {@link HeldLock#close}, this blocks for one change and throws nothing. Closing twice does
-   * nothing.
+   * Withdraws the candidate: gives up its leadership, if any, and its position in the queue. Like
+   * {@link HeldLock#close}, this blocks for one write and never throws. Closing twice does nothing.
    */
   @Override
   void close();
 
   /**
-   * The same as {@link #close}, for an application that ends: what it returns completes when the
-   * {@link CandidateListener} has heard that it leads no more, and has returned. Until then the
-   * work of the leader may go on. Afterwards the listener is not called any more.
+   * As {@link #close}, for a graceful shutdown: the returned future completes when the {@link
+   * CandidateListener} has been notified of the lost leadership and has returned. Until then the
+   * leader's work may still be running. Afterwards the listener is not called again.
    *
-   * <p>It never fails. If the listener itself makes this call, it completes at once, because a
-   * listener that waited for itself would wait for ever.
+   * <p>The future never fails. If the listener itself makes this call, the future completes
+   * immediately, because a listener that waited for itself would deadlock.
    *
    * <pre>{@code
    * candidacy.withdraw().get(30, TimeUnit.SECONDS);
-   * database.close(); // nobody who leads uses it now
+   * database.close(); // the leader's work has stopped
    * }</pre>
    */
   default CompletableFuture<Void> withdraw() {

@@ -3,23 +3,24 @@ package io.replistore.api.coordination;
 import io.replistore.api.error.StoreException;
 
 /**
- * Is called when one candidate becomes the leader, and when it is no longer the leader.
+ * Is notified when a candidate gains or loses the leadership.
  *
  * <ul>
- *   <li>What is reported: each {@link #onElected} is followed by exactly one {@link #onRevoked}
- *       before the next {@code onElected}. {@code Leadership.isHeld} already returns false when
- *       {@code onRevoked} is called.
+ *   <li>Notifications: each {@link #onElected} is followed by exactly one {@link #onRevoked} before
+ *       the next {@code onElected}. {@code Leadership.isHeld} already returns false when {@code
+ *       onRevoked} is called.
  *   <li>Order: one call at a time, in the order of the events. {@code onRevoked} can only be called
- *       after {@code onElected} has returned, so do the work of the leader on a thread of your own.
- *   <li>Thread: one that the store has for listeners, not always the same. (In memory with a manual
- *       clock: the thread whose call caused the event, before that call returns.)
+ *       after {@code onElected} has returned, so do the leader's work on your own thread.
+ *   <li>Thread: one of the store's listener threads, not always the same one. (In an in-memory
+ *       store with a manual clock: the thread whose call caused the event, before that call
+ *       returns.)
  *   <li>Blocking: allowed, and so are calling the store and closing the candidacy. It delays the
- *       next call of this listener, and the candidate only stands again when {@code onRevoked} has
- *       returned.
- *   <li>An exception is logged and changes nothing.
+ *       next call of this listener, and the candidate only campaigns again after {@code onRevoked}
+ *       has returned.
+ *   <li>Exceptions: logged and otherwise ignored.
  *   <li>Last call: if {@code onElected} was called last when the {@link Candidacy} is closed or the
- *       session ends, {@code onRevoked} is called once more; otherwise no further call is made.
- *       {@link Candidacy#withdraw} tells when that is over.
+ *       session ends, {@code onRevoked} is called once more; otherwise no further call is made. The
+ *       future of {@link Candidacy#withdraw} completes after that.
  * </ul>
  *
  * <pre>{@code
@@ -30,13 +31,13 @@ import io.replistore.api.error.StoreException;
  * }</pre>
  */
 public interface CandidateListener {
-  /** The candidate has become the leader. */
+  /** Called when the candidate has become the leader. */
   void onElected(Leadership leadership);
 
   /**
-   * The candidate is no longer the leader.
+   * Called when the candidate is no longer the leader.
    *
-   * @param reason why; {@link LossReason#CLOSED} if it resigned, or its candidacy was closed
+   * @param reason the cause; {@link LossReason#CLOSED} if it resigned, or its candidacy was closed
    */
   void onRevoked(LossReason reason);
 

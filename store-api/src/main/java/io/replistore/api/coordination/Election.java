@@ -9,17 +9,17 @@ import io.replistore.api.error.UnavailableException;
 import java.util.Optional;
 
 /**
- * Elects a leader among several candidates. At each revision of the store at most one candidate
- * leads. When it gives up or its session ends, the candidate that joined next takes over. {@link
- * Fenced} explains what this guarantees and what it cannot guarantee.
+ * Elects a leader among several candidates. At each revision of the store at most one candidate is
+ * the leader. When it resigns or its session ends, the candidate that joined next takes over. See
+ * {@link Fenced} for the guarantees and their limits.
  *
- * <p>A candidate costs no thread. All those of a process that wait share one watcher, which follows
- * the queue.
+ * <p>A candidate needs no thread. All waiting candidates of a process share one watcher on the
+ * queue.
  *
  * <p><b>Keys.</b> {@code /coordination/election/NAME/LEASE-NUMBER}, with the value of the
- * candidate, on the lease of the session. The candidate whose key was created first is the leader.
- * This is the layout of an election in etcd's concurrency package. Deleting the key of a leader
- * deposes it.
+ * candidate, attached to the lease of the session. The candidate whose key was created first is the
+ * leader. This is the layout of an election in etcd's concurrency package. Deleting the key of a
+ * leader deposes it.
  *
  * <pre>{@code
  * Election election = store.coordination().election("scheduler");
@@ -31,11 +31,11 @@ public interface Election {
   String name();
 
   /**
-   * Adds a candidate, which takes part until its candidacy is closed. Does not block; while the
-   * store cannot be reached, it keeps trying. It also does so while the store is full, which {@link
-   * CandidateListener#onJoinRejected} reports. If the key of the candidate is deleted, it joins
-   * again at the end of the queue. If its session is lost, it does the same when it uses the
-   * default session, but a candidacy with a session of your own ends with that session.
+   * Adds a candidate, which campaigns until its candidacy is closed. Does not block; while the
+   * store cannot be reached, it keeps retrying. It also does so while the store is full, which
+   * {@link CandidateListener#onJoinRejected} reports. If the key of the candidate is deleted, it
+   * rejoins at the end of the queue. With the default session it also rejoins when the session is
+   * lost; a candidacy with your own session ends with that session.
    *
    * @param value what {@link #leader} and {@link #observe} report about the candidate while it
    *     leads
@@ -45,7 +45,7 @@ public interface Election {
    */
   Candidacy join(Bytes value, CandidateListener listener);
 
-  /** The same for the UTF-8 encoding of a text. */
+  /** As {@link #join(Bytes, CandidateListener)}, for the UTF-8 encoding of {@code value}. */
   default Candidacy join(String value, CandidateListener listener) {
     return join(Bytes.utf8(value), listener);
   }

@@ -6,21 +6,22 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A fixed number of permits for all members and threads that use the store. Requests are served
- * strictly in order, so a request for many permits is not overtaken by later requests for few. When
- * the session of a holder ends, its permits become available again. {@link Fenced} explains what
- * this guarantees and what it cannot guarantee. A semaphore can have several holders at once; their
- * tokens increase in the order of their requests.
+ * A distributed semaphore: a fixed number of permits for all members and threads that use the
+ * store. Requests are served in strict FIFO order, so a request for many permits is not overtaken
+ * by later requests for few. When the session of a holder ends, its permits become available again.
+ * See {@link Fenced} for the guarantees and their limits. A semaphore can have several holders at
+ * once; their tokens increase in the order of their requests.
  *
- * <p>While any request holds or waits for permits, requests with another number of permits are
+ * <p>While any request holds or waits for permits, requests with a different number of permits are
  * rejected. A semaphore that is not in use has no keys, and accepts any number.
  *
- * <p>All requests of a process that wait share one watcher, which counts the permits that are
- * returned. A request reads the store again only when there is enough for its turn.
+ * <p>All waiting requests of a process share one watcher, which counts the released permits. A
+ * request reads the store again only when enough permits are available for it.
  *
  * <p><b>Keys.</b> {@code /coordination/semaphore/NAME/holders/of-PERMITS/LEASE-NUMBER}, with the
- * number of requested permits, on the lease of the session. Releases up to 0.2.0 leave a key {@code
- * /coordination/semaphore/NAME/permits}, which fixes the number of permits until it is deleted.
+ * number of requested permits, attached to the lease of the session. Releases up to 0.2.0 leave a
+ * key {@code /coordination/semaphore/NAME/permits}, which fixes the number of permits until it is
+ * deleted.
  *
  * <pre>{@code
  * FencedSemaphore semaphore = store.coordination().semaphore("uploads", 4);
@@ -31,7 +32,7 @@ public interface FencedSemaphore {
   /** The name of the semaphore. */
   String name();
 
-  /** How many permits there are in total. */
+  /** The total number of permits. */
   int permits();
 
   /** Waits for one permit; see {@link #acquire(int, Duration)}. */
@@ -40,8 +41,8 @@ public interface FencedSemaphore {
   }
 
   /**
-   * Waits until it gets {@code permits} permits, at most for {@code timeout}. Throws the same
-   * exceptions as {@link FencedLock#lock}, and these:
+   * Acquires {@code permits} permits, waiting at most for {@code timeout}. Throws the exceptions of
+   * {@link FencedLock#lock}, in addition to those listed here.
    *
    * @throws InvalidArgumentException if {@code permits} is not positive, or more than the semaphore
    *     has
@@ -49,14 +50,14 @@ public interface FencedSemaphore {
    */
   HeldPermits acquire(int permits, Duration timeout);
 
-  /** Takes one permit; see {@link #tryAcquire(int)}. */
+  /** Tries to acquire one permit; see {@link #tryAcquire(int)}. */
   default Optional<HeldPermits> tryAcquire() {
     return tryAcquire(1);
   }
 
   /**
-   * Takes {@code permits} permits if they are available without waiting; otherwise this returns
-   * empty. Blocks for one read, and for one change if the permits seem to be available. Throws the
+   * Acquires {@code permits} permits if they are available without waiting; otherwise this returns
+   * empty. Blocks for one read, and for one write if the permits appear to be available. Throws the
    * same exceptions as {@link #acquire(int, Duration)}.
    */
   Optional<HeldPermits> tryAcquire(int permits);

@@ -6,35 +6,35 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 
 /**
- * What all queues have in common: any member can add items, and each item is completed by one
+ * The common interface of all queues: any member can add items, and each item is completed by one
  * consumer.
  *
- * <p><b>Taking.</b> A consumer first claims an item ({@link Claim}), and removes it by completing
- * the claim. While the claim is held, no other consumer gets the item. If the consumer releases the
- * claim, or its session ends because its process died or was paused or cut off for too long, the
- * item returns to its former place in the queue. So each item is completed once, but the work on it
- * may begin more than once. Therefore do the work in the same transaction as the completion, or
- * make sure that repeating it does no harm.
+ * <p><b>Delivery.</b> A consumer first claims an item ({@link Claim}), and removes it by completing
+ * the claim. While the claim is held, no other consumer receives the item. If the consumer releases
+ * the claim, or its session ends because its process died or was paused or partitioned for too
+ * long, the item returns to its former position in the queue. So each item is completed once, but
+ * may be delivered more than once. Therefore do the work in the same transaction as the completion,
+ * or make it idempotent.
  *
- * <p><b>Order.</b> A consumer gets the first unclaimed item, as far as its member knows at that
- * moment. So a single consumer gets the items strictly in order, except for items that return to
- * the queue. Several consumers that work in parallel may finish items in another order, and may
- * also begin items that are close to each other in another order.
+ * <p><b>Order.</b> A consumer receives the first unclaimed item, as far as its member knows at that
+ * moment. So a single consumer receives the items strictly in order, except for items that return
+ * to the queue. Parallel consumers may finish items out of order, and may also start neighbouring
+ * items out of order.
  *
- * <p><b>Cost.</b> Adding, claiming and completing an item take one change each. A consumer that has
- * to wait joins a line of waiting consumers, which takes one change as well. Only the first in that
- * line tries to claim a new item; if it has not done so after a tenth of a second, the others try
- * too. All consumers of a process together keep the first items of the queue in memory, without the
- * values: about 400 bytes for each, in at most a sixteenth of the heap.
+ * <p><b>Cost.</b> Adding, claiming and completing an item take one write each. A consumer that has
+ * to wait joins a FIFO list of waiting consumers, which takes one write as well. Only the first of
+ * them tries to claim a new item; if it has not done so after 100 ms, the other consumers try too.
+ * The consumers of a process share an in-memory copy of the head of the queue, without the values:
+ * about 400 bytes per item, in at most 1/16 of the heap.
  *
- * <p><b>Once.</b> {@code add} adds at most one item. If the answer of the store is lost, {@code
- * add} looks for the item in the store. It throws {@link IndeterminateException} only if the item
- * is not there: it may already have been completed, may still be added, or may never be.
+ * <p><b>At most once.</b> {@code add} adds at most one item. If the response is lost, {@code add}
+ * looks for the item in the store. It throws {@link IndeterminateException} only if the item is not
+ * there: it may already have been completed, may still be added, or may never be.
  *
- * <p><b>Threads.</b> Safe for use by many threads. Calls block for at most the store's request
- * timeout. They throw {@link UnavailableException} if the store could not be reached and nothing
- * has changed, {@link StoreClosedException} if it is closed, and {@link NotPermittedException} if
- * they would change something through a read-only view. {@code add} also throws {@link
+ * <p><b>Threads.</b> Thread-safe. Calls block for at most the store's request timeout. They throw
+ * {@link UnavailableException} if the store could not be reached and nothing has changed, {@link
+ * StoreClosedException} if it is closed, and {@link NotPermittedException} if they would write
+ * through a read-only view. {@code add} also throws {@link
  * io.replistore.api.error.LimitExceededException} if the value is too long, and {@link
  * io.replistore.api.error.QueueFullException} if the queue already has as many items as {@link
  * QueueOptions#sizeMax} allows.
@@ -43,11 +43,11 @@ public interface ItemQueue {
   /** The name of the queue. */
   String name();
 
-  /** How many items are not completed yet, including claimed ones. */
+  /** The number of items that are not completed yet, including claimed ones. */
   long size();
 
   /**
-   * Creates a consumer, which the caller has to close. It costs nothing until it is first used. It
+   * Creates a consumer, which the caller must close. It costs nothing until it is first used. It
    * claims items with the session from which this queue was obtained; for a queue from {@link
    * Coordination} that is the default session.
    */

@@ -6,9 +6,9 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 
 /**
- * The leadership of a candidate, until it resigns or loses it. {@link Fenced} explains what this
- * guarantees and what it cannot guarantee: two processes may believe for a while that they lead,
- * but only the guarded transactions of one of them succeed.
+ * The leadership of a candidate, until it resigns or loses it. See {@link Fenced} for the
+ * guarantees and their limits: two processes may briefly both consider themselves the leader, but
+ * only the guarded transactions of one of them succeed.
  *
  * <pre>{@code
  * store.txn().when(leadership.guard()).then(Op.put("/plan", plan)).commit();
@@ -20,24 +20,23 @@ public interface Leadership extends Fenced {
 
   /**
    * Changes the value of this leader, which {@link Election#leader} and {@link Election#observe}
-   * report. Blocks for one change.
+   * report. Blocks for one write.
    *
    * @throws HoldLostException if the leadership was lost; nothing has changed
    * @throws UnavailableException if the store could not be reached; nothing has changed
-   * @throws IndeterminateException if it is not known whether the value was changed; calling again
-   *     does no harm
+   * @throws IndeterminateException if it is not known whether the value was changed; safe to retry
    */
   void proclaim(Bytes value);
 
-  /** The same for the UTF-8 encoding of a text. */
+  /** As {@link #proclaim(Bytes)}, for the UTF-8 encoding of {@code value}. */
   default void proclaim(String value) {
     proclaim(Bytes.utf8(value));
   }
 
   /**
-   * Gives the leadership to the next candidate. This candidate goes to the end of the queue, and
+   * Passes the leadership to the next candidate. This candidate moves to the end of the queue, and
    * its {@link CandidateListener#onRevoked} is called. Like {@link HeldLock#close}, this blocks for
-   * one change and throws nothing. Does nothing if the leadership was lost.
+   * one write and never throws. Does nothing if the leadership was lost.
    */
   void resign();
 }

@@ -11,19 +11,20 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Claims items of a queue. From its first use until it is closed, and nothing that it has claimed
- * is held any more, it follows the queue by a watch, so that waiting calls are woken by changes and
- * need not poll. Safe for use by many threads, each of which gets different items.
+ * Claims items of a queue. It watches the queue from its first use until it is closed and none of
+ * its claims is held, so waiting calls need not poll. Thread-safe; each thread receives different
+ * items.
  *
  * <p><b>Errors.</b> Calls need a leader to read and to claim, but not while they wait. All of them
  * can throw
  *
  * <ul>
  *   <li>{@link UnavailableException} if no item was claimed, because the store could not be reached
- *       or the thread was interrupted (the interrupt flag stays set). If the request was already on
- *       its way, it is undone: the item is back in the queue as soon as the store can be reached;
+ *       or the thread was interrupted (the interrupt flag stays set). If the request was already in
+ *       flight, it is undone: the item is back in the queue as soon as the store can be reached;
  *   <li>{@link SessionLostException} if the session has ended;
- *   <li>{@link OverloadedException} if the session already has 10,000 claims, locks and the like;
+ *   <li>{@link OverloadedException} if the session already has 10,000 claims, locks and similar
+ *       resources;
  *   <li>{@link StoreClosedException} if the store is closed, and {@link NotPermittedException} on a
  *       read-only view;
  *   <li>{@link IllegalStateException} after {@link #close}.
@@ -46,8 +47,8 @@ public interface QueueConsumer extends AutoCloseable {
   /**
    * Claims the first available item, and waits for one if there is none.
    *
-   * @return empty if no item became available within {@code timeout}, or if there are so many that
-   *     finding the first one takes longer; then the next call goes on with that
+   * @return empty if no item became available within {@code timeout}, or if there are so many items
+   *     that finding the first one takes longer; the next call then continues the search
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days
    */
   Optional<Claim> take(Duration timeout);
@@ -58,13 +59,12 @@ public interface QueueConsumer extends AutoCloseable {
    */
   Optional<Claim> poll();
 
-  /** The first available item, without claiming it; another consumer may do so at any time. */
+  /** The first available item, without claiming it; another consumer may claim it at any time. */
   Optional<QueueItem> peek();
 
   /**
-   * Ends the consumer; calls that wait throw {@link IllegalStateException}. Claims that are held
-   * stay held until they are completed or released, or until their session ends. Closing twice does
-   * nothing.
+   * Ends the consumer; waiting calls throw {@link IllegalStateException}. Its claims stay held
+   * until they are completed or released, or until their session ends. Closing twice does nothing.
    */
   @Override
   void close();

@@ -3,16 +3,16 @@ package io.replistore.api.coordination;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * How to add items to a queue.
+ * Options for adding items to a queue.
  *
  * <pre>{@code
  * store.coordination().queue("mails", o -> o.sizeMax(1_000));
  * }</pre>
  *
- * @param sizeMax the largest number of items in the queue, including claimed ones; positive, or
+ * @param sizeMax the maximum number of items in the queue, including claimed ones; positive, or
  *     {@link #UNLIMITED}. Adding an item with a limit first reads the number of items, and the
- *     limit is kept exactly even if several members add items at the same time. It is only checked
- *     by those who set it: adding without a limit always succeeds
+ *     limit is enforced exactly even if several members add items at the same time. Only producers
+ *     that set it check it: a producer without a limit is never rejected
  */
 public record QueueOptions(long sizeMax) {
   /** No limit. */
@@ -22,7 +22,7 @@ public record QueueOptions(long sizeMax) {
   public static final QueueOptions DEFAULT = new QueueOptions(UNLIMITED);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if {@code sizeMax} is not positive
    */

@@ -9,17 +9,17 @@ import java.time.Duration;
  * A queue whose items become available when they are due, in the order of their due times. {@link
  * ItemQueue} documents what all queues have in common.
  *
- * <p><b>Whose clock.</b> The producer stores the time at which the item is due, by its own wall
- * clock, and the consumer compares this with its own wall clock. So items become available earlier
- * or later by as much as the two clocks differ. Synchronize the clocks of all members: a consumer
- * whose clock is far ahead takes all items immediately. Clocks have no influence on which consumer
- * gets an item, so none is completed twice because of them. In a store in memory with a manual
- * clock, that clock is used for both.
+ * <p><b>Clock skew.</b> The producer stores the due time by its own wall clock, and the consumer
+ * compares it with its own wall clock. So items become available earlier or later by the skew
+ * between the two clocks. Synchronize the clocks of all members: a consumer whose clock is far
+ * ahead takes all items immediately. Clocks do not affect which consumer gets an item, so skew
+ * never causes an item to be completed twice. In an in-memory store with a manual clock, that clock
+ * is used for both.
  *
- * <p><b>Keys.</b> The same as for {@link SharedQueue}, but below {@code
- * /coordination/delay-queue/NAME/}, and each mark begins with the time at which the item is due: 16
- * hexadecimal digits, which count the milliseconds since 1970, and a hyphen. An {@code item} key
- * with another mark is no item.
+ * <p><b>Keys.</b> The same as for {@link SharedQueue}, but under {@code
+ * /coordination/delay-queue/NAME/}, and each item ID begins with the due time: the milliseconds
+ * since 1970 as 16 hexadecimal digits, and a hyphen. An {@code item} key with an ID of another form
+ * is not treated as an item.
  *
  * <pre>{@code
  * SharedDelayQueue reminders = store.coordination().delayQueue("reminders");
@@ -27,7 +27,7 @@ import java.time.Duration;
  * }</pre>
  */
 public interface SharedDelayQueue extends ItemQueue {
-  /** The longest delay. */
+  /** The maximum delay. */
   Duration DELAY_MAX = Duration.ofDays(3650);
 
   /**
@@ -39,7 +39,7 @@ public interface SharedDelayQueue extends ItemQueue {
    */
   Revision add(Bytes value, Duration delay);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #add(Bytes, Duration)}. */
+  /** As {@link #add(Bytes, Duration)}, for the UTF-8 encoding of {@code value}. */
   default Revision add(String value, Duration delay) {
     return add(Bytes.utf8(value), delay);
   }

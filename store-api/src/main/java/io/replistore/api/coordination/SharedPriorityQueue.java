@@ -4,14 +4,13 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 
 /**
- * A queue whose items are taken in the order of their priorities, the lowest number first, and with
- * equal priorities in the order in which they were added. {@link ItemQueue} documents what all
- * queues have in common.
+ * A queue whose items are taken in priority order, the lowest number first, and in FIFO order
+ * within a priority. {@link ItemQueue} documents what all queues have in common.
  *
- * <p><b>Keys.</b> The same as for {@link SharedQueue}, but below {@code
- * /coordination/priority-queue/NAME/}, and each mark begins with the priority: 8 hexadecimal
- * digits, which are 80000000 for priority 0, and a hyphen. An {@code item} key with another mark is
- * no item.
+ * <p><b>Keys.</b> The same as for {@link SharedQueue}, but under {@code
+ * /coordination/priority-queue/NAME/}, and each item ID begins with the priority: 8 hexadecimal
+ * digits, which are 80000000 for priority 0, and a hyphen. An {@code item} key with an ID of
+ * another form is not treated as an item.
  *
  * <pre>{@code
  * SharedPriorityQueue jobs = store.coordination().priorityQueue("jobs");
@@ -29,7 +28,7 @@ public interface SharedPriorityQueue extends ItemQueue {
    */
   Revision add(Bytes value, int priority);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #add(Bytes, int)}. */
+  /** As {@link #add(Bytes, int)}, for the UTF-8 encoding of {@code value}. */
   default Revision add(String value, int priority) {
     return add(Bytes.utf8(value), priority);
   }

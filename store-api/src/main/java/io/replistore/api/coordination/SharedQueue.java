@@ -4,11 +4,11 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 
 /**
- * A queue whose items are taken in the order in which they were added. {@link ItemQueue} documents
+ * A FIFO queue: items are taken in the order in which they were added. {@link ItemQueue} documents
  * what all queues have in common.
  *
- * <p><b>Keys.</b> {@code /coordination/queue/NAME/item/MARK} and {@code .../value/MARK} for each
- * item, where MARK is unique for the item; and {@code .../claim/MARK} while it is claimed, on the
+ * <p><b>Keys.</b> {@code /coordination/queue/NAME/item/ID} and {@code .../value/ID} for each item,
+ * where ID is unique for the item; and {@code .../claim/ID} while it is claimed, attached to the
  * lease of the consumer's session.
  *
  * <pre>{@code
@@ -31,7 +31,7 @@ public interface SharedQueue extends ItemQueue {
    */
   Revision add(Bytes value);
 
-  /** The same for the UTF-8 encoding of a text; see {@link #add(Bytes)}. */
+  /** As {@link #add(Bytes)}, for the UTF-8 encoding of {@code value}. */
   default Revision add(String value) {
     return add(Bytes.utf8(value));
   }

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The calls of {@link Leases} as futures, under the rules of {@link io.replistore.api.AsyncStore}.
+ * The asynchronous form of {@link Leases}. The contract of {@link io.replistore.api.AsyncStore}
+ * applies.
  *
  * <pre>{@code
  * store.async().leases().grant(Duration.ofSeconds(10)).thenApply(Lease::id);

@@ -7,9 +7,9 @@ import java.time.Duration;
 /**
  * A lease that was granted or kept alive.
  *
- * @param header which member answered, and when
+ * @param header the response header
  * @param id identifies the lease, for example in {@link
  *     io.replistore.api.kv.PutOptions#lease(LeaseId)}
- * @param ttl the time to live that was granted, counted from now; at least what was requested
+ * @param ttl the granted TTL, counted from now; at least the requested one
  */
 public record Lease(Header header, LeaseId id, Duration ttl) implements Result {}

@@ -1,11 +1,11 @@
 package io.replistore.api.lease;
 
 /**
- * The id of a lease. Ids that the store chooses are positive random numbers of 63 bits, so that an
- * id is practically never used again after its lease has ended.
+ * The ID of a lease. IDs that the store chooses are positive random 63-bit numbers, so an ID is
+ * practically never reused after its lease has ended.
  *
  * <pre>{@code
- * LeaseId id = LeaseId.of(0x5eed); // an id of the application's own, the same after a restart
+ * LeaseId id = LeaseId.of(0x5eed); // chosen by the application; stable across restarts
  * store.leases().grant(id, Duration.ofSeconds(10));
  * }</pre>
  *
@@ -15,7 +15,7 @@ public record LeaseId(long value) implements Comparable<LeaseId> {
   /** Means "no lease", for example for a key that is not attached to one. */
   public static final LeaseId NONE = new LeaseId(0);
 
-  /** The id {@code value}; zero gives {@link #NONE}. */
+  /** Returns the ID with the given value; zero gives {@link #NONE}. */
   public static LeaseId of(long value) {
     return value == 0 ? NONE : new LeaseId(value);
   }

@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * The leases that a member knows.
  *
- * @param header which member answered, and when
+ * @param header the response header
  * @param leases in ascending order of their ids
  */
 public record LeaseList(Header header, List<LeaseId> leases) implements Result {
-  /** Makes a list; {@code leases} is copied. */
+  /** Stores an unmodifiable copy of {@code leases}. */
   public LeaseList {
     leases = List.copyOf(leases);
   }

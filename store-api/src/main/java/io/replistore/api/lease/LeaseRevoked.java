@@ -8,6 +8,6 @@ import io.replistore.api.Result;
  *
  * @param header its revision is the one in which the keys were deleted, or the current one if there
  *     were none
- * @param id which lease
+ * @param id the revoked lease
  */
 public record LeaseRevoked(Header header, LeaseId id) implements Result {}

@@ -8,20 +8,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The remaining time of a lease, and its keys.
+ * The remaining TTL of a lease, and its keys.
  *
- * @param header which member answered, and when
- * @param id which lease
- * @param granted the time to live that it was granted
- * @param remaining how long the lease lives if nobody renews it; zero if it has expired and its
- *     keys are about to be deleted. After a change of leader this can be more than was granted, as
- *     the time in which nobody could be asked to renew it is made up for
+ * @param header the response header
+ * @param id the ID of the lease
+ * @param granted the granted TTL
+ * @param remaining how long the lease lives without a renewal; zero if it has expired and its keys
+ *     are about to be deleted. After a leader change this can exceed the granted TTL, to compensate
+ *     for the time in which it could not be renewed
  * @param keys the keys that are attached to it, in order
  */
 public record LeaseStatus(
     Header header, LeaseId id, Duration granted, Duration remaining, List<Bytes> keys)
     implements Result {
-  /** Makes a status; {@code keys} is copied. */
+  /** Stores an unmodifiable copy of {@code keys}. */
   public LeaseStatus {
     keys = List.copyOf(keys);
   }

@@ -17,13 +17,13 @@ import java.util.List;
 
 /**
  * Grants, renews and revokes leases. A key that is attached to a lease is deleted when the lease
- * ends.
+ * expires or is revoked.
  *
- * <p>A lease never ends early: after each acknowledged grant or keep-alive it lives at least for
- * its time to live. It ends a little later than that, because the cluster first has to agree on its
- * end. Only the leader counts the time. When the leader changes, a lease may live longer than
- * otherwise, but never shorter. The semantics are those of etcd v3, but with milliseconds instead
- * of seconds.
+ * <p>A lease never expires early: after each acknowledged grant or keep-alive it lives at least for
+ * its TTL (time to live). It expires a little later than that, because the cluster first has to
+ * commit the expiry. Only the leader counts the time. When the leader changes, a lease may live
+ * longer than otherwise, but never shorter. The semantics are those of etcd v3, but with
+ * milliseconds instead of seconds.
  *
  * <p><b>How late a lease can expire.</b> The leader proposes an expiration within 100 ms of the
  * deadline. A leader change moves the deadline to the lease's last recorded remaining time (at most
@@ -32,13 +32,13 @@ import java.util.List;
  * if 30,000 are due together, the last is proposed 6 seconds late. A cluster that cannot commit
  * expirations as fast as they become due adds its backlog to these bounds.
  *
- * <p>The store does not renew leases by itself: call {@link #keepAlive} about three times within
- * the time to live, or use a {@link io.replistore.api.coordination.Session}, which does this.
+ * <p>The store does not renew leases by itself: call {@link #keepAlive} about three times per TTL,
+ * or use a {@link io.replistore.api.coordination.Session}, which does this.
  *
  * <p>Every call except {@link #list()} blocks for one round trip through the cluster, at most for
  * the store's request timeout. {@code grant} and {@code revoke} throw {@link UnavailableException}
- * if they certainly had no effect, and {@link IndeterminateException} if that is not known. The
- * other calls throw {@link UnavailableException} if there is no answer in time. Every call throws
+ * if they definitely had no effect, and {@link IndeterminateException} if that is not known. The
+ * other calls throw {@link UnavailableException} if there is no response in time. Every call throws
  * {@link StoreClosedException} after the store has been closed.
  *
  * <pre>{@code
@@ -69,16 +69,16 @@ public interface Leases {
   Lease grant(LeaseId id, Duration ttl);
 
   /**
-   * Ends a lease immediately, and deletes all its keys in one revision.
+   * Revokes a lease immediately, and deletes all its keys in one revision.
    *
    * @throws LeaseNotFoundException if there is no such lease
    */
   LeaseRevoked revoke(LeaseId id);
 
   /**
-   * Ends a lease like {@link #revoke(LeaseId)}, but only if all its keys lie in {@code within}; a
-   * lease without keys is always ended. The condition is evaluated in the same step that ends the
-   * lease, so no other key can be attached in between.
+   * Revokes a lease like {@link #revoke(LeaseId)}, but only if all its keys lie in {@code within};
+   * a lease without keys is always revoked. The check and the revocation are atomic, so no other
+   * key can be attached in between.
    *
    * @throws LeaseNotFoundException if there is no such lease
    * @throws LeaseKeysOutsideException if one of its keys lies outside; the lease then continues
@@ -88,15 +88,15 @@ public interface Leases {
   LeaseRevoked revoke(LeaseId id, KeyRange within);
 
   /**
-   * Renews a lease, so that it has its full time to live again from now on. After an {@link
-   * UnavailableException}, the lease may or may not have been renewed; call again, which does no
-   * harm.
+   * Renews a lease, so that it has its full TTL again from now on. After an {@link
+   * UnavailableException}, the lease may or may not have been renewed; it is safe to retry.
    *
-   * <p>A renewal does not wait until the store has caught up with a burst of changes. So a lease
-   * that is revoked in such a moment may be renewed once more; the next call tells.
+   * <p>A renewal does not wait until the store has caught up with a burst of writes. So a lease
+   * that is revoked at such a moment may be renewed once more; the next call reports that it is
+   * gone.
    *
    * @throws LeaseNotFoundException if there is no such lease, or if it has expired and is about to
-   *     end
+   *     be revoked
    */
   Lease keepAlive(LeaseId id);
 
@@ -126,8 +126,8 @@ public interface Leases {
   LeaseList list();
 
   /**
-   * The same leases, but its calls block for at most {@code timeout} instead of the store's request
-   * timeout. (An implementation that knows no timeouts returns itself.)
+   * Returns a view of the same leases whose calls block for at most {@code timeout} instead of the
+   * store's request timeout. (An implementation without timeouts returns itself.)
    *
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */

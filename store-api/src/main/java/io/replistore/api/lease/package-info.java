@@ -1,4 +1,4 @@
-/** Leases: keys that live only as long as somebody keeps them alive. */
+/** Leases: keys that expire unless they are kept alive. */
 @NullMarked
 package io.replistore.api.lease;
 

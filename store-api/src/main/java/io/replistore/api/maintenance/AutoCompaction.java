@@ -20,7 +20,7 @@ import java.util.Objects;
  * }</pre>
  */
 public sealed interface AutoCompaction {
-  /** The longest time for which history can be kept. */
+  /** The maximum retention time. */
   Duration DURATION_MAX = Duration.ofDays(365);
 
   /**
@@ -88,11 +88,11 @@ public sealed interface AutoCompaction {
   /**
    * Keeps a number of revisions; see {@link #keepRevisions}.
    *
-   * @param revisions how many; positive
+   * @param revisions the number of revisions to keep; positive
    */
   record KeepRevisions(long revisions) implements AutoCompaction {
     /**
-     * Makes a rule.
+     * Validates the number of revisions.
      *
      * @throws InvalidArgumentException if {@code revisions} is not positive
      */
@@ -105,13 +105,13 @@ public sealed interface AutoCompaction {
   }
 
   /**
-   * Keeps the history of a time; see {@link #keepFor}.
+   * Keeps the history for a duration; see {@link #keepFor}.
    *
-   * @param duration how long; positive
+   * @param duration the retention time; positive
    */
   record KeepFor(Duration duration) implements AutoCompaction {
     /**
-     * Makes a rule.
+     * Validates the duration.
      *
      * @throws InvalidDurationException if {@code duration} is not positive, or longer than {@link
      *     #DURATION_MAX}

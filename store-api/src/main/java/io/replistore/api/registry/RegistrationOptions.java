@@ -5,40 +5,40 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How to register an instance.
+ * Options for registering a service instance.
  *
  * <pre>{@code
  * registry.register(self, o -> o.ttl(Duration.ofSeconds(5)).replacing());
  * }</pre>
  *
- * @param ttl how long the instance stays registered after its process has died or was cut off; see
- *     {@link SessionOptions#ttl}
- * @param replaces whether to take over an id that is in use
- * @param retries whether to go on trying if the store does not answer at first
+ * @param ttl how long the instance stays registered after its process has died or been partitioned;
+ *     see {@link SessionOptions#ttl}
+ * @param replaces whether to take over an ID that is in use
+ * @param retries whether to keep retrying if the store does not respond at first
  */
 public record RegistrationOptions(Duration ttl, boolean replaces, boolean retries) {
-  /** A time to live of 15 seconds; fails if the id is in use, or the store does not answer. */
+  /** A TTL of 15 seconds; fails if the ID is in use, or the store does not respond. */
   public static final RegistrationOptions DEFAULT =
       new RegistrationOptions(SessionOptions.DEFAULT.ttl(), false);
 
-  /** Makes options. */
+  /** Checks that {@code ttl} is not null. */
   public RegistrationOptions {
     Objects.requireNonNull(ttl, "ttl");
   }
 
-  /** Makes options that do not let it go on trying. */
+  /** Creates options without retries. */
   public RegistrationOptions(Duration ttl, boolean replaces) {
     this(ttl, replaces, false);
   }
 
-  /** Sets how long the instance stays registered after its process has died or was cut off. */
+  /** Sets how long the instance stays registered after its process has died or been partitioned. */
   public RegistrationOptions ttl(Duration ttl) {
     return new RegistrationOptions(ttl, replaces, retries);
   }
 
   /**
-   * Takes over the id if it is in use. A process needs this if it is restarted under the same id
-   * before its old lease has ended. The previous registration ends with {@link
+   * Takes over the ID if it is in use. A process needs this if it restarts with the same ID before
+   * its old lease has expired. The previous registration ends with {@link
    * Registration.State#REPLACED}.
    */
   public RegistrationOptions replacing() {
@@ -46,11 +46,11 @@ public record RegistrationOptions(Duration ttl, boolean replaces, boolean retrie
   }
 
   /**
-   * Goes on trying if the store does not answer within its request timeout, for example because the
-   * application starts before there is a leader. Then there is a registration all the same, which
-   * is {@link Registration.State#REJOINING} until others can find the instance. If the id turns out
-   * to be in use, and may not be taken over, it ends with {@link Registration.State#REPLACED}. So
-   * listen to its state:
+   * Keeps retrying in the background if the store does not respond within its request timeout, for
+   * example because the application starts before there is a leader. The call then still returns a
+   * registration, which is {@link Registration.State#REJOINING} until the instance is discoverable.
+   * If the ID turns out to be in use, and may not be taken over, it ends with {@link
+   * Registration.State#REPLACED}. So listen to its state:
    *
    * <pre>{@code
    * Registration self = registry.register(instance, o -> o.retrying());

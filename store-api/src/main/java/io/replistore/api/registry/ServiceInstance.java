@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * One instance of a service: its address, and metadata for its callers. Immutable. Each text has at
- * most {@link #TEXT_BYTES_MAX} bytes in UTF-8.
+ * One instance of a service: its address, and metadata for its callers. Immutable. Each string has
+ * at most {@link #TEXT_BYTES_MAX} bytes in UTF-8.
  *
  * <pre>{@code
  * ServiceInstance self =
@@ -24,18 +24,18 @@ import java.util.UUID;
  */
 public record ServiceInstance(
     String service, String id, String address, Map<String, String> metadata) {
-  /** How long a text may be, in bytes of UTF-8. */
+  /** The maximum length of each string, in bytes of UTF-8. */
   public static final int TEXT_BYTES_MAX = 1_024;
 
-  /** How many names the metadata may have. */
+  /** The maximum number of metadata entries. */
   public static final int METADATA_ENTRIES_MAX = 64;
 
   /**
-   * Makes an instance; {@code metadata} is copied.
+   * Validates the instance, and stores an unmodifiable copy of {@code metadata}.
    *
-   * @throws InvalidArgumentException if the service or the id is empty, or a text has an unpaired
+   * @throws InvalidArgumentException if the service or the ID is empty, or a string has an unpaired
    *     surrogate
-   * @throws LimitExceededException if a text is too long, or there is too much metadata
+   * @throws LimitExceededException if a string is too long, or there is too much metadata
    */
   public ServiceInstance {
     requireText("service", service);

@@ -12,24 +12,24 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * A registry in which processes announce the services that they offer, and find those of others.
- * Each instance is registered with its own session. So it is removed immediately when its
- * registration is closed, and when its lease ends if its process has died or was cut off.
+ * Service discovery: processes register the services that they offer, and look up those of other
+ * processes. Each instance is registered with its own session. So it is removed immediately when
+ * its registration is closed, and when its lease expires if its process has died or been
+ * partitioned.
  *
- * <p><b>What it cannot do.</b> It does not know whether an instance answers requests. An instance
- * whose process has just died is still found until its lease ends, and one that hangs is found as
- * long as its process renews the lease. So a caller needs a time limit for its request, and another
- * instance to try.
+ * <p><b>No health checks.</b> The registry does not know whether an instance responds to requests.
+ * An instance whose process has just died is still found until its lease expires, and one that
+ * hangs is found as long as its process renews the lease. So a caller needs a timeout for its
+ * request, and failover to another instance.
  *
- * <p><b>Keys.</b> An instance is the key {@code /coordination/registry/NAME/SERVICE/ID} on the
- * lease of its session, with slashes and percent signs in the names written as {@code %2F} and
- * {@code %25}. <b>Its value</b> is the byte 1, the address, the number of metadata entries in two
- * bytes, and for each its name and its value, in the order of the names; a text is its length in
- * two bytes and its UTF-8. Numbers are big-endian. That is at most 130 KiB. Keys whose values do
- * not have this form are ignored, with a warning in the log.
+ * <p><b>Keys.</b> An instance is the key {@code /coordination/registry/NAME/SERVICE/ID}, attached
+ * to the lease of its session, with slashes and percent signs in the names escaped as {@code %2F}
+ * and {@code %25}. Its value is the byte 1, the address, the number of metadata entries in two
+ * bytes, and the name and value of each entry, sorted by name; a string is encoded as its length in
+ * two bytes followed by its UTF-8 bytes. Numbers are big-endian. That is at most 130 KiB. Keys
+ * whose values do not have this form are ignored, with a warning in the log.
  *
- * <p>Every call throws {@link StoreClosedException} once the store is closed. Safe for use by many
- * threads.
+ * <p>Every call throws {@link StoreClosedException} once the store is closed. Thread-safe.
  *
  * <pre>{@code
  * ServiceRegistry registry = store.coordination().registry("main");
@@ -48,17 +48,17 @@ public interface ServiceRegistry {
   }
 
   /**
-   * Registers an instance, and keeps it registered until the result is closed. Blocks until others
-   * can find the instance. With {@link RegistrationOptions#retrying} it also returns if the store
-   * does not answer, and goes on trying.
+   * Registers an instance, and keeps it registered until the result is closed. Blocks until the
+   * instance is discoverable. With {@link RegistrationOptions#retrying} it also returns if the
+   * store does not respond, and keeps retrying in the background.
    *
    * @throws InstanceExistsException if the id is in use, and the options do not allow replacing
    * @throws NotPermittedException if the store is read-only
    * @throws NoSpaceException if the store is full; the instance is not registered
-   * @throws UnavailableException if the store could not be reached or has too much to do, or the
-   *     thread was interrupted; the instance is not registered, or removed again
+   * @throws UnavailableException if the store could not be reached or is overloaded, or the thread
+   *     was interrupted; the instance is not registered, or is removed again
    * @throws IndeterminateException if it is not known whether the instance was registered; if it
-   *     was, it is removed again, at the latest when its lease ends
+   *     was, it is removed again, at the latest when its lease expires
    */
   Registration register(ServiceInstance instance, UnaryOperator<RegistrationOptions> options);
 
@@ -66,7 +66,7 @@ public interface ServiceRegistry {
    * The instances that are registered now, in the order of their ids, from a linearizable read.
    *
    * @throws InvalidArgumentException if {@code service} is empty
-   * @throws UnavailableException if there is no answer in time
+   * @throws UnavailableException if there is no response in time
    */
   List<ServiceInstance> discover(String service);
 
@@ -74,13 +74,13 @@ public interface ServiceRegistry {
    * The services that have at least one instance now, from a linearizable read, in the order of the
    * UTF-8 encodings of their names. This reads the keys of all instances.
    *
-   * @throws UnavailableException if there is no answer in time
+   * @throws UnavailableException if there is no response in time
    */
   Set<String> services();
 
   /**
    * A view of the instances of a service that is updated automatically. Does not block. The caller
-   * has to close it.
+   * must close it.
    *
    * @throws InvalidArgumentException if {@code service} is empty
    */

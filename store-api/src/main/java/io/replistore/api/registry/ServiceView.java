@@ -9,10 +9,11 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The instances of a service in memory, updated automatically like a {@link LiveView}. It shows the
- * data of this member. While there is no leader it does not change, because no lease can end then.
+ * local data of this member. While there is no leader it does not change, because no lease can
+ * expire then.
  *
- * <p>Safe for use by many threads; {@link #instances} takes no lock. A view is not garbage
- * collected while it is open: end it with {@link #close}, or by closing the store.
+ * <p>Thread-safe; {@link #instances} takes no lock. A view is not garbage collected while it is
+ * open: end it with {@link #close}, or by closing the store.
  */
 public interface ServiceView extends AutoCloseable {
   /** The name of the service. */
@@ -24,13 +25,13 @@ public interface ServiceView extends AutoCloseable {
   /** The instance with that id; empty if it is not registered. */
   Optional<ServiceInstance> find(String id);
 
-  /** Completes when the view is complete for the first time; see {@link LiveView#ready}. */
+  /** Completes when the initial load has finished; see {@link LiveView#ready}. */
   CompletableFuture<Void> ready();
 
   /** Completes when the view is at {@code revision} or later; see {@link LiveView#await}. */
   CompletableFuture<Void> await(Revision revision);
 
-  /** Calls {@code listener} for all present instances, and then for every change. */
+  /** Calls {@code listener} for all current instances, and then for every change. */
   Subscription addListener(ServiceListener listener);
 
   /** Ends the view. Closing twice does nothing. */

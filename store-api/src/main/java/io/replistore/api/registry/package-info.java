@@ -1,6 +1,4 @@
-/**
- * The service registry: processes announce the services that they offer, and find those of others.
- */
+/** The service registry: registration and discovery of service instances. */
 @NullMarked
 package io.replistore.api.registry;
 

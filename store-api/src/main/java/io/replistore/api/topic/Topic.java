@@ -11,29 +11,29 @@ import io.replistore.api.error.UnavailableException;
 import java.util.List;
 
 /**
- * A stream of messages that is delivered to all subscribers, in the order of their revisions.
+ * A publish-subscribe stream of messages, delivered to all subscribers in revision order.
  *
- * <p><b>Delivery.</b> A subscription chooses where it begins, so it can also get messages that were
- * published while its process was not running. It gets every message from there on exactly once.
- * Earlier messages are read from the history of the store, or, if that was compacted, from the
- * messages that the topic keeps. If some are in neither, the subscription misses them, and is told
- * so by {@link TopicListener#onGap}. A subscription only uses the data of this member, so it needs
- * no leader.
+ * <p><b>Delivery.</b> A subscription chooses its start position, so it can also receive messages
+ * that were published while its process was not running. It receives every message from there on
+ * exactly once. Earlier messages are read from the history of the store, or, if that was compacted,
+ * from the messages that the topic retains. If some are in neither, the subscription misses them,
+ * and {@link TopicListener#onGap} is called. A subscription only uses the local data of this
+ * member, so it needs no leader.
  *
- * <p><b>What is kept.</b> Old messages are removed when new ones are published. Each publisher
- * looks for them at least once in 32 of its messages, or, if the topic keeps more than 3,200, once
- * in a hundredth of {@link TopicOptions#messagesMax}. It removes at most 400 at a time, or twice as
- * many as it publishes in between, if that is more. So a topic may keep some more messages than its
- * options say. Ages are measured as for {@link
+ * <p><b>Retention.</b> Old messages are removed when new ones are published. Each publisher checks
+ * for them at least once every 32 of its messages, or, if the topic retains more than 3,200, once
+ * every {@link TopicOptions#messagesMax} / 100. It removes at most 400 at a time, or twice as many
+ * as it publishes between checks, if that is more. So a topic may retain somewhat more messages
+ * than its options specify. Ages are measured as for {@link
  * io.replistore.api.maintenance.AutoCompaction#keepFor}: they survive restarts and do not depend on
  * wall clocks, so no message is removed early. Nothing is removed while there is no attempt to
  * publish. An attempt that a full store rejects still removes expired messages.
  *
  * <p><b>Keys.</b> Each message is a key {@code /coordination/topic/NAME/m/PUBLISHER-NUMBER}; the
- * create revisions of the keys are the order of the messages. {@code
+ * create revisions of the keys define the order of the messages. {@code
  * /coordination/topic/NAME/trimmed} contains the revision of the last message that was removed.
  *
- * <p>Safe for use by many threads. A topic object costs nothing to create or to keep.
+ * <p>Thread-safe. A topic object costs nothing to create or to keep.
  *
  * <pre>{@code
  * Topic<String> orders = store.coordination().topic("orders", Codec.utf8());
@@ -54,9 +54,9 @@ public interface Topic<T> {
   }
 
   /**
-   * Publishes messages in one revision, so subscribers get all of them or none. Blocks until the
-   * messages are acknowledged, and then for the removal of old ones if that is due; a failure of
-   * the removal has no effect on the call.
+   * Publishes messages atomically in one revision, so subscribers receive all of them or none.
+   * Blocks until the messages are acknowledged, and then for the removal of old ones if that is
+   * due; a failed removal does not fail the call.
    *
    * @return their revision
    * @throws InvalidArgumentException if there is no message

@@ -8,20 +8,17 @@ import java.util.Objects;
  * Consecutive messages. Messages that were published together are always in the same batch.
  *
  * @param messages in order; never empty
- * @param revision the newest revision that this batch covers
+ * @param revision the latest revision that this batch covers
  * @param <T> the type of the messages
  */
 public record TopicBatch<T>(List<Message<T>> messages, Revision revision) {
-  /** Makes a batch; {@code messages} is copied if it can change. */
+  /** Stores an unmodifiable copy of {@code messages}. */
   public TopicBatch {
     messages = List.copyOf(messages);
     Objects.requireNonNull(revision, "revision");
   }
 
-  /**
-   * The revision at which to start another subscription that continues after this batch, without a
-   * gap or a repetition.
-   */
+  /** The start revision for a new subscription that resumes without gaps or duplicates. */
   public Revision resumeFrom() {
     return revision.next();
   }

@@ -6,29 +6,28 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How many messages a topic keeps, and for how long. All publishers of a topic should use the same
- * options.
+ * The retention policy of a topic. All publishers of a topic should use the same options.
  *
  * <pre>{@code
  * coordination.topic("orders", codec, o -> o.messagesMax(1_000).keepFor(Duration.ofHours(1)));
  * }</pre>
  *
- * @param messagesMax how many messages; 1 to {@link #MESSAGES_MAX}
- * @param keepFor for how long; empty for no limit in time. Reuse the topic object: each new one
+ * @param messagesMax the number of messages to retain; 1 to {@link #MESSAGES_MAX}
+ * @param keepFor the retention time; empty for no time limit. Reuse the topic object: each new one
  *     scans for expired messages when it first publishes
  */
 public record TopicOptions(int messagesMax, Optional<Duration> keepFor) {
-  /** How many messages a topic can keep. */
+  /** The maximum number of messages that a topic can retain. */
   public static final int MESSAGES_MAX = 100_000;
 
-  /** The longest time to keep messages for. */
+  /** The maximum retention time. */
   public static final Duration KEEP_FOR_MAX = Duration.ofDays(365);
 
   /** Keeps the last 10,000 messages, of any age. */
   public static final TopicOptions DEFAULT = new TopicOptions(10_000, Optional.empty());
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidArgumentException if {@code messagesMax} is not within its bounds
    * @throws InvalidDurationException if {@code keepFor} is not positive, or longer than {@link

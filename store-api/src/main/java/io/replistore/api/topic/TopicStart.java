@@ -4,7 +4,7 @@ import io.replistore.api.Revision;
 import java.util.Objects;
 
 /**
- * Where a subscription begins.
+ * The start position of a subscription.
  *
  * <pre>{@code
  * topic.subscribe(TopicStart.from(lastBatch.resumeFrom()), listener);
@@ -24,7 +24,7 @@ public sealed interface TopicStart {
    * @param revision may be in the future
    */
   record From(Revision revision) implements TopicStart {
-    /** Makes it. */
+    /** Checks that {@code revision} is not null. */
     public From {
       Objects.requireNonNull(revision, "revision");
     }

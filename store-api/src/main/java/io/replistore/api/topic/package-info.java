@@ -1,4 +1,4 @@
-/** Topics: messages that are published, kept for a while, and delivered in order. */
+/** Topics: publish-subscribe with ordered delivery and bounded retention. */
 @NullMarked
 package io.replistore.api.topic;
 
