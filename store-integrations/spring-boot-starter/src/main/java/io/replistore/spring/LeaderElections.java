@@ -1,5 +1,9 @@
 package io.replistore.spring;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import org.aopalliance.intercept.Joinpoint;
+import java.time.Duration;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
@@ -25,29 +29,38 @@ import org.springframework.context.SmartLifecycle;
 /**
  * The elections in which this instance takes part: those of {@link OnLeader}, those in the property
  * {@code replistore.elections}, and those that were {@link #join}ed. Publishes {@link
- * LeadershipGranted} and {@link LeadershipRevoked}.
+ * LeadershipGranted}, {@link LeadershipRevoked} and {@link ElectionJoinRejected}.
  *
- * <p>Takes part from the start of the application until its web server has ended. Safe for use by
- * many threads.
+ * <p>Takes part from the start of the application until its web server has stopped and its
+ * {@link OnLeader} methods have returned. Thread-safe.
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
+  private static final Logger log = LoggerFactory.getLogger(LeaderElections.class);
+
   /**
    * Below the web server's, which Spring Boot keeps within the last 2,048: what has a lower phase
    * stops later.
    */
   static final int PHASE = DEFAULT_PHASE - 4096;
 
-  /** As long as Spring Boot waits for its beans, if nothing else is configured. */
-  private static final long FAREWELL_SECONDS = 30;
+  /** Spring's default timeout for a shutdown phase. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+  /** How long an interrupted job gets to return before the store closes. */
+  private static final Duration DESTROY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Twice the default session TTL, so that the key of a killed process expires within it. */
+  private static final Duration UNDECIDED_WAIT_MAX = Duration.ofSeconds(30);
 
   private final ReplicatedStore store;
   private final ApplicationEventPublisher events;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
-  // @GuardedBy("this")
-  private final Map<String, Candidacy> candidacies = new HashMap<>();
 
-  /** What was won last, by election. Listeners may need it before there is a candidacy to ask. */
-  private final Map<String, Leadership> won = new ConcurrentHashMap<>();
+  /** Entries stay after a stop, because running jobs still need their guards. */
+  private final Map<String, JoinedElection> joined = new ConcurrentHashMap<>();
+
+  /** The elections that have been joined since the last start. Guarded by this. */
+  private final Map<String, JoinedElection> active = new HashMap<>();
 
   private volatile boolean running;
 
@@ -66,8 +79,23 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   /** Takes part in {@code election} too. Does not block; does nothing if it already does. */
   public synchronized void join(String election) {
     names.add(election);
-    if (running && !candidacies.containsKey(election)) {
-      candidacies.put(election, stand(election));
+    if (running && !active.containsKey(election)) {
+      JoinedElection next =
+          new JoinedElection(
+              store.coordination().election(election),
+              store.cluster().self().name(),
+              events,
+              UNDECIDED_WAIT_MAX);
+      // Before joining: a listener may be called, and ask for the guard, before that returns.
+      active.put(election, next);
+      joined.put(election, next);
+      try {
+        next.join();
+      } catch (RuntimeException e) {
+        active.remove(election);
+        joined.remove(election);
+        throw e;
+      }
     }
   }
 
@@ -76,14 +104,21 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
     return names.stream().sorted().toList();
   }
 
-  private Candidacy stand(String election) {
-    String self = store.cluster().self().name();
-    return store.coordination().election(election).join(self, new Publisher(election));
+  /** Runs {@code job} on this thread if this instance leads; see {@link OnLeader}. */
+  void runIfLeader(String election, JoinedElection.Job job) throws Throwable {
+    JoinedElection candidate = joined.get(election);
+    if (candidate != null) {
+      candidate.runIfLeader(job);
+    }
   }
 
-  /** The leadership of this instance; empty if it does not lead. Never blocks. */
+  /**
+   * The leadership of this instance; empty if it does not lead. Never blocks. Inside an {@link
+   * OnLeader} method it stays empty once the leadership with which the call began is lost, even if
+   * this instance is elected again.
+   */
   public Optional<Leadership> leadership(String election) {
-    return Optional.ofNullable(won.get(election)).filter(Leadership::isHeld);
+    return Optional.ofNullable(joined.get(election)).flatMap(JoinedElection::leadership);
   }
 
   /** Whether this instance leads, as far as it knows. Never blocks. */
@@ -109,45 +144,57 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /**
-   * Gives up all leaderships, so that others need not wait until the leases have ended. Returns
-   * when that was published: a moment later there may be nobody left to hear it. Only a listener of
-   * these events does not wait for itself when it calls this.
+   * Starts no new {@link OnLeader} runs, and resigns each leadership when its running ones have
+   * returned. Blocks until that has been published, for at most 30 s. A job or listener that calls
+   * this does not wait for its own election.
    */
   @Override
   public void stop() {
-    try {
-      leave().get(FAREWELL_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      // A listener is slow; the end of the application need not wait for it.
-    }
+    await(leave(takeActive()), STOP_TIMEOUT);
   }
 
-  /** The same at the end of the application, where Spring knows how long to wait. */
+  /** The same at shutdown, where Spring applies {@code timeout-per-shutdown-phase}. */
   @Override
   public void stop(Runnable callback) {
-    CompletableFuture<?> unused = leave().whenComplete((told, failure) -> callback.run());
+    CompletableFuture<?> unused = leave(takeActive()).whenComplete((left, e) -> callback.run());
   }
 
-  /** Completed when all listeners have heard that this instance leads no more. */
-  private CompletableFuture<Void> leave() {
-    return CompletableFuture.allOf(
-        takeAll().stream().map(Candidacy::withdraw).toArray(CompletableFuture<?>[]::new));
+  /**
+   * Interrupts the jobs that outlasted the shutdown phase, because closing the store releases their
+   * leaderships. A context that fails late in its startup also calls this, without a stop.
+   */
+  @Override
+  public void destroy() {
+    CompletableFuture<?> unused = leave(takeActive());
+    joined.values().forEach(JoinedElection::interruptRuns);
+    await(leave(joined.values()), DESTROY_TIMEOUT);
   }
 
   /** Only one caller gets them: listeners that stop this at once do not wait for each other. */
-  private synchronized List<Candidacy> takeAll() {
+  private synchronized List<JoinedElection> takeActive() {
     running = false;
-    List<Candidacy> all = List.copyOf(candidacies.values());
-    candidacies.clear();
+    List<JoinedElection> all = List.copyOf(active.values());
+    active.clear();
     return all;
   }
 
-  /** A context whose start fails late destroys its beans without stopping them. */
-  @Override
-  public void destroy() {
-    stop();
+  private static CompletableFuture<Void> leave(Collection<JoinedElection> elections) {
+    return CompletableFuture.allOf(
+        elections.stream().map(JoinedElection::leave).toArray(CompletableFuture<?>[]::new));
+  }
+
+  private void await(CompletableFuture<Void> left, Duration timeout) {
+    try {
+      left.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      log.warn(
+          "an @OnLeader method or a leadership listener has not returned, and may overlap with the"
+              + " next leader once the store closes elections={} waited={}",
+          names(),
+          timeout);
+    }
   }
 
   @Override
@@ -158,24 +205,5 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   @Override
   public int getPhase() {
     return PHASE;
-  }
-
-  private final class Publisher implements CandidateListener {
-    private final String election;
-
-    Publisher(String election) {
-      this.election = election;
-    }
-
-    @Override
-    public void onElected(Leadership leadership) {
-      won.put(election, leadership);
-      events.publishEvent(new LeadershipGranted(election, leadership));
-    }
-
-    @Override
-    public void onRevoked(LossReason reason) {
-      events.publishEvent(new LeadershipRevoked(election, reason));
-    }
   }
 }

@@ -20,6 +20,14 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
+ * <ul>
+ *   <li>While the election is undecided, as at startup, a call waits up to 30 s for the outcome.
+ *   <li>At shutdown no new run starts, and the instance resigns when the running ones have
+ *       returned. A run that outlasts Spring's shutdown timeout is interrupted.
+ *   <li>If the leadership is lost, the thread is interrupted, and {@link LeaderElections#isLeader}
+ *       returns false for the rest of the run.
+ * </ul>
+ *
  * <p>An instance that was paused may go on for a moment although another one leads already. So make
  * what must not happen twice in a transaction with {@link LeaderElections#guard}, or send {@link
  * io.replistore.api.coordination.Leadership#token} along.
@@ -31,6 +39,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface OnLeader {
-  /** The name of the election. Methods with the same name run on the same instance. */
+  /** The name of the election, which may contain <code>${...}</code> placeholders. Methods with the same name run on the same instance. */
   String value() default "default";
 }

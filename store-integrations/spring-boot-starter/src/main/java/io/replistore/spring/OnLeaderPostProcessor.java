@@ -1,5 +1,7 @@
 package io.replistore.spring;
 
+import org.springframework.util.StringValueResolver;
+import org.springframework.context.EmbeddedValueResolverAware;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
@@ -26,15 +28,16 @@ import org.springframework.core.annotation.AnnotationUtils;
  * {@code @Async}, that needs no other library than Spring itself.
  */
 final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
-    implements SmartInitializingSingleton {
+    implements SmartInitializingSingleton, EmbeddedValueResolverAware {
   private static final long serialVersionUID = 1;
   private static final Logger log = LoggerFactory.getLogger(OnLeaderPostProcessor.class);
 
   private final transient ObjectProvider<LeaderElections> elections;
 
-  /** The elections of all methods that were found. */
-  private final transient Set<String> names = ConcurrentHashMap.newKeySet();
+  /** The election for each annotation value; resolved once, because properties may change. */
+  private final transient Map<String, String> names = new ConcurrentHashMap<>();
 
+  private transient StringValueResolver placeholders = value -> value;
   private volatile boolean canJoin;
 
   OnLeaderPostProcessor(ObjectProvider<LeaderElections> elections) {
@@ -47,6 +50,11 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
     setBeforeExistingAdvisors(true);
     // Before scheduled methods are looked for, which must be those of the proxy.
     setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+  }
+
+  @Override
+  public void setEmbeddedValueResolver(StringValueResolver resolver) {
+    placeholders = resolver;
   }
 
   @Override
@@ -63,11 +71,25 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
       return bean;
     }
     methods.keySet().forEach(method -> check(method, type));
-    boolean isNews = names.addAll(methods.values().stream().map(OnLeader::value).toList());
-    if (isNews && canJoin) {
+    methods.values().forEach(this::electionOf);
+    if (canJoin) {
       join();
     }
     return super.postProcessAfterInitialization(bean, name);
+  }
+
+  private String electionOf(OnLeader annotation) {
+    return names.computeIfAbsent(annotation.value(), this::resolve);
+  }
+
+  private String resolve(String value) {
+    String name = placeholders.resolveStringValue(value);
+    if (name == null || name.isEmpty() || name.contains("${")) {
+      throw new IllegalStateException(
+          "@OnLeader(\"%s\") resolves to \"%s\", which is not an election name; set the property"
+              .formatted(value, name));
+    }
+    return name;
   }
 
   private static void check(Method method, Class<?> type) {
@@ -106,9 +128,9 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
   private void join() {
     LeaderElections all = elections.getIfAvailable();
     if (all == null) {
-      log.warn("methods with @OnLeader do not run, as replistore.enabled is false names={}", names);
+      log.warn("methods with @OnLeader do not run, as replistore.enabled is false names={}", names.values());
     } else {
-      names.forEach(all::join);
+      names.values().forEach(all::join);
     }
   }
 
@@ -124,14 +146,14 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
           AopUtils.getMostSpecificMethod(
               invocation.getMethod(), target == null ? null : target.getClass());
       OnLeader annotation = annotationOf(method);
-      boolean runs = annotation == null || isLeader(annotation.value());
-      return runs ? invocation.proceed() : null;
-    }
-
-    /** Without a store nobody does. */
-    private boolean isLeader(String election) {
+      if (annotation == null) {
+        return invocation.proceed();
+      }
       LeaderElections all = elections.getIfAvailable();
-      return all != null && all.isLeader(election);
+      if (all != null) { // Without a store there is no leader.
+        all.runIfLeader(electionOf(annotation), invocation::proceed);
+      }
+      return null;
     }
   }
 }
