@@ -62,14 +62,18 @@ final class RegistryLock implements Lock {
   @Override
   public boolean tryLock() {
     ThreadLock mine = enter();
+    boolean local = mine.local.tryLock();
     boolean locked = false;
+    // Lock.tryLock() ignores the interrupt flag, which would fail the request to the store.
+    boolean interrupted = Thread.interrupted();
     try {
-      if (mine.local.tryLock()) {
-        locked = mine.held != null || take(mine, ask(() -> lock.tryLock().orElse(null)));
-      }
+      locked = local && (isReentry(mine) || take(mine, ask(() -> lock.tryLock().orElse(null))));
       return locked;
     } finally {
-      leaveUnless(locked, mine);
+      leaveUnless(locked, local, mine);
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -77,15 +81,28 @@ final class RegistryLock implements Lock {
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
     long deadline = System.nanoTime() + unit.toNanos(time);
     ThreadLock mine = enter();
+    boolean local = false;
     boolean locked = false;
     try {
-      if (mine.local.tryLock(time, unit)) {
-        locked = mine.held != null || take(mine, waitUntil(deadline));
-      }
+      local = mine.local.tryLock(time, unit);
+      locked = local && (isReentry(mine) || take(mine, waitUntil(deadline)));
       return locked;
     } finally {
-      leaveUnless(locked, mine);
+      leaveUnless(locked, local, mine);
     }
+  }
+
+  /**
+   * Whether this thread already holds the lock. Spring's {@code LockRegistryLeaderInitiator} checks
+   * its leadership by locking again. A lost lock must throw: after {@code false} the initiator
+   * would never unlock its outer hold.
+   */
+  private static boolean isReentry(ThreadLock mine) {
+    HeldLock held = mine.held;
+    if (held != null && !held.isHeld()) {
+      throw new HoldLostException(LossReason.UNCONFIRMED);
+    }
+    return held != null;
   }
 
   /** Null if the time was over before; it may be longer than the store lets anybody wait. */
@@ -153,9 +170,9 @@ final class RegistryLock implements Lock {
         });
   }
 
-  private void leaveUnless(boolean locked, ThreadLock mine) {
+  private void leaveUnless(boolean locked, boolean local, ThreadLock mine) {
     if (!locked) {
-      if (mine.local.isHeldByCurrentThread() && mine.held == null) {
+      if (local) {
         mine.local.unlock();
       }
       leave();

@@ -1,5 +1,7 @@
 package io.replistore.spring.integration;
 
+import org.springframework.core.log.LogAccessor;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Leadership;
@@ -25,7 +27,13 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  * endpoints with a role start and stop with them. The name of the election is the role of the
  * candidate. It takes the place of {@code LockRegistryLeaderInitiator}, but does not poll.
  *
- * <p>The context in the events is a {@link LeadershipContext}, which has the guard and the token.
+ * <p>{@link Candidate#onGranted} may do the leader's work: it has a thread of its own, which is
+ * interrupted when the leadership ends. If it throws, the instance resigns and joins again. On {@link
+ * Context#yield} and {@link #stop}, the leadership is released only after {@code onGranted}, {@code
+ * onRevoked} and the listeners of {@code OnRevokedEvent} have returned. If the store rejects the
+ * candidate, for example because it is full, {@code OnFailedToAcquireMutexEvent} is published.
+ *
+ * <p>The context in the granted and revoked events is a {@link LeadershipContext}, which has the guard and the token.
  *
  * <pre>{@code
  * @Bean
@@ -37,16 +45,18 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  */
 public final class ReplistoreLeaderInitiator
     implements SmartLifecycle, DisposableBean, ApplicationEventPublisherAware {
-  /** As long as Spring Boot waits for its beans, if nothing else is configured. */
-  private static final long FAREWELL_SECONDS = 30;
+  private static final LogAccessor log = new LogAccessor(ReplistoreLeaderInitiator.class);
+
+  /** Spring's default timeout for a shutdown phase. */
+  private static final long STOP_TIMEOUT_SECONDS = 30;
 
   private final SessionRecipes recipes;
   private final Candidate candidate;
   private LeaderEventPublisher events = new DefaultLeaderEventPublisher();
-  private volatile @Nullable Candidacy candidacy;
+  private volatile @Nullable Listener listener;
 
   /**
-   * Makes it.
+   * Creates an initiator, which joins the election when it is started.
    *
    * @param recipes the coordination of the store, or a session with another time to live
    * @param candidate is called like the listeners of the events
@@ -63,41 +73,44 @@ public final class ReplistoreLeaderInitiator
 
   @Override
   public synchronized void start() {
-    if (candidacy == null) {
-      candidacy = recipes.election(candidate.getRole()).join(candidate.getId(), new Listener());
+    if (listener == null) {
+      Listener next = new Listener();
+      next.candidacy = recipes.election(candidate.getRole()).join(candidate.getId(), next);
+      listener = next;
     }
   }
 
   /**
-   * Gives up the leadership, if this instance has it. Returns when that was published: a moment
-   * later there may be nobody left to hear it. Only the candidate, or a listener of these events,
-   * does not wait when it calls this, as it would wait for itself.
+   * Leaves the election. If this instance leads, this blocks until the candidate and the listeners
+   * have returned and the leadership is released, for at most 30 s. If one of them calls this, it
+   * does not wait.
    */
   @Override
   public void stop() {
     try {
-      leave().get(FAREWELL_SECONDS, TimeUnit.SECONDS);
+      leave().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      // A listener is slow; the end of the application need not wait for it.
+      log.warn(
+          "the candidate or a listener has not returned within %d s, and may overlap with the next leader once the store closes role=%s"
+              .formatted(STOP_TIMEOUT_SECONDS, candidate.getRole()));
     }
   }
 
-  /** The same at the end of the application, where Spring knows how long to wait. */
+  /** The same at shutdown, where Spring applies {@code timeout-per-shutdown-phase}. */
   @Override
   public void stop(Runnable callback) {
-    CompletableFuture<?> unused = leave().whenComplete((told, failure) -> callback.run());
+    CompletableFuture<?> unused = leave().whenComplete((left, failure) -> callback.run());
   }
 
-  /** Completed when all listeners have heard that this instance leads no more. */
   private CompletableFuture<Void> leave() {
-    Candidacy last;
+    Listener last;
     synchronized (this) {
-      last = candidacy;
-      candidacy = null;
+      last = listener;
+      listener = null;
     }
-    return last == null ? CompletableFuture.completedFuture(null) : last.withdraw();
+    return last == null ? CompletableFuture.completedFuture(null) : last.leave();
   }
 
   /** A context whose start fails late destroys its beans without stopping them. */
@@ -108,15 +121,17 @@ public final class ReplistoreLeaderInitiator
 
   @Override
   public boolean isRunning() {
-    return candidacy != null;
+    return listener != null;
   }
 
   /** A leadership as Spring Integration sees it. */
   public static final class LeadershipContext implements Context {
     private final Leadership leadership;
+    private final LeaderThread thread;
 
-    LeadershipContext(Leadership leadership) {
+    LeadershipContext(Leadership leadership, LeaderThread thread) {
       this.leadership = leadership;
+      this.thread = thread;
     }
 
     /** The leadership, with the guard and the token by which others recognize former leaders. */
@@ -126,12 +141,13 @@ public final class ReplistoreLeaderInitiator
 
     @Override
     public boolean isLeader() {
-      return leadership.isHeld();
+      return !thread.isEnding() && leadership.isHeld();
     }
 
+    /** Does not block. The next leader is elected after this instance has published the revocation. */
     @Override
     public void yield() {
-      leadership.resign();
+      thread.end();
     }
 
     @Override
@@ -140,41 +156,70 @@ public final class ReplistoreLeaderInitiator
     }
   }
 
-  /**
-   * Tells the candidate, and the listeners of the events, also if the other side throws. Otherwise
-   * endpoints would go on while those of the next leader start.
-   */
-  private final class Listener implements CandidateListener {
-    /** Of the leadership that the application was told of last. */
-    private volatile @Nullable LeadershipContext context;
+  /** The context of a candidate that the store has rejected. */
+  private record RejectedContext(String role) implements Context {
+    @Override
+    public boolean isLeader() {
+      return false;
+    }
 
     @Override
-    public void onElected(Leadership leadership) {
-      LeadershipContext granted = new LeadershipContext(leadership);
-      context = granted;
-      try {
-        events.publishOnGranted(ReplistoreLeaderInitiator.this, granted, candidate.getRole());
-      } finally {
-        grant(granted);
+    public String getRole() {
+      return role;
+    }
+  }
+
+  /** One candidacy, from a start to the next stop. */
+  private final class Listener implements CandidateListener {
+    private volatile @Nullable Candidacy candidacy;
+
+    // Guarded by this.
+    private @Nullable LeaderThread thread;
+    private boolean leaving;
+
+    @Override
+    public synchronized void onElected(Leadership leadership) {
+      if (!leaving) {
+        LeaderThread next =
+            new LeaderThread(ReplistoreLeaderInitiator.this, candidate, events, leadership);
+        next.start();
+        thread = next;
       }
     }
 
-    private void grant(LeadershipContext granted) {
-      try {
-        candidate.onGranted(granted);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-
+    /** Blocks, so that the candidate only joins again when its previous work has ended. */
     @Override
     public void onRevoked(LossReason reason) {
-      LeadershipContext former = Objects.requireNonNull(context);
-      try {
-        candidate.onRevoked(former);
-      } finally {
-        events.publishOnRevoked(ReplistoreLeaderInitiator.this, former, candidate.getRole());
+      LeaderThread last;
+      synchronized (this) {
+        last = thread;
       }
+      if (last != null) {
+        last.end();
+        last.awaitRevoked();
+      }
+    }
+
+    @Override
+    public void onJoinRejected(StoreException cause) {
+      String role = candidate.getRole();
+      events.publishOnFailedToAcquire(
+          ReplistoreLeaderInitiator.this, new RejectedContext(role), role);
+    }
+
+    CompletableFuture<Void> leave() {
+      LeaderThread last;
+      synchronized (this) {
+        leaving = true;
+        last = thread;
+      }
+      Candidacy joined = Objects.requireNonNull(candidacy);
+      if (last == null) {
+        return joined.withdraw();
+      }
+      last.end();
+      CompletableFuture<Void> left = last.revoked().thenCompose(none -> joined.withdraw());
+      return last.isCurrentThread() ? CompletableFuture.completedFuture(null) : left;
     }
   }
 }

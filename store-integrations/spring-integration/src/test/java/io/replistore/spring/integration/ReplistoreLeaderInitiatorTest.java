@@ -96,11 +96,11 @@ class ReplistoreLeaderInitiatorTest {
       initiator.setApplicationEventPublisher(
           event -> tellAndThrow(told, event.getClass().getSimpleName()));
       initiator.start();
-      await().until(() -> told.size() == 2);
+      await().until(() -> told.size() >= 4);
 
       initiator.stop();
 
-      assertThat(told).containsExactly("OnGrantedEvent", "granted", "revoked", "OnRevokedEvent");
+      assertThat(told).startsWith("OnGrantedEvent", "granted", "revoked", "OnRevokedEvent");
     }
   }
 
