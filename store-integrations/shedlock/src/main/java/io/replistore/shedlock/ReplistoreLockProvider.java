@@ -1,5 +1,18 @@
 package io.replistore.shedlock;
 
+import java.time.Instant;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import io.replistore.api.lease.LeaseStatus;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
@@ -27,9 +40,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * when {@code lockAtMostFor} is over by the clock of the store, whatever the clocks of the
  * instances show.
  *
- * <p>A lease has a shortest time to live, 1.5 s by default, and {@code lockAtMostFor} and {@code
- * lockAtLeastFor} are raised to it. While the store cannot be reached, {@link #lock} throws, and
- * the job does not run.
+ * <p>{@code lockAtMostFor} is raised to the minimum TTL of a lease, 1.5 s by default. While the store
+ * is unreachable, {@link #lock} throws and the job does not run. Unlocking does not throw: a failed
+ * release is retried in the background until the store closes.
  *
  * <pre>{@code
  * @Bean
@@ -38,135 +51,227 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * }
  * }</pre>
  */
-public final class ReplistoreLockProvider implements ExtensibleLockProvider {
+public final class ReplistoreLockProvider implements ExtensibleLockProvider, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ReplistoreLockProvider.class);
   private static final String PREFIX = "/shedlock/";
+  private static final long CLOSE_TIMEOUT_SECONDS = 10;
+
+  /**
+   * Ends the value of a lock that is only kept for the rest of {@code lockAtLeastFor}. The lock is
+   * free once its lease is that old, even if the lease was raised to the minimum TTL.
+   */
+  private static final Pattern REST = Pattern.compile(" rest=(\\d{1,18})ms$");
 
   private final ReplicatedStore store;
-  private final Bytes self;
+  private final String self;
+  private final Retries retries = new Retries();
+
+  /** The locks that have been taken and not yet released. */
+  private final Set<Lock> held = ConcurrentHashMap.newKeySet();
 
   /** Keeps the locks in {@code store}, which may be a namespace. */
   public ReplistoreLockProvider(ReplicatedStore store) {
     this.store = store;
-    this.self = Bytes.utf8(store.cluster().self().name());
+    this.self = store.cluster().self().name();
   }
 
   @Override
   public Optional<SimpleLock> lock(LockConfiguration configuration) {
-    Bytes key = Bytes.utf8(PREFIX + configuration.getName());
-    KeyValue present = store.kv().get(key).keyValue();
-    if (present != null && !isOver(present.lease())) {
+    forgetExpired();
+    String name = configuration.getName();
+    KeyValue present = store.kv().get(key(name)).keyValue();
+    if (present != null && !isOver(present)) {
       return Optional.empty();
     }
-    Compare isFree = Compare.notExists(key);
-    return put(key, configuration.getLockAtMostFor(), isFree, this::undo)
-        .map(lease -> new Lock(key, lease, configuration));
+    Compare isFree = Compare.notExists(key(name));
+    // The caller sees a failure, so a lock that may have been taken must not block other instances.
+    Consumer<LeaseId> undo = lease -> revokeLater(name, lease);
+    return put(name, self, configuration.getLockAtMostFor(), isFree, undo)
+        .map(lease -> track(new Lock(lease, configuration)));
   }
 
   /**
-   * The lock may have been taken, but its caller hears that it was not. Otherwise no instance could
-   * take it before {@code lockAtMostFor} is over.
+   * Waits up to 10 s until the locks of running jobs have been released, which is impossible once
+   * the store is closed. Spring calls this before it closes the store. The store is not closed.
    */
-  private void undo(LeaseId lease) {
-    CompletableFuture<?> unused = store.async().leases().revoke(lease);
+  @Override
+  public void close() {
+    forgetExpired();
+    try {
+      CompletableFuture.allOf(
+              held.stream().map(lock -> lock.released).toArray(CompletableFuture<?>[]::new))
+          .get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      log.warn("closing with locks that stay held until lockAtMostFor is over locks={}", held);
+    }
   }
 
-  /** Whether the time of a lease is over. On a busy machine it is only removed a little later. */
-  private boolean isOver(LeaseId lease) {
+  private Lock track(Lock lock) {
+    held.add(lock);
+    return lock;
+  }
+
+  /** Callers need not unlock a lock that expires. */
+  private void forgetExpired() {
+    held.removeIf(Lock::isExpired);
+  }
+
+  private static Bytes key(String name) {
+    return Bytes.utf8(PREFIX + name);
+  }
+
+  /** Whether a lock's time is over, in which case it is deleted: its lease may expire later. */
+  private boolean isOver(KeyValue lock) {
+    LeaseStatus lease;
     try {
-      if (!store.leases().timeToLive(lease).remaining().isZero()) {
-        return false;
-      }
+      lease = store.leases().timeToLive(lock.lease());
     } catch (LeaseNotFoundException e) {
-      return true; // It has just been removed.
+      return true; // It has just expired.
     }
-    end(lease);
+    Matcher rest = REST.matcher(lock.value().utf8());
+    Duration ttl = rest.find() ? Duration.ofMillis(Long.parseLong(rest.group(1))) : lease.granted();
+    Duration age = lease.granted().minus(lease.remaining());
+    if (age.compareTo(ttl) < 0) {
+      return false;
+    }
+    revoke(lock.lease());
     return true;
   }
 
-  /** Ends a lease, and with it the lock that is on it. */
-  private void end(LeaseId lease) {
+  /** Revokes a lease, which deletes the lock that is attached to it. */
+  private void revoke(LeaseId lease) {
     try {
       store.leases().revoke(lease);
     } catch (LeaseNotFoundException e) {
-      // It has ended by itself.
+      // It has expired, or was never granted.
+    }
+  }
+
+  private void revokeLater(String name, LeaseId lease) {
+    retries.later(name, () -> revoke(lease));
+  }
+
+  /** Chooses the ID itself, so that a grant that timed out can be revoked. */
+  private LeaseId grant(String name, Duration ttl) {
+    LeaseId lease = LeaseId.of(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+    try {
+      return store.leases().grant(lease, ttl).id();
+    } catch (IndeterminateException e) {
+      revokeLater(name, lease);
+      throw e;
     }
   }
 
   /**
-   * Puts the key on a new lease if {@code condition} holds, and tells which one that is. If the
-   * lease is so short that it ends before it is used, this tries a longer one.
+   * Puts the key on a new lease if {@code condition} holds, and returns the lease. If the lease
+   * expires before it is used, this retries with a longer one.
    *
-   * @param whenUnknown gets the lease if nobody can tell whether the key was put on it
+   * @param whenUnknown gets the lease if it is unknown whether the key was put on it
    */
   private Optional<LeaseId> put(
-      Bytes key, Duration ttl, Compare condition, Consumer<LeaseId> whenUnknown) {
+      String name, String value, Duration ttl, Compare condition, Consumer<LeaseId> whenUnknown) {
     for (Duration longer = ttl; ; longer = longer.multipliedBy(2)) {
-      LeaseId lease = store.leases().grant(longer).id();
+      LeaseId lease = grant(name, longer);
       try {
-        if (store
-            .txn()
-            .when(condition)
-            .then(Op.put(key, self, o -> o.lease(lease)))
-            .commit()
-            .succeeded()) {
+        Op put = Op.put(key(name), Bytes.utf8(value), o -> o.lease(lease));
+        if (store.txn().when(condition).then(put).commit().succeeded()) {
           return Optional.of(lease);
         }
-        end(lease);
-        return Optional.empty();
       } catch (LeaseNotFoundException e) {
-        // Nothing has changed.
+        continue;
       } catch (IndeterminateException e) {
         whenUnknown.accept(lease);
         throw e;
+      } catch (StoreException e) {
+        revokeLater(name, lease);
+        throw e;
       }
+      var unused = retries.now(name, () -> revoke(lease));
+      return Optional.empty();
     }
   }
 
   private final class Lock extends AbstractSimpleLock {
-    private final Bytes key;
+    private final String name;
 
-    /** The key is on one of them. There are more if nobody can tell whether it was moved. */
+    /** The key is on one of them. There are several if the outcome of a move is unknown. */
     private final List<LeaseId> leases = new CopyOnWriteArrayList<>();
 
-    Lock(Bytes key, LeaseId lease, LockConfiguration configuration) {
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+    Lock(LeaseId lease, LockConfiguration configuration) {
       super(configuration);
-      this.key = key;
+      this.name = configuration.getName();
       leases.add(lease);
     }
 
-    /** Puts the key on a new lease, unless the lock has ended; somebody else may have it then. */
-    private Optional<LeaseId> move(Duration ttl) {
-      return leases.stream()
-          .map(lease -> put(key, ttl, Compare.lease(key).isEqualTo(lease), leases::add))
-          .flatMap(Optional::stream)
-          .findFirst();
+    boolean isExpired() {
+      return ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil());
+    }
+
+    /** Puts the key on a new lease, unless the lock has expired; another instance may hold it. */
+    private Optional<LeaseId> move(String value, Duration ttl) {
+      for (LeaseId lease : leases) {
+        Compare isOurs = Compare.lease(key(name)).isEqualTo(lease);
+        Optional<LeaseId> moved = put(name, value, ttl, isOurs, leases::add);
+        if (moved.isPresent()) {
+          return moved;
+        }
+      }
+      return Optional.empty();
     }
 
     @Override
     protected void doUnlock() {
-      Duration rest = rest();
-      if (!rest.isNegative() && !rest.isZero()) {
-        var unused = move(rest);
-      }
-      // Otherwise they would be there until lockAtMostFor is over, some for each run of a job.
-      leases.forEach(ReplistoreLockProvider.this::end);
+      release(
+          () -> {
+            long rest = restMillis();
+            if (rest > 0) {
+              var unused = move(self + " rest=" + rest + "ms", Duration.ofMillis(rest));
+            }
+            revokeAll();
+          });
     }
 
-    /** What is left of {@code lockAtLeastFor}: never more, also if the clock was set back since. */
-    private Duration rest() {
-      Duration left =
-          Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
-      return Collections.min(List.of(left, lockConfiguration.getLockAtLeastFor()));
+    /** What is left of {@code lockAtLeastFor}: never more, even if the clock was set back since. */
+    private long restMillis() {
+      Instant until = lockConfiguration.getLockAtLeastUntil();
+      Duration left = Duration.between(ClockProvider.now(), until);
+      Duration rest = Collections.min(List.of(left, lockConfiguration.getLockAtLeastFor()));
+      return rest.plusNanos(999_999).toMillis();
     }
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration changed) {
-      if (ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil())) {
-        // The lease may last a little longer, but nobody counts on that.
-        leases.forEach(ReplistoreLockProvider.this::end);
-        return Optional.empty();
-      }
-      return move(changed.getLockAtMostFor()).map(longer -> new Lock(key, longer, changed));
+      // The lease of an expired lock may last a little longer, but the contract is to fail.
+      Optional<LeaseId> longer =
+          isExpired() ? Optional.empty() : move(self, changed.getLockAtMostFor());
+      Optional<SimpleLock> extended = longer.map(lease -> track(new Lock(lease, changed)));
+      release(this::revokeAll);
+      return extended;
+    }
+
+    /** Otherwise each run would leave leases behind until {@code lockAtMostFor} is over. */
+    private void revokeAll() {
+      leases.forEach(ReplistoreLockProvider.this::revoke);
+    }
+
+    private void release(Runnable requests) {
+      CompletableFuture<?> unused =
+          retries
+              .now(name, requests)
+              .thenRun(
+                  () -> {
+                    held.remove(this);
+                    released.complete(null);
+                  });
+    }
+
+    @Override
+    public String toString() {
+      return name;
     }
   }
 }

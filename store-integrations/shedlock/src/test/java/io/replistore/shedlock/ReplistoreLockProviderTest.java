@@ -2,6 +2,7 @@ package io.replistore.shedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.IndeterminateException;
@@ -127,7 +128,7 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
             () -> new ReplistoreLockProvider(losing(() -> true)).lock(lockConfig(LOCK_NAME1)))
         .isInstanceOf(IndeterminateException.class);
 
-    assertUnlocked(LOCK_NAME1);
+    await().untilAsserted(() -> assertUnlocked(LOCK_NAME1));
   }
 
   @Test
