@@ -5,6 +5,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.OwnThread;
+import io.replistore.core.Relays;
 import io.replistore.history.Operation.Incarnation;
 import io.replistore.history.traffic.Endpoint;
 import io.replistore.history.traffic.StoreEndpoint;

@@ -1,8 +1,7 @@
-package io.replistore.raft.fault;
+package io.replistore.core;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.replistore.core.OwnThread;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -21,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * A TCP relay in front of each member. A stalled link holds back its bytes and delivers them when
  * it heals, as TCP does across a short partition.
  */
-final class Relays implements AutoCloseable {
+public final class Relays implements AutoCloseable {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   private record Link(String from, String to) {}
@@ -34,12 +33,12 @@ final class Relays implements AutoCloseable {
   private final Set<Link> stalled = new HashSet<>();
 
   /** No name in {@code members} may be part of another name, or of the cluster's. */
-  Relays(List<String> members) {
+  public Relays(List<String> members) {
     this.members = members;
   }
 
   /** Relays connections from {@code port} to {@code member}, which listens on {@code target}. */
-  void listen(String member, int port, int target) {
+  public void listen(String member, int port, int target) {
     try {
       ServerSocket server = new ServerSocket(port, 50, LOOPBACK);
       servers.add(server);
@@ -55,17 +54,17 @@ final class Relays implements AutoCloseable {
     }
   }
 
-  synchronized void stall(String from, String to) {
+  public synchronized void stall(String from, String to) {
     stalled.add(new Link(from, to));
   }
 
-  synchronized void heal() {
+  public synchronized void heal() {
     stalled.clear();
     notifyAll();
   }
 
   /** Closes all connections, which loses the bytes in flight. */
-  void reset() {
+  public void reset() {
     closeAll(connections);
   }
 
