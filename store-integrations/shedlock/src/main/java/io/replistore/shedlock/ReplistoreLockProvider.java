@@ -1,38 +1,38 @@
 package io.replistore.shedlock;
 
-import java.time.Instant;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import io.replistore.api.lease.LeaseStatus;
-import io.replistore.api.error.StoreException;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.api.lease.LeaseStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the locks of ShedLock in the store. A lock is the key {@code /shedlock/NAME}, whose value
@@ -40,9 +40,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * when {@code lockAtMostFor} is over by the clock of the store, whatever the clocks of the
  * instances show.
  *
- * <p>{@code lockAtMostFor} is raised to the minimum TTL of a lease, 1.5 s by default. While the store
- * is unreachable, {@link #lock} throws and the job does not run. Unlocking does not throw: a failed
- * release is retried in the background until the store closes.
+ * <p>{@code lockAtMostFor} is raised to the minimum TTL of a lease, 1.5 s by default. While the
+ * store is unreachable, {@link #lock} throws and the job does not run. Unlocking does not throw: a
+ * failed release is retried in the background until the store closes.
  *
  * <pre>{@code
  * @Bean

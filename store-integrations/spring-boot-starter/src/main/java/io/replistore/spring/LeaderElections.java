@@ -1,16 +1,11 @@
 package io.replistore.spring;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import org.aopalliance.intercept.Joinpoint;
-import java.time.Duration;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.coordination.Candidacy;
-import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.kv.Compare;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
@@ -31,8 +28,8 @@ import org.springframework.context.SmartLifecycle;
  * {@code replistore.elections}, and those that were {@link #join}ed. Publishes {@link
  * LeadershipGranted}, {@link LeadershipRevoked} and {@link ElectionJoinRejected}.
  *
- * <p>Takes part from the start of the application until its web server has stopped and its
- * {@link OnLeader} methods have returned. Thread-safe.
+ * <p>Takes part from the start of the application until its web server has stopped and its {@link
+ * OnLeader} methods have returned. Thread-safe.
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private static final Logger log = LoggerFactory.getLogger(LeaderElections.class);

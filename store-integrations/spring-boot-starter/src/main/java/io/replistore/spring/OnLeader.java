@@ -39,6 +39,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface OnLeader {
-  /** The name of the election, which may contain <code>${...}</code> placeholders. Methods with the same name run on the same instance. */
+  /**
+   * The name of the election, which may contain <code>${...}</code> placeholders. Methods with the
+   * same name run on the same instance.
+   */
   String value() default "default";
 }

@@ -1,11 +1,8 @@
 package io.replistore.spring;
 
-import org.springframework.util.StringValueResolver;
-import org.springframework.context.EmbeddedValueResolverAware;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -18,10 +15,12 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.EmbeddedValueResolverAware;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.StringValueResolver;
 
 /**
  * Lets methods with {@link OnLeader} run on the leader only, and joins their elections. As for
@@ -128,7 +127,9 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
   private void join() {
     LeaderElections all = elections.getIfAvailable();
     if (all == null) {
-      log.warn("methods with @OnLeader do not run, as replistore.enabled is false names={}", names.values());
+      log.warn(
+          "methods with @OnLeader do not run, as replistore.enabled is false names={}",
+          names.values());
     } else {
       names.values().forEach(all::join);
     }

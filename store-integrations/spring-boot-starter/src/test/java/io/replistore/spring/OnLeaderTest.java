@@ -246,10 +246,7 @@ class OnLeaderTest {
     leaveStaleLeader("a");
     JoinedElection election =
         new JoinedElection(
-            part.coordination().election("eu-billing"),
-            "a",
-            event -> {},
-            Duration.ofMillis(10));
+            part.coordination().election("eu-billing"), "a", event -> {}, Duration.ofMillis(10));
     election.join();
 
     election.runIfLeader(runs::incrementAndGet);
@@ -262,10 +259,7 @@ class OnLeaderTest {
     leaveStaleLeader("b");
     JoinedElection election =
         new JoinedElection(
-            part.coordination().election("eu-billing"),
-            "a",
-            event -> {},
-            Duration.ofDays(1));
+            part.coordination().election("eu-billing"), "a", event -> {}, Duration.ofDays(1));
     election.join();
 
     election.runIfLeader(runs::incrementAndGet);

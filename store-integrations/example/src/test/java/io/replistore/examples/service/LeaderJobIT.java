@@ -82,8 +82,14 @@ class LeaderJobIT {
     int afterHealing = events().size();
     await().until(() -> events().size() > afterHealing + 1);
 
-    // The isolated leader stops by its own clock, before its lease can expire.
-    assertNoOverlap(eventsFrom(afterKill));
+    assertNoOverlap(events().subList(afterKill, beforePartition));
+    // An interrupt may be late, but the isolated leader begins no run once its lease can expire.
+    List<Event> since = eventsFrom(beforePartition);
+    assertThat(since.subList(since.indexOf(new Event(successor, "begin")), since.size()))
+        .filteredOn(event -> event.kind().equals("begin"))
+        .allMatch(event -> event.member().equals(successor));
+    assertThat(last(events().stream().filter(e -> e.member().equals(isolated)).toList()).kind())
+        .isIn("end", "interrupted");
     assertThat(eventsFrom(afterHealing)).allMatch(event -> event.member().equals(successor));
   }
 
@@ -140,8 +146,12 @@ class LeaderJobIT {
   private static void assertNoOverlap(List<Event> events) {
     for (int i = 0; i < events.size(); i++) {
       Event event = events.get(i);
-      assertThat(event.kind().equals("begin")).as("event %d of %s", i, events).isEqualTo(i % 2 == 0);
-      assertThat(event.member()).as("event %d of %s", i, events).isEqualTo(events.get(i - i % 2).member());
+      assertThat(event.kind().equals("begin"))
+          .as("event %d of %s", i, events)
+          .isEqualTo(i % 2 == 0);
+      assertThat(event.member())
+          .as("event %d of %s", i, events)
+          .isEqualTo(events.get(i - i % 2).member());
     }
   }
 

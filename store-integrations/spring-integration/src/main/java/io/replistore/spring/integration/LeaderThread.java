@@ -1,10 +1,10 @@
 package io.replistore.spring.integration;
 
-import java.util.concurrent.ExecutionException;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.spring.integration.ReplistoreLeaderInitiator.LeadershipContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.integration.leader.Candidate;

@@ -1,12 +1,11 @@
 package io.replistore.spring.integration;
 
-import org.springframework.core.log.LogAccessor;
-import io.replistore.api.error.StoreException;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.error.StoreException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -17,6 +16,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.log.LogAccessor;
 import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
@@ -28,12 +28,13 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  * candidate. It takes the place of {@code LockRegistryLeaderInitiator}, but does not poll.
  *
  * <p>{@link Candidate#onGranted} may do the leader's work: it has a thread of its own, which is
- * interrupted when the leadership ends. If it throws, the instance resigns and joins again. On {@link
- * Context#yield} and {@link #stop}, the leadership is released only after {@code onGranted}, {@code
- * onRevoked} and the listeners of {@code OnRevokedEvent} have returned. If the store rejects the
- * candidate, for example because it is full, {@code OnFailedToAcquireMutexEvent} is published.
+ * interrupted when the leadership ends. If it throws, the instance resigns and joins again. On
+ * {@link Context#yield} and {@link #stop}, the leadership is released only after {@code onGranted},
+ * {@code onRevoked} and the listeners of {@code OnRevokedEvent} have returned. If the store rejects
+ * the candidate, for example because it is full, {@code OnFailedToAcquireMutexEvent} is published.
  *
- * <p>The context in the granted and revoked events is a {@link LeadershipContext}, which has the guard and the token.
+ * <p>The context in the granted and revoked events is a {@link LeadershipContext}, which has the
+ * guard and the token.
  *
  * <pre>{@code
  * @Bean
@@ -144,7 +145,9 @@ public final class ReplistoreLeaderInitiator
       return !thread.isEnding() && leadership.isHeld();
     }
 
-    /** Does not block. The next leader is elected after this instance has published the revocation. */
+    /**
+     * Does not block. The next leader is elected after this instance has published the revocation.
+     */
     @Override
     public void yield() {
       thread.end();

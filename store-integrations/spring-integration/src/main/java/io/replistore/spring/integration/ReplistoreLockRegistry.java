@@ -13,8 +13,8 @@ import org.springframework.integration.support.locks.LockRegistry;
  * <p>A lock can be lost, if this process is paused or cut off for longer than its session lives.
  * {@link Lock#unlock} then throws {@link io.replistore.api.error.HoldLostException}: somebody else
  * may have worked on the same thing. So does locking it again before that, which leaves the hold
- * count unchanged. A call that still waits goes on with the next session, at the
- * end of the queue; only with a session of your own it throws, as that is not replaced.
+ * count unchanged. A call that still waits goes on with the next session, at the end of the queue;
+ * only with a session of your own it throws, as that is not replaced.
  *
  * <pre>{@code
  * @Bean

@@ -122,8 +122,7 @@ class LeaderHandoverTest {
     assertOrderlyHandover((initiator, context) -> initiator.stop(() -> {}));
   }
 
-  private void assertOrderlyHandover(
-      BiConsumer<ReplistoreLeaderInitiator, Context> handOver) {
+  private void assertOrderlyHandover(BiConsumer<ReplistoreLeaderInitiator, Context> handOver) {
     Worker a = new Worker("a");
     ReplistoreLeaderInitiator initiator = start(store.coordination().openSession(), a);
     Context context = a.context.join();
