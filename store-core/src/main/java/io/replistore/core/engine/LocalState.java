@@ -70,6 +70,7 @@ public final class LocalState implements AutoCloseable {
   private final Ticker ticker;
   private final Timings timings;
   private final Quota quota;
+  private final QuotaAlarm quotaAlarm;
   private final StoredAges ages;
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private final CertificateMonitor certificates;
@@ -95,6 +96,7 @@ public final class LocalState implements AutoCloseable {
     this.self = self;
     this.limits = limits;
     this.quota = new Quota(limits.quotaBytes());
+    this.quotaAlarm = new QuotaAlarm(quota);
     this.answers = new AnswerRoom(limits.answerBytesMax(), ANSWER_BYTES_MAX);
     this.ticker = ticker;
     this.timings = new Timings(ticker);
@@ -204,9 +206,9 @@ public final class LocalState implements AutoCloseable {
     return quota;
   }
 
-  /** Whether the store rejects writes because of its quota. */
+  /** Whether the store has exceeded its quota, and has not shrunk enough since. */
   public boolean isFull() {
-    return quota.isFull(store.meta());
+    return quotaAlarm.update(store.meta());
   }
 
   /** How old the revisions are. */
@@ -271,7 +273,7 @@ public final class LocalState implements AutoCloseable {
     if (!rejectedConfigs.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
     }
-    if (quota.isFull(meta)) {
+    if (quotaAlarm.update(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
     // Members of 0.1.0 do not know this alarm and could not decode the report.

@@ -36,14 +36,6 @@ record Quota(long bytes) {
   }
 
   /**
-   * Whether the store rejects writes. An admitted write clears the alarm even if it has used the
-   * reserve, so the alarm alone would hide a store that is above its quota.
-   */
-  boolean isFull(StoreMeta meta) {
-    return meta.alarmQuotaBytes() != 0 || (bytes != 0 && meta.size().liveBytes() > bytes);
-  }
-
-  /**
    * How many bytes of history a compaction should retain now: half of the budget, or less if
    * admitting writes requires it. Empty if compaction is not needed, or would not help.
    *

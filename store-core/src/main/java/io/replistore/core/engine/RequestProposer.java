@@ -56,8 +56,14 @@ final class RequestProposer {
 
   /** A proposer whose writes may use the reserve above the quota. */
   RequestProposer withReserve() {
+    Proposer keepingAlarm =
+        (command, timeout) -> {
+          // Latches the alarm before this write clears it in the state machine.
+          boolean unused = state.isFull();
+          return proposer.propose(command, timeout);
+        };
     return new RequestProposer(
-        state, proposer, barrier, defaultTimeout, state.quota().withReserve());
+        state, keepingAlarm, barrier, defaultTimeout, state.quota().withReserve());
   }
 
   RequestValidator validator() {

@@ -70,7 +70,7 @@ public enum MemberState {
       Condition.HEALTHY,
       "requests fail until the missing voters are started",
       VOTERS_NOT_STARTED),
-  NO_QUORUM(false, Condition.HEALTHY, "too few voters with data respond to elect a leader");
+  NO_QUORUM(false, Condition.HEALTHY, "no leader can be elected");
 
   private final boolean isReady;
   private final Condition condition;

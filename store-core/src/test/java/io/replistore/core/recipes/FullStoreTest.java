@@ -82,6 +82,17 @@ class FullStoreTest implements CandidateListener {
   }
 
   @Test
+  void session_usesTheReserve_alarmStaysUntilThereIsSpace() {
+    fill(i -> store.kv().put("fill" + i, "v".repeat(2_100)));
+
+    store.coordination().openSession(o -> o).close();
+    assertThat(store.status().alarms()).containsExactly(Alarm.NO_SPACE);
+
+    store.kv().compact(store.kv().delete(KeyRange.prefix("fill")).revision());
+    assertThat(store.status().alarms()).isEmpty();
+  }
+
+  @Test
   void candidate_isNotifiedOnce_andJoinsWhenThereIsSpace() {
     fillWithKeys();
 
