@@ -51,8 +51,9 @@ final class MemberParts implements AutoCloseable {
   private static final List<String> LOOPBACK = List.of("localhost:", "127.", "[::1]:");
 
   /**
-   * The minimum time that a sole initial member without data waits to be contacted; peers that
-   * could not reach it retry every second. Shorter than applications wait for their first request.
+   * The minimum time that a sole initial member, or a majority of them, waits for the others before
+   * it bootstraps; peers that could not reach it retry every second. Shorter than applications wait
+   * for their first request.
    */
   private static final Duration UNASKED_MIN = Duration.ofSeconds(3);
 
@@ -271,6 +272,10 @@ final class MemberParts implements AutoCloseable {
           .schedule(
               Collections.max(List.of(unasked, UNASKED_MIN)),
               () -> context.timing().retries().soon(bootstrap::beginAlone));
+    } else {
+      threads
+          .ticker()
+          .schedule(UNASKED_MIN, () -> context.timing().retries().soon(bootstrap::endGracePeriod));
     }
   }
 

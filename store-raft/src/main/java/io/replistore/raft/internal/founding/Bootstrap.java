@@ -49,11 +49,12 @@ public final class Bootstrap {
   private final Set<MemberId> strangers = new TreeSet<>();
 
   private boolean isDecided;
+  private boolean isGracePeriodOver;
 
   /** How many initial members must be present to bootstrap a cluster. */
   public enum Rule {
     ALL,
-    /** A majority, if the others are unreachable. */
+    /** A majority, if the others are still unreachable after {@link #endGracePeriod}. */
     MAJORITY,
     /** This member alone, if no peer contacts it; see {@link #beginAlone}. */
     ALONE,
@@ -115,6 +116,15 @@ public final class Bootstrap {
     decide(Incarnation.FIRST);
   }
 
+  /**
+   * Allows a majority to bootstrap. Until now, a missing member may merely be starting: when one
+   * instance grows to three and all restart together, it is the one with the data.
+   */
+  public synchronized void endGracePeriod() {
+    isGracePeriodOver = true;
+    look();
+  }
+
   /** Called when a member does not respond. */
   synchronized void onSilence(MemberId id) {
     silences.merge(id, 1, (count, one) -> count == 0 ? 0 : count + one);
@@ -131,6 +141,7 @@ public final class Bootstrap {
     boolean isEnough =
         present == founders.size()
             || (rule == Rule.MAJORITY
+                && isGracePeriodOver
                 && present > founders.size() / 2
                 && present + absent == founders.size());
     if (isEnough) {

@@ -53,6 +53,8 @@ class BootstrapTest {
       Bootstrap bootstrap = bootstrap(rule, 0);
       bootstrap.onHeader(B, NEW);
       miss(bootstrap, C);
+      assertThat(decisions).as("during the grace period").isEmpty();
+      bootstrap.endGracePeriod();
       assertThat(decisions.size()).as("%s", rule).isEqualTo(rule == Rule.MAJORITY ? 1 : 0);
     }
   }
@@ -62,6 +64,7 @@ class BootstrapTest {
     Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
     miss(bootstrap, B);
     miss(bootstrap, C);
+    bootstrap.endGracePeriod();
     assertThat(decisions).isEmpty();
   }
 
