@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** What callers run on. */
+/** Creates the threads of concurrent clients. */
 final class Callers {
   /** Set to true for virtual threads, which need JDK 21. */
   private static final String VIRTUAL = "bench.virtual";
@@ -18,7 +18,7 @@ final class Callers {
 
   private static ExecutorService virtual() {
     try {
-      // By name, as this is compiled for 17.
+      // Uses reflection, because this is compiled for Java 17.
       return (ExecutorService)
           Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
     } catch (NoSuchMethodException | IllegalAccessException | InvocationTargetException e) {

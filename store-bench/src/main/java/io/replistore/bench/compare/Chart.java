@@ -3,7 +3,7 @@ package io.replistore.bench.compare;
 import java.util.Locale;
 import java.util.Map;
 
-/** Draws ratios as bars on a logarithmic scale: to the right of the line what is more than 1. */
+/** Draws ratios as bars on a logarithmic scale; ratios above 1 extend to the right of the axis. */
 final class Chart {
   private static final int ROW = 24;
   private static final int LINE = 330;

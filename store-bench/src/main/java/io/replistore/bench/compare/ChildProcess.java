@@ -31,7 +31,9 @@ final class ChildProcess implements AutoCloseable {
         false);
   }
 
-  /** Starts a class that ends with its input, with the JVM, options and classes of this process. */
+  /**
+   * Starts a class that exits when stdin closes, with this process's JVM, options and classpath.
+   */
   static ChildProcess java(Class<?> main, List<String> args) throws IOException {
     return new ChildProcess(
         new ProcessBuilder(javaCommand(List.of(), main, args))
@@ -40,7 +42,7 @@ final class ChildProcess implements AutoCloseable {
         true);
   }
 
-  /** How to start a class with the JVM, options and classes of this process, and further ones. */
+  /** The command to run a class with this process's JVM and classpath, and additional options. */
   static List<String> javaCommand(List<String> jvmOptions, Class<?> main, List<String> args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -55,12 +57,12 @@ final class ChildProcess implements AutoCloseable {
     return process.toHandle();
   }
 
-  /** What the process reads. */
+  /** The process's stdin. */
   BufferedWriter input() {
     return process.outputWriter(UTF_8);
   }
 
-  /** What the process writes. */
+  /** The process's stdout. */
   BufferedReader output() {
     return process.inputReader(UTF_8);
   }

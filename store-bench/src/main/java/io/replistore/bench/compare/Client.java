@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What the workloads ask of a store. Calls may come from many threads, and block until the answer
- * is there, except those that return a future. What a store does not have throws {@link
+ * The operations that workloads need from a store. Thread-safe; calls block until the response
+ * arrives, except those that return a future. Unsupported operations throw {@link
  * UnsupportedOperationException}.
  */
 interface Client extends AutoCloseable {
@@ -19,7 +19,10 @@ interface Client extends AutoCloseable {
   /** Writes all keys in one transaction. */
   void putAll(List<byte[]> keys, byte[] value) throws Exception;
 
-  /** Writes one key if {@code revision} is its newest, else throws; returns the new one. */
+  /**
+   * Compare-and-swap: writes the key if it is at {@code revision}, else throws. Returns the new
+   * revision.
+   */
   long swap(byte[] key, long revision, byte[] value) throws Exception;
 
   /** Reads one key, and returns whether it exists. */
@@ -28,7 +31,7 @@ interface Client extends AutoCloseable {
   /** Reads one key, linearizably. */
   CompletableFuture<?> getAsync(byte[] key);
 
-  /** Reads the keys that begin as this one, up to its last two digits; returns how many. */
+  /** Reads the keys that differ from this one only in the last two digits; returns their count. */
   int range(byte[] key, ReadConsistency consistency) throws Exception;
 
   /** Calls {@code listener} for each change of this key from now on. */
@@ -43,21 +46,21 @@ interface Client extends AutoCloseable {
   /** Renews a lease. */
   CompletableFuture<?> keepAliveAsync(long lease);
 
-  /** Ends a lease. */
+  /** Revokes a lease. */
   void revoke(long lease) throws Exception;
 
-  /** Acquires a lock that nobody else wants, and gives it back. */
+  /** Acquires and releases an uncontended lock. */
   void lockAndUnlock(String name) throws Exception;
 
-  /** Kills the process that leads, which must be another one than this. */
+  /** Kills the leader's process, which must not be this one. */
   void killLeader() throws Exception;
 
   /** The processes that hold the data. */
   List<ProcessHandle> processes();
 
   /**
-   * Is called before each run, and puts in order what an earlier one may have upset: callers that
-   * never wait can leave so little processor time for a leader that another one is elected.
+   * Called before each run to restore the setup: asynchronous clients in an earlier run can starve
+   * the leader of CPU and so cause an election.
    */
   default void prepare() {}
 

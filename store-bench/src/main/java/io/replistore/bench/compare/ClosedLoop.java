@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Callers that each begin the next operation when the last one has ended. */
+/** Closed-loop clients: each starts its next operation when the previous one completes. */
 final class ClosedLoop {
-  /** Of the figures in histograms. */
+  /** Significant digits of the histograms. */
   static final int DIGITS = 3;
 
   private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
@@ -37,7 +37,7 @@ final class ClosedLoop {
     for (int caller = 0; caller < run.callers(); caller++) {
       operations.add(run.workload().prepare(stage, caller));
     }
-    operations.get(0).run(); // tells here and now if the target cannot do it
+    operations.get(0).run(); // fails fast if the target does not support it
     return new ClosedLoop(order).measure(run, stage, operations);
   }
 
@@ -78,7 +78,7 @@ final class ClosedLoop {
     return threads.submit(() -> repeat(operation));
   }
 
-  /** Begins the next operation on the thread that tells of the last one's end. */
+  /** Starts the next operation on the thread that completes the previous one. */
   private final class AsyncCaller {
     final CompletableFuture<Histogram> all = new CompletableFuture<>();
 
@@ -97,7 +97,7 @@ final class ClosedLoop {
           CompletableFuture<?> unused = answer.whenComplete((result, error) -> goOnAfter(error));
           return;
         }
-        // Not by the way above, as many such answers in a row would fill the stack.
+        // Not via the callback above: a run of immediate completions would overflow the stack.
         CompletableFuture<?> unused = answer.whenComplete((result, error) -> ended(error));
       }
       all.complete(nanos);
@@ -137,7 +137,7 @@ final class ClosedLoop {
     return nanos;
   }
 
-  /** What fails is repeated, as an application would. */
+  /** Retries failures, as an application would. */
   private void succeed(Workload.Operation operation) throws Exception {
     while (true) {
       try {

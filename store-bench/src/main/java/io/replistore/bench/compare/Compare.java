@@ -14,20 +14,19 @@ import java.util.stream.Collectors;
  * ./mvnw -q -pl store-bench -am compile exec:exec -Dcompare="WRITES READS rounds=3"
  * }</pre>
  *
- * <p>{@code ALL} stands for every table of {@link Table}, and {@code DOCS} writes what was measured
- * last into the documentation: {@code -Dcompare="ALL DOCS"} makes all of it again.
+ * <p>{@code ALL} stands for every table of {@link Table}, and {@code DOCS} writes the latest
+ * results into the documentation: {@code -Dcompare="ALL DOCS"} regenerates everything.
  *
- * <p>The options, with what they are by default: {@code settle=5000}, the milliseconds that each
- * workload takes in the rounds that come first, until nothing gets faster; then {@code rounds=3}
- * with {@code warmUp=500} and {@code time=2000}, the milliseconds of each run; {@code targets=},
- * with names and commas, for fewer than the table has.
+ * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
+ * rounds, which repeat until throughput stops rising; then {@code rounds=3} with {@code warmUp=500}
+ * and {@code time=2000}, the milliseconds of each run; {@code targets=}, a comma-separated subset
+ * of the table's targets.
  *
- * <p>On JDK 21 and later, {@code -Dbench.virtual=true} lets callers be virtual threads.
+ * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
 public final class Compare {
   private Compare() {}
 
-  /** Runs it. */
   public static void main(String[] args) throws Exception {
     Map<String, String> options =
         Arrays.stream(args)

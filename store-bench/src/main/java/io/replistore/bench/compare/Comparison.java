@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Measures the targets of a table in turns, so that what changes on the machine meets all of them.
- * Their JVMs run until the end, because new ones would be cold; an idle one takes hardly any
- * processor time from the others.
+ * Measures the targets of a table in rotation, so that noise on the machine affects all of them.
+ * Their JVMs run until the end, because new ones would be cold; an idle one uses almost no CPU.
  */
 final class Comparison implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -23,7 +22,7 @@ final class Comparison implements AutoCloseable {
   private static final int QUIET_LOOKS_MAX = 20;
   private static final long QUIET_LOOK_MILLIS = 250;
 
-  /** Of one processor. */
+  /** As a fraction of one CPU. */
   private static final double QUIET_SHARE = 0.5;
 
   /** A rate counts as faster from this factor on; less is noise. */
@@ -44,11 +43,10 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * Lets each target write, and then do all that the table has, until nothing gets faster: the
-   * compilers of the JVMs have then done their work. With a single caller they would take much
-   * longer.
+   * Runs writes, then all of the table's workloads, on each target until throughput stops rising
+   * and JIT compilation is done. With a single client that would take much longer.
    *
-   * @param millis how long a target does one of these things at a time
+   * @param millis how long a target runs one workload at a time
    */
   void warmUp(long millis) throws IOException, InterruptedException {
     Run write = new Run(Workload.PUT, 1, table.runs().get(0).shape());
@@ -63,8 +61,8 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * Does them in turns, as they are measured: after a while of nothing but reads, compilers have
-   * given up what writes need.
+   * Alternates the workloads, as the measurement does: after a period of only reads, the JIT has
+   * discarded code that writes need.
    */
   private void warmUp(List<Run> runs, long millis) throws IOException, InterruptedException {
     // Processes that are started for each run do not get warm.
@@ -81,7 +79,7 @@ final class Comparison implements AutoCloseable {
     }
   }
 
-  /** Lets each target do it; returns whether any was faster than its best, which is then new. */
+  /** Runs it on each target; returns whether any beat its best rate, and records the new best. */
   private boolean isFaster(Order order, Map<Target, Double> best)
       throws IOException, InterruptedException {
     boolean isFaster = false;
@@ -96,14 +94,14 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * Measures everything once, and prints it. A target that has ended is left out from then on.
+   * Measures everything once, and prints it. A target that has exited is skipped from then on.
    *
    * @param warmUpMillis how long callers work before each run is measured
    * @param millis how long it is measured
    */
   List<Measurement> round(long warmUpMillis, long millis) throws IOException, InterruptedException {
     List<Measurement> measurements = new ArrayList<>();
-    // All targets do the first run, then the next one: what is compared is close in time.
+    // Run by run across all targets, so that compared results are close in time.
     for (Run run : table.runs()) {
       Order order = new Order(run, warmUpMillis, millis);
       for (Target target : List.copyOf(hosts.keySet())) {
@@ -118,8 +116,8 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * Waits until the last target has ended what it does in the background, which would slow down the
-   * next one. Does not wait for long, because some never rest.
+   * Waits for the previous target's background work, which would slow down the next one. The wait
+   * is short, because some targets are never idle.
    */
   private static void awaitQuiet() throws InterruptedException {
     double before = SystemFigures.cpuSeconds();
@@ -133,7 +131,7 @@ final class Comparison implements AutoCloseable {
     }
   }
 
-  /** Empty if the target cannot do it, or has ended. */
+  /** Empty if the target does not support the run, or has exited. */
   private Optional<Measurement> measure(Target target, Order order)
       throws IOException, InterruptedException {
     ChildProcess host = hosts.get(target);
@@ -146,7 +144,7 @@ final class Comparison implements AutoCloseable {
           ? Optional.empty()
           : Optional.of(JSON.readValue(answer, Measurement.class));
     } catch (IOException e) {
-      System.err.println(target + " is left out: " + e.getMessage());
+      System.err.println(target + " is skipped: " + e.getMessage());
       hosts.remove(target);
       host.close();
       return Optional.empty();
@@ -160,7 +158,7 @@ final class Comparison implements AutoCloseable {
     input.flush();
     String answer = host.output().readLine();
     if (answer == null) {
-      throw new IOException("it has ended, and told why above");
+      throw new IOException("its process exited; see the output above");
     }
     return answer;
   }

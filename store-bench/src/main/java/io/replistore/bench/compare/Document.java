@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page about performance, and the one with all results: their text is written by hand, their
- * tables are written here, each between a comment that names it and one that says {@code end}.
+ * Generates the tables of the performance page and the results page; their prose is handwritten.
+ * Each table lies between a comment with its name and an {@code end} comment.
  */
 final class Document {
   private static final List<Table> IN_CHART =
@@ -23,8 +23,8 @@ final class Document {
   private Document() {}
 
   /**
-   * Replaces the tables of which there are results; {@code root} has all modules. The page about
-   * performance and its chart are only written if there is all that they show.
+   * Replaces the tables that have results; {@code root} is the project root. The performance page
+   * and its chart are written only if all of their results exist.
    */
   static void write(Path root, Results results) throws IOException {
     Path all = root.resolve("store-bench/RESULTS.md");
@@ -69,7 +69,7 @@ final class Document {
         .replaceFirst("$1\n" + Matcher.quoteReplacement(content) + "\n$2");
   }
 
-  /** How many times as much as {@code other} the leader's process does in the same time. */
+  /** The throughput on the leader, as a multiple of that of {@code other}. */
   private static Map<String, Double> ratios(Results results, Target other) throws IOException {
     List<Measurement> all = new ArrayList<>();
     for (Table table : IN_CHART) {

@@ -23,7 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What serves clients of etcd, through jetcd. */
+/** A jetcd client for any etcd-compatible server. */
 final class EtcdClient implements Client {
   private static final long LEASE_SECONDS = 3_600;
   private static final long TIMEOUT_SECONDS = 60;
@@ -33,10 +33,10 @@ final class EtcdClient implements Client {
   private final KV kv;
   private final long session;
 
-  /** Makes a client of {@code servers}, which it closes. As jetcd does, it asks them in turn. */
+  /** Creates a client that owns {@code servers}. Requests use jetcd's default round robin. */
   EtcdClient(EtcdServers servers) throws Exception {
     this.servers = servers;
-    String unused = leader(servers.endpoints()); // waits until there is one
+    String unused = leader(servers.endpoints()); // waits for a leader
     client = connect(servers.endpoints());
     kv = client.getKVClient();
     session = grant();
@@ -46,7 +46,7 @@ final class EtcdClient implements Client {
     return io.etcd.jetcd.Client.builder().endpoints(endpoints.toArray(String[]::new)).build();
   }
 
-  /** Waits until there is one. */
+  /** Waits for a leader. */
   private static String leader(List<String> endpoints) throws Exception {
     try (io.etcd.jetcd.Client client = connect(endpoints)) {
       await(client.getKVClient().get(bytes(new byte[1]))); // waits until there is a leader
@@ -57,7 +57,7 @@ final class EtcdClient implements Client {
         }
       }
     }
-    throw new IllegalStateException("no member leads");
+    throw new IllegalStateException("the cluster has no leader");
   }
 
   private static <T> T await(CompletableFuture<T> future)
@@ -100,7 +100,7 @@ final class EtcdClient implements Client {
                 .Then(Op.put(bytes(key), bytes(value), PutOption.DEFAULT))
                 .commit());
     if (!response.isSucceeded()) {
-      throw new IllegalStateException("another revision was there, though nobody else writes");
+      throw new IllegalStateException("compare-and-swap failed, although there is no other writer");
     }
     return response.getHeader().getRevision();
   }
@@ -138,7 +138,7 @@ final class EtcdClient implements Client {
             });
     WatchOption notified = WatchOption.builder().withCreateNotify(true).build();
     client.getWatchClient().watch(bytes(key), notified, each);
-    // Before that, the watcher would miss changes.
+    // Until then, the watcher would miss events.
     await(created);
   }
 

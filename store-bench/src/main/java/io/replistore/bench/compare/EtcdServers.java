@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Members of a cluster on loopback that serve clients of etcd, each known by the endpoint that
- * these use. They are etcd, or the program of Replistore, which has the same flags.
+ * An etcd-compatible cluster on loopback; members are identified by client endpoint. They run etcd
+ * or {@code store-server}, which has the same flags.
  */
 final class EtcdServers implements AutoCloseable {
   private static final String BINARY = System.getProperty("etcd", "etcd");
@@ -32,7 +32,7 @@ final class EtcdServers implements AutoCloseable {
     }
   }
 
-  /** Starts etcd with its own settings, but for the quota. */
+  /** Starts etcd with default settings, except for the quota. */
   static EtcdServers etcd(Place place, int size) throws IOException {
     return new EtcdServers(
         place,
@@ -53,7 +53,7 @@ final class EtcdServers implements AutoCloseable {
         place, size, flags -> ChildProcess.javaCommand(options, Main.class, flags));
   }
 
-  /** Where the program is: as the property {@code etcd} says, or on the path. */
+  /** The etcd binary: from the system property {@code etcd}, or on the PATH. */
   static Optional<Path> binary() {
     return Arrays.stream(
             ("." + File.pathSeparator + System.getenv("PATH")).split(File.pathSeparator, -1))

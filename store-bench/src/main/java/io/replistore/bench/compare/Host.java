@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process that one target is measured from; members that run inside an application run inside
- * of it. It reads {@link Order}s, one JSON object a line, and answers each with a {@link
- * Measurement}, or an empty line if the target cannot do that.
+ * The process that measures one target, and hosts its embedded members. It reads {@link Order}s,
+ * one JSON object per line, and responds to each with a {@link Measurement}, or an empty line if
+ * the target does not support it.
  */
 final class Host implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,7 +39,7 @@ final class Host implements AutoCloseable {
         System.out.println(host.answer(line));
       }
     }
-    System.exit(0); // clients of others leave threads
+    System.exit(0); // third-party clients leave threads running
   }
 
   private String answer(String line) throws Exception {

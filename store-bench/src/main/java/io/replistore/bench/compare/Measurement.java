@@ -4,22 +4,21 @@ import java.io.IOException;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of a {@link Run}.
+ * The result of a {@link Run}.
  *
- * @param target on what
- * @param run what was done
- * @param operations how many ended
- * @param seconds in what time
- * @param cpuSeconds the processor time that all processes of the target used, callers included
- * @param p50Micros the median of what they took
- * @param p99Micros what one in a hundred took longer than
- * @param maxMicros what the slowest took
- * @param failures how many attempts failed and were repeated; they count for what an operation took
- * @param flushes how often a disk was told to make its cache durable; 0 where the system does not
- *     say
- * @param memoryBytes the resident memory of the processes that hold the data, caller included if it
- *     is one of them
- * @param diskBytes what all files of all members take
+ * @param target the measured system
+ * @param run the run
+ * @param operations completed operations
+ * @param seconds elapsed time
+ * @param cpuSeconds CPU time of all of the target's processes, clients included
+ * @param p50Micros median latency
+ * @param p99Micros p99 latency
+ * @param maxMicros maximum latency
+ * @param failures attempts that failed and were retried; included in the latencies
+ * @param flushes disk cache flushes; 0 if the OS does not report them
+ * @param memoryBytes resident memory of the processes that hold the data, including the client if
+ *     it is one of them
+ * @param diskBytes total size of all members' files
  */
 record Measurement(
     Target target,
@@ -35,7 +34,7 @@ record Measurement(
     long memoryBytes,
     long diskBytes) {
 
-  /** Adds to the figures those that can be read off the stage afterwards. */
+  /** Adds the metrics that are read from the stage after the run. */
   static Measurement of(Run run, Stage stage, Histogram nanos, Effort effort) throws IOException {
     return new Measurement(
         stage.target(),
@@ -52,7 +51,7 @@ record Measurement(
         SystemFigures.diskBytes(stage.place().directory()));
   }
 
-  /** What all operations took together, by the same names as above. */
+  /** Totals over all operations, named as above. */
   record Effort(double seconds, double cpuSeconds, long failures, long flushes) {}
 
   double perSecond() {

@@ -14,10 +14,10 @@ import java.util.function.Function;
  * column for each target; or, if there is only one, for each workload.
  *
  * @param columns their names
- * @param rows by their names, what is in each column, as far as it was measured
+ * @param rows by their names, the measured values of each column
  */
 record Medians(List<String> columns, Map<String, Map<String, Double>> rows) {
-  /** Takes one figure of each measurement. */
+  /** Extracts one metric from each measurement. */
   static Medians of(List<Measurement> measurements, Figure figure) {
     boolean oneTarget = measurements.stream().map(Measurement::target).distinct().count() == 1;
     Function<Measurement, String> column =

@@ -1,7 +1,7 @@
 package io.replistore.bench.compare;
 
 /**
- * What a {@link Host} is asked for.
+ * A request to a {@link Host}.
  *
  * @param run what to do
  * @param warmUpMillis how long callers work before they are measured

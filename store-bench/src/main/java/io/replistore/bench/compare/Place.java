@@ -9,20 +9,20 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Where a cluster lives, also after it was closed and opened again.
+ * A cluster's location, which survives restarts.
  *
- * @param directory for its data
- * @param ports on loopback, which are its own
+ * @param directory its data directory
+ * @param ports its own loopback ports
  */
 record Place(Path directory, List<Integer> ports) {
   private static final int PORTS = 10;
 
-  /** Below the ports that the system gives to outgoing connections. */
+  /** Below the ephemeral port range. */
   private static final int LOWEST_PORT = 10_000;
 
   private static final int HIGHEST_PORT = 30_000;
 
-  /** A place with ports that nobody uses now. */
+  /** A place with currently unused ports. */
   static Place in(Path directory) {
     return new Place(
         directory,

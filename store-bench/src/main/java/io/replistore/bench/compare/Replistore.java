@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Opens clusters of Replistore. Run as a program, it is one member, until its input ends. */
+/** Opens Replistore clusters. As a program, runs one member until stdin closes. */
 final class Replistore {
   private static final StoreLimits NO_QUOTA = StoreLimits.builder().quotaBytes(0).build();
 
-  /** To hand over, on a machine that is so busy that leaders come and go. */
+  /** Leadership transfer attempts; on a busy machine the leader changes often. */
   private static final int ATTEMPTS = 20;
 
   private Replistore() {}
@@ -29,8 +29,8 @@ final class Replistore {
   /**
    * Runs a member.
    *
-   * @param args its directory, whether the leader reads by lease, its name and address, and those
-   *     of all members
+   * @param args its directory, whether lease reads are enabled, its name and address, and those of
+   *     all members
    */
   public static void main(String[] args) throws IOException {
     String[] members = Arrays.copyOfRange(args, 3, args.length);
@@ -58,10 +58,10 @@ final class Replistore {
   }
 
   /**
-   * A cluster of three processes, of which this is one.
+   * A cluster of three processes, including this one.
    *
-   * @param leader the number of the one that leads; this one has 0
-   * @param byLease whether the leader reads by lease
+   * @param leader the index of the leader; this process is 0
+   * @param byLease whether lease reads are enabled
    */
   static Client inThreeProcesses(Place place, int leader, boolean byLease) throws Exception {
     String[] members = place.members(3);
@@ -98,11 +98,11 @@ final class Replistore {
     return RaftStore.open((byLease ? config.leaderLeaseReads() : config).build());
   }
 
-  /** Makes {@code leader} lead, if it does not. */
+  /** Transfers leadership to {@code leader}, unless it is the leader already. */
   static void lead(ReplicatedStore store, MemberId leader) {
     for (int attempt = 1; !store.cluster().leader().equals(Optional.of(leader)); attempt++) {
       try {
-        store.kv().get("any"); // waits until there is a leader that could hand over
+        store.kv().get("any"); // waits for a leader that can transfer leadership
         store.cluster().transferLeadership(leader);
       } catch (UnavailableException e) {
         if (attempt == ATTEMPTS) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** A member in this process, and whatever else belongs to its cluster. */
+/** A member in this process, together with the rest of its cluster. */
 final class ReplistoreClient implements Client {
   private static final Duration LEASE_TTL = Duration.ofHours(1);
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
@@ -26,10 +26,10 @@ final class ReplistoreClient implements Client {
   private final MemberId leader;
 
   /**
-   * Makes a client of {@code store}, which it closes, and the others after it.
+   * Creates a client that closes {@code store}, and then the other members.
    *
-   * @param children the members among the others that are processes of their own
-   * @param leader who leads
+   * @param children those of the other members that are separate processes
+   * @param leader the leader
    */
   ReplistoreClient(
       ReplicatedStore store,
@@ -76,7 +76,7 @@ final class ReplistoreClient implements Client {
             .then(Op.put(changed, Bytes.of(value)))
             .commit();
     if (!result.succeeded()) {
-      throw new IllegalStateException("another revision was there, though nobody else writes");
+      throw new IllegalStateException("compare-and-swap failed, although there is no other writer");
     }
     return result.revision().value();
   }
@@ -159,7 +159,7 @@ final class ReplistoreClient implements Client {
 
   @Override
   public void close() throws Exception {
-    store.close(); // while there is a quorum, which makes it quick
+    store.close(); // while there is a quorum, which is faster
     for (AutoCloseable other : others) {
       other.close();
     }

@@ -2,7 +2,7 @@ package io.replistore.bench.compare;
 
 import org.HdrHistogram.Histogram;
 
-/** Measures how long it takes from opening a target to its first write, in a JVM that is warm. */
+/** Measures the time from opening a target to its first write, in a warm JVM. */
 final class Restarts {
   private static final int COUNT = 5;
 

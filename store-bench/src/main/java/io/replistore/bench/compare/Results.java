@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was measured last for each table: files of JSON, one {@link Measurement} a line. */
+/** The latest results of each table: JSON files with one {@link Measurement} per line. */
 final class Results {
   private static final ObjectMapper JSON = new ObjectMapper();
 

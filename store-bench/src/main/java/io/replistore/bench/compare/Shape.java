@@ -3,16 +3,16 @@ package io.replistore.bench.compare;
 import java.util.Locale;
 
 /**
- * What is in the store while something is measured.
+ * The store's contents during a run.
  *
- * @param keys how many there are, of 32 bytes
+ * @param keys the number of 32-byte keys
  * @param valueBytes the length of each value
  * @param versions how often each key was written
- * @param watchers how many watch one key that only {@link Workload#FAN_OUT} writes
- * @param leases how many are held
+ * @param watchers watchers of one key that only {@link Workload#FAN_OUT} writes
+ * @param leases the number of active leases
  */
 record Shape(int keys, int valueBytes, int versions, int watchers, int leases) {
-  /** What everything is measured with, unless it says otherwise. */
+  /** The default shape. */
   static final Shape USUAL = new Shape(100_000, 256, 1, 0, 0);
 
   /** What differs from {@link #USUAL}, as text to append. */

@@ -24,7 +24,7 @@ final class Stage implements AutoCloseable {
   private final byte[] value;
   private volatile CountDownLatch heard = new CountDownLatch(0);
 
-  /** Opens a target, and brings what is in it into this shape, as far as it is not yet. */
+  /** Opens a target, and loads whatever data is missing for this shape. */
   Stage(Target target, Place place, Shape shape) throws Exception {
     this.target = target;
     this.place = place;
@@ -75,22 +75,22 @@ final class Stage implements AutoCloseable {
     return value;
   }
 
-  /** Any of the keys that are there. */
+  /** Any existing key. */
   byte[] anyKey() {
     return Dataset.keyBytes(ThreadLocalRandom.current().nextInt(shape.keys()));
   }
 
-  /** Some keys that are there, side by side. */
+  /** Some existing, adjacent keys. */
   List<byte[]> neighbours(int count) {
     return keys(ThreadLocalRandom.current().nextInt(shape.keys() - count), count);
   }
 
-  /** Writes the key that is watched, and waits until all watchers have heard of it. */
+  /** Writes the watched key, and waits until all watchers have received the event. */
   void tellWatchers() throws Exception {
     heard = new CountDownLatch(shape.watchers());
     client.put(Dataset.keyBytes(WATCHED), value);
     if (!heard.await(HEARD_SECONDS_MAX, SECONDS)) {
-      throw new TimeoutException(heard.getCount() + " watchers have not heard of a change");
+      throw new TimeoutException(heard.getCount() + " watchers did not receive the event");
     }
   }
 

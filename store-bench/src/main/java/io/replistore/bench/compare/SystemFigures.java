@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/** What Linux tells of disks and processes; elsewhere all of it is 0. */
+/** Disk and process statistics from Linux; all 0 on other systems. */
 final class SystemFigures {
   /** Where a line of /proc/diskstats has the flushes, counted from 0. */
   private static final int FLUSHES_FIELD = 18;
@@ -21,7 +21,7 @@ final class SystemFigures {
 
   private SystemFigures() {}
 
-  /** The machine that this runs on, in a line. */
+  /** A one-line description of this machine. */
   static String machine() throws IOException {
     String memory =
         lines(Path.of("/proc/meminfo")).findFirst().orElse("memory unknown").replaceAll(" +", " ");
@@ -35,10 +35,7 @@ final class SystemFigures {
         Runtime.version());
   }
 
-  /**
-   * How often the disks were told to make their caches durable, which is what a sync ends in; that
-   * of the disk with the most.
-   */
+  /** The number of disk cache flushes, which every fsync ends in, on the disk with the most. */
   static long flushes() throws IOException {
     return lines(Path.of("/proc/diskstats"))
         .map(line -> line.trim().split("\\s+", -1))
@@ -48,10 +45,7 @@ final class SystemFigures {
         .orElse(0);
   }
 
-  /**
-   * The processor time that this process and all that it has started have used. Unlike the time
-   * that operations take, it hardly depends on what else the machine does.
-   */
+  /** CPU time of this process and its children. Unlike latency, it hardly depends on other load. */
   static double cpuSeconds() {
     return Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().descendants())
             .mapToDouble(
@@ -60,7 +54,7 @@ final class SystemFigures {
         / 1e9;
   }
 
-  /** The memory that these processes have. */
+  /** The resident memory of these processes. */
   static long residentBytes(List<ProcessHandle> processes) throws IOException {
     long bytes = 0;
     for (ProcessHandle process : processes) {
@@ -77,7 +71,7 @@ final class SystemFigures {
     return Files.exists(file) ? Files.readAllLines(file).stream() : Stream.of();
   }
 
-  /** What the files below {@code directory} take; a store in memory has none. */
+  /** Total size of the files below {@code directory}; an in-memory store has none. */
   static long diskBytes(Path directory) throws IOException {
     AtomicLong bytes = new AtomicLong();
     Files.walkFileTree(

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What is measured together, because it is compared: each target does each run in each round. */
+/** A set of runs that are compared: each target does each run in each round. */
 enum Table {
   WRITES(
       List.of(ETCD, ZOOKEEPER, LEADER, FOLLOWER, THREE),
@@ -113,7 +113,7 @@ enum Table {
     this.runs = List.copyOf(all);
   }
 
-  /** What reads and writes cost as one thing grows. */
+  /** The cost of reads and writes as one dimension grows. */
   Table(Target target, IntFunction<Shape> shape, int... sizes) {
     this(
         List.of(target),

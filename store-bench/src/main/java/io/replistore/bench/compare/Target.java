@@ -1,6 +1,6 @@
 package io.replistore.bench.compare;
 
-/** What is compared. */
+/** A system under comparison. */
 enum Target {
   MEMORY("Replistore in memory", place -> Replistore.inMemory()),
   ONE("Replistore, 1 member", place -> Replistore.inOneProcess(place, 1)),
@@ -35,7 +35,7 @@ enum Target {
     return title;
   }
 
-  /** Whether the programs that it needs are there. */
+  /** Whether the required programs are installed. */
   boolean available() {
     return (this != ETCD && this != ETCD_ONE) || EtcdServers.binary().isPresent();
   }

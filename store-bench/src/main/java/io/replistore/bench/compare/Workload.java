@@ -6,7 +6,7 @@ import static io.replistore.api.kv.ReadConsistency.SERIALIZABLE;
 import io.replistore.bench.engine.Dataset;
 import java.util.concurrent.CompletableFuture;
 
-/** What callers do, again and again. */
+/** The operation that clients repeat. */
 enum Workload {
   PUT("put", (on, caller) -> () -> on.client().put(on.anyKey(), on.value())),
   GET("get, linearizable", (on, caller) -> () -> on.client().get(on.anyKey(), LINEARIZABLE)),
@@ -21,7 +21,7 @@ enum Workload {
   GRANT("lease grant + revoke", (on, caller) -> () -> on.client().revoke(on.client().grant())),
   KEEP_ALIVE("lease keep-alive", Workload::keepAlive),
   LOCK("lock + unlock", (on, caller) -> () -> on.client().lockAndUnlock("bench-" + caller)),
-  /** Puts, while the leader is killed: the slowest one tells how long nobody could write. */
+  /** Puts during a failover: the maximum latency is how long writes were unavailable. */
   FAIL_OVER("put, while the leader is killed", PUT.preparation),
   /** From opening a target to its first write; measured by {@link Restarts}. */
   RESTART("open again, and put", PUT.preparation),
@@ -32,12 +32,12 @@ enum Workload {
       "get, linearizable, async", (on, caller) -> async(() -> on.client().getAsync(on.anyKey()))),
   ASYNC_KEEP_ALIVE("lease keep-alive, async", Workload::keepAliveAsync);
 
-  /** One thing that a caller does. */
+  /** One blocking operation. */
   interface Operation {
     void run() throws Exception;
   }
 
-  /** One thing that a caller begins, without a thread that waits for its end. */
+  /** One asynchronous operation. */
   interface AsyncOperation extends Operation {
     CompletableFuture<?> begin();
 
@@ -59,7 +59,7 @@ enum Workload {
     this.preparation = preparation;
   }
 
-  /** Whether more callers than are measured may do it, so that the JVMs are warm sooner. */
+  /** Whether warm-up may use more clients than the measurement, to finish sooner. */
   boolean warmsUpWithMany() {
     return !opensAnew() && this != FAN_OUT;
   }
@@ -73,7 +73,7 @@ enum Workload {
     return title;
   }
 
-  /** What the caller of this number repeats. */
+  /** The operation that the client with this index repeats. */
   Operation prepare(Stage stage, int caller) throws Exception {
     return preparation.prepare(stage, caller);
   }

@@ -19,7 +19,7 @@ import org.apache.zookeeper.Op;
 /**
  * ZooKeeper, through Curator. The last two digits of a key are the name of a node below the others,
  * so that a hundred keys are the children of one. There are no leases for keys, and all watchers of
- * a client are one to the servers, which say that something has changed, and not what.
+ * a client count as one on the servers, whose notifications do not include the change.
  */
 final class ZooKeeperClient implements Client {
   private static final int ANY_VERSION = -1;
@@ -27,7 +27,7 @@ final class ZooKeeperClient implements Client {
   private final ZooKeeperServers servers;
   private final CuratorFramework client;
 
-  /** Makes a client of {@code servers}, which it closes. */
+  /** Creates a client that owns {@code servers}. */
   ZooKeeperClient(ZooKeeperServers servers) throws InterruptedException {
     this.servers = servers;
     client =
@@ -132,7 +132,7 @@ final class ZooKeeperClient implements Client {
     return client.getZookeeperClient().getZooKeeper().multi(reads).size();
   }
 
-  /** What is asked after a sync, by the same client, is answered after it. */
+  /** A client's requests after a sync are served after that sync. */
   private void sync(byte[] key, ReadConsistency consistency) throws Exception {
     if (consistency == ReadConsistency.LINEARIZABLE) {
       client.sync().forPath(parent(key));

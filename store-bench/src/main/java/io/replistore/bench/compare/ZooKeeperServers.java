@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/**
- * Three ZooKeeper servers on loopback. Run as a program, it is one of them, until its input ends.
- */
+/** Three ZooKeeper servers on loopback. As a program, runs one of them until stdin closes. */
 final class ZooKeeperServers implements AutoCloseable {
   private static final int SIZE = 3;
   private static final String SETTINGS =
@@ -70,7 +68,7 @@ final class ZooKeeperServers implements AutoCloseable {
         return;
       }
     }
-    throw new IllegalStateException("no server leads");
+    throw new IllegalStateException("the ensemble has no leader");
   }
 
   private static boolean leads(int port) throws IOException {

@@ -1,7 +1,7 @@
 /**
- * Replistore against what a user would pick instead: the same closed loops, written once, on each
- * of the {@link io.replistore.bench.compare.Target targets}. {@link
- * io.replistore.bench.compare.Compare} is where it begins.
+ * Replistore compared with its alternatives: the same closed loops, written once, on each of the
+ * {@link io.replistore.bench.compare.Target targets}. {@link io.replistore.bench.compare.Compare}
+ * is the entry point.
  */
 @NullMarked
 package io.replistore.bench.compare;

@@ -18,8 +18,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * What the engine stands on, with nothing around it: two column families, by number and by key, and
- * the memory that the store gives to RocksDB by default. No write-ahead log, as in the store.
+ * Plain RocksDB as a baseline: two column families, by number and by key, with the store's default
+ * memory settings. No write-ahead log, as in the store.
  */
 final class BareRocksDb implements AutoCloseable {
   static {
@@ -59,7 +59,7 @@ final class BareRocksDb implements AutoCloseable {
             families);
   }
 
-  /** Adds an entry of each family to {@code batch}: what a put is at the least. */
+  /** Adds an entry of each family to {@code batch}: the minimum work of a put. */
   void put(WriteBatch batch, byte[] number, byte[] key, byte[] value) throws RocksDBException {
     batch.put(families.get(0), number, value);
     batch.put(families.get(1), key, value);
@@ -77,7 +77,7 @@ final class BareRocksDb implements AutoCloseable {
     return db.newIterator(families.get(1));
   }
 
-  /** Writes the whole data set, and to disk. */
+  /** Writes the whole data set and flushes it to disk. */
   void load() throws RocksDBException {
     try (WriteBatch batch = new WriteBatch()) {
       for (int i = 0; i < Dataset.KEYS; i++) {

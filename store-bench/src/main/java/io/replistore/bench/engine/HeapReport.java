@@ -4,15 +4,14 @@ import io.replistore.api.ReplicatedStore;
 import java.lang.management.ManagementFactory;
 
 /**
- * Prints what the heap holds at more and more keys: the cache's bound, and nothing that grows with
- * their number.
+ * Prints heap usage at increasing key counts. It should be bounded by the cache size, and not grow
+ * with the number of keys.
  */
 public final class HeapReport {
   private static final int[] STEPS = {1_000, 10_000, 100_000, 1_000_000};
 
   private HeapReport() {}
 
-  /** Runs it. */
   public static void main(String[] args) {
     try (ScratchDirectory directory = new ScratchDirectory();
         ReplicatedStore store = Stores.open(directory)) {

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A folder for the time of a benchmark. */
+/** A temporary directory for one benchmark. */
 public final class ScratchDirectory implements AutoCloseable {
   private final Path path;
 
-  /** Makes one where the JVM keeps temporary files. */
+  /** Creates it in the JVM's temporary directory. */
   public ScratchDirectory() {
     try {
       path = Files.createTempDirectory("replistore-bench-");
@@ -20,7 +20,6 @@ public final class ScratchDirectory implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
   public Path path() {
     return path;
   }

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A cluster in this JVM, over loopback TCP and on disk; all of it goes when it is closed. */
+/** A cluster in this JVM, over loopback TCP and on disk; closing it deletes its data. */
 final class ThreeMembers implements AutoCloseable {
   private static final int COUNT = 3;
 

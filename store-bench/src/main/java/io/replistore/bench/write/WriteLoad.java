@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Puts per second through three members of one JVM, over loopback TCP and on disk, from callers
- * that each wait for their answer. For comparing two builds: run them in turns, in short rounds.
+ * Puts per second through three members of one JVM, over loopback TCP and on disk, from closed-loop
+ * clients. For comparing two builds: alternate them, in short rounds.
  *
  * <pre>WriteLoad [seconds for each line [callers, as in 1,16,64,256]]</pre>
  */
@@ -31,7 +31,7 @@ public final class WriteLoad {
             .mapToInt(Integer::parseInt)
             .toArray();
     try (ThreeMembers members = new ThreeMembers()) {
-      // The first puts mostly measure the compiler. On a slow machine, ask for more seconds.
+      // The first puts mostly measure the JIT. On a slow machine, pass more seconds.
       measure(members.leader(), 64, 2 * seconds);
       measure(members.follower(), 64, seconds);
       for (int count : callers) {
@@ -42,10 +42,10 @@ public final class WriteLoad {
   }
 
   /**
-   * What one round found.
+   * The result of one round.
    *
-   * @param cpuMicros for each put, of all members and callers
-   * @param entries of the log for each put; a count, which other work on the machine hardly changes
+   * @param cpuMicros CPU time per put, of all members and clients
+   * @param entries log entries per put; a count, which other load on the machine hardly affects
    */
   private record Round(
       double perSecond, double cpuMicros, double entries, double medianMicros, double p99Micros) {}
@@ -92,7 +92,7 @@ public final class WriteLoad {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
 
-  /** Puts one after the other until the time is over. */
+  /** Puts sequentially until the deadline. */
   private static final class Caller extends Thread {
     private final ReplicatedStore store;
     private final long end;

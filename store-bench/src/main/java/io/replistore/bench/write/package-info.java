@@ -1,4 +1,4 @@
-/** What a replicated write costs. */
+/** Benchmarks of replicated writes. */
 @NullMarked
 package io.replistore.bench.write;
 
