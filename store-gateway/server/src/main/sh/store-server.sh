@@ -1,22 +1,22 @@
 #!/bin/sh
-# The beginning of the program store-server. The rest of it is the runnable jar, which cannot give
-# options to its own JVM. Those in the last line have the JVM done with compiling much sooner.
+# The launcher of store-server. The runnable jar is appended to it, because a jar cannot pass options
+# to its own JVM. The options on the last line shorten JIT warm-up considerably.
 #
-#   JAVA_HOME  where Java is; otherwise it is looked for on the path
-#   JAVA_OPTS  further options of the JVM, split at each blank; they overrule ours
+#   JAVA_HOME  the Java installation; by default, java on the PATH
+#   JAVA_OPTS  additional JVM options, split at whitespace; they override the defaults
 
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 if ! command -v "$java" >/dev/null; then
-  echo "error: there is no $java: install Java 17 or later, or say in JAVA_HOME where it is" >&2
+  echo "error: cannot find $java: install Java 17 or later, or set JAVA_HOME" >&2
   exit 1
 fi
 
-# A shell that was given only the name has found it on the path.
+# Invoked by bare name, so the shell found it on the PATH.
 self=$0
 [ -f "$self" ] || self=$(command -v -- "$self")
 case $self in -*) self=./$self ;; esac
 
-# Options are split into words, but are no patterns for the names of files.
+# Options are split into words, but not expanded as globs.
 set -f
-# Java takes the place of the shell, so that it gets the signals.
+# exec, so that the JVM receives the signals.
 exec "$java" @options@ ${JAVA_OPTS:-} -jar "$self" "$@"

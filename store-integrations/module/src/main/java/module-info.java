@@ -1,6 +1,6 @@
 /**
- * All that an application needs to open a store. Some modules of the store are automatic, and
- * cannot say themselves what they require.
+ * Everything that an application needs to open a store. Some of the store's modules are automatic,
+ * and cannot declare their own requirements.
  */
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 module io.replistore {

@@ -9,19 +9,19 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Lets clients of etcd v3 use a store: {@code etcdctl}, jetcd, Patroni, Kubernetes. It speaks gRPC
- * and JSON, both on one port.
+ * Serves a store to etcd v3 clients: {@code etcdctl}, jetcd, Patroni, Kubernetes. gRPC and JSON
+ * share one port.
  *
  * <pre>{@code
  * EtcdGateway gateway =
  *     EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:2379").build());
  * }</pre>
  *
- * <p>Close it before the store. One gateway at each member is usual, since clients find the others
- * if one fails, but one is enough.
+ * <p>Close it before the store. One gateway is enough, but one per member is usual, so that clients
+ * can fail over.
  */
 public final class EtcdGateway implements AutoCloseable {
-  /** The version of etcd whose protocol it speaks, as clients are told. */
+  /** The etcd version that the gateway implements and reports to clients. */
   public static final String PROTOCOL_VERSION = Versions.SERVER;
 
   private final Port port;
@@ -33,26 +33,26 @@ public final class EtcdGateway implements AutoCloseable {
   /**
    * Serves {@code store} until the gateway is closed.
    *
-   * @throws InvalidConfigException if it would listen beyond this machine without TLS, although
-   *     that was not allowed, or if the files for TLS cannot be used
-   * @throws AddressInUseException if another program listens there
+   * @throws InvalidConfigException if it would listen on a non-loopback address without TLS and
+   *     that was not allowed, or if the TLS files cannot be used
+   * @throws AddressInUseException if the address is already in use
    */
   public static EtcdGateway open(ReplicatedStore store, GatewayConfig config) {
     return new EtcdGateway(Port.open(store, config));
   }
 
-  /** Where it listens, with the ports that it really has. */
+  /** The bound addresses, with their actual ports. */
   public List<InetSocketAddress> addresses() {
     return port.addresses();
   }
 
-  /** The URLs that clients are told. */
+  /** The URLs advertised to clients. */
   public List<String> clientUrls() {
     return port.clientUrls();
   }
 
   /**
-   * Refuses new calls, gives those that are open two seconds, and ends them. Returns when all
+   * Rejects new calls, gives open ones two seconds to finish, then aborts them. Returns when all
    * connections are closed.
    */
   @Override

@@ -4,18 +4,17 @@ import io.replistore.api.error.InvalidConfigException;
 import java.time.Duration;
 
 /**
- * How users prove who they are, once users are in force.
+ * Authentication options, which apply once authentication is enabled.
  *
- * @param tokenLifetime for how long a token is good without being used
- * @param passwordRounds how much work it is to check a password; holds for those that are set from
- *     now on
+ * @param tokenLifetime how long an unused token stays valid
+ * @param passwordRounds the work factor of password hashing; applies to passwords set from now on
  */
 public record GatewayAuth(Duration tokenLifetime, int passwordRounds) {
   /** Five minutes, as in etcd, and 210,000 rounds, which take a fifth of a second. */
   public static final GatewayAuth DEFAULT = new GatewayAuth(Duration.ofMinutes(5), 210_000);
 
   /**
-   * Makes options.
+   * Validates the options.
    *
    * @throws InvalidConfigException if one is not positive
    */
@@ -30,12 +29,12 @@ public record GatewayAuth(Duration tokenLifetime, int passwordRounds) {
     }
   }
 
-  /** The same with another lifetime of tokens. */
+  /** Returns a copy with another token lifetime. */
   public GatewayAuth withTokenLifetime(Duration lifetime) {
     return new GatewayAuth(lifetime, passwordRounds);
   }
 
-  /** The same with more or less work for each password. */
+  /** Returns a copy with another work factor for password hashing. */
   public GatewayAuth withPasswordRounds(int rounds) {
     return new GatewayAuth(tokenLifetime, rounds);
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Where a gateway listens, and what it lets its clients do. Immutable.
+ * A gateway's listen addresses, security settings and limits. Immutable.
  *
  * <pre>{@code
  * GatewayConfig config = GatewayConfig.builder().listen("127.0.0.1:2379").build();
@@ -57,7 +57,7 @@ public final class GatewayConfig {
     this.console = builder.console;
   }
 
-  /** Begins a configuration. */
+  /** Returns a builder with the default options. */
   public static Builder builder() {
     return new Builder();
   }
@@ -72,7 +72,7 @@ public final class GatewayConfig {
     return plaintextAddresses;
   }
 
-  /** See {@link Builder#listenForMetrics}; true if connections are encrypted there. */
+  /** See {@link Builder#listenForMetrics}; the value is true if that address uses TLS. */
   public Map<String, Boolean> metricsAddresses() {
     return metricsAddresses;
   }
@@ -142,7 +142,7 @@ public final class GatewayConfig {
     return console;
   }
 
-  /** All options but the function for views, for logs; nothing secret is in them. */
+  /** All options except the view function, for logs; contains no secrets. */
   @Override
   public String toString() {
     return "GatewayConfig["
@@ -189,8 +189,8 @@ public final class GatewayConfig {
     private Builder() {}
 
     /**
-     * Listens at {@code address}, such as {@code 127.0.0.1:2379}; port 0 takes any free one. Call
-     * this once for each address. Without it, the gateway listens at {@code 127.0.0.1:2379}.
+     * Listens at {@code address}, such as {@code 127.0.0.1:2379}; port 0 picks a free port. Call
+     * this once for each address. By default, the gateway listens at {@code 127.0.0.1:2379}.
      */
     public Builder listen(String address) {
       addresses.add(Objects.requireNonNull(address, "address"));
@@ -198,8 +198,8 @@ public final class GatewayConfig {
     }
 
     /**
-     * Lets clients come without TLS at {@code address}, although {@link #tls} is set. If {@link
-     * #listen} names that address too, they may do either.
+     * Accepts plaintext connections at {@code address}, even if {@link #tls} is set. If {@link
+     * #listen} names the same address, it accepts both.
      *
      * @param address with a port other than 0
      */
@@ -209,11 +209,11 @@ public final class GatewayConfig {
     }
 
     /**
-     * Serves health and metrics at {@code address}, and nothing else. They tell nothing of what is
-     * stored, so this may be open to the network.
+     * Serves only health and metrics at {@code address}. They expose no stored data, so the address
+     * may be open to the network.
      *
      * @param address with a port other than 0
-     * @param isEncrypted whether they are served with {@link #tls}, as all else is
+     * @param isEncrypted whether they are served with {@link #tls}, like everything else
      */
     public Builder listenForMetrics(String address, boolean isEncrypted) {
       metricsAddresses.put(Objects.requireNonNull(address, "address"), isEncrypted);
@@ -221,45 +221,45 @@ public final class GatewayConfig {
     }
 
     /**
-     * Tells clients that they reach this member at {@code urls}, for example {@code
-     * https://db1.example:2379}. Without it, these are the addresses where the gateway listens.
+     * Advertises {@code urls} as this member's client URLs, for example {@code
+     * https://db1.example:2379}. The default is the listen addresses.
      */
     public Builder clientUrls(List<String> urls) {
       clientUrls = List.copyOf(urls);
       return this;
     }
 
-    /** Tells clients where the gateway of another member is. Many clients then use it as well. */
+    /** Advertises the client URLs of another member's gateway. Many clients then use it as well. */
     public Builder clientUrlsOf(MemberId member, List<String> urls) {
       clientUrlsOfOthers.put(member, List.copyOf(urls));
       return this;
     }
 
-    /** Shows the addresses at which the members talk to each other as {@code https}. */
+    /** Reports peer URLs with the scheme {@code https}. */
     public Builder peersUseTls() {
       peersUseTls = true;
       return this;
     }
 
     /**
-     * Lets the gateway listen beyond this machine without TLS. Whoever reaches the port can then
-     * read and change everything.
+     * Allows listening on non-loopback addresses without TLS. Any host that reaches the port can
+     * then read and write everything.
      */
     public Builder allowPlaintextOutsideLoopback() {
       plaintextAllowed = true;
       return this;
     }
 
-    /** Encrypts all connections, and may ask clients for a certificate. */
+    /** Encrypts all connections, and optionally requires client certificates. */
     public Builder tls(GatewayTls config) {
       tls = Optional.of(config);
       return this;
     }
 
     /**
-     * Gives clients a part of the store, by the certificates that they show; the first one is their
-     * own. It is called for each request, so it should be quick, and return the same view for the
-     * same client.
+     * Restricts clients to a view of the store, selected by their certificate chain (the client's
+     * own certificate first). The function is called for each request, so it should be fast, and
+     * return the same view for the same client.
      *
      * <pre>{@code
      * builder.viewFor((store, shown) -> shown.isEmpty() ? store.readOnly() : store);
@@ -272,28 +272,28 @@ public final class GatewayConfig {
     }
 
     /**
-     * Takes no user for one who only shows a certificate with that name, but wants the password.
-     * Clients are then not asked for certificates, unless {@link GatewayTls} needs them, and {@link
-     * #viewFor} gets none.
+     * Requires a password: a certificate's common name does not authenticate a user. Clients are
+     * then not asked for certificates, unless {@link GatewayTls} requires them, and {@link
+     * #viewFor} receives none.
      */
     public Builder usersByPasswordOnly() {
       certificatesNameUsers = false;
       return this;
     }
 
-    /** How users prove who they are, once a client has put users in force. */
+    /** Sets the authentication options, which apply once a client has enabled authentication. */
     public Builder auth(GatewayAuth chosen) {
       auth = Objects.requireNonNull(chosen, "chosen");
       return this;
     }
 
-    /** Sets the limits of the gateway; those of the store hold as well. */
+    /** Sets the gateway's limits; the store's limits also apply. */
     public Builder limits(GatewayLimits chosen) {
       limits = Objects.requireNonNull(chosen, "chosen");
       return this;
     }
 
-    /** How often a watch that wants it tells how far it is while nothing happens. */
+    /** The interval of progress notifications on idle watches that request them. */
     public Builder progressInterval(Duration interval) {
       if (interval.isNegative() || interval.isZero()) {
         throw new InvalidConfigException(
@@ -304,32 +304,32 @@ public final class GatewayConfig {
     }
 
     /**
-     * Answers HTTP/1 requests for these names too; {@code *} means any. Otherwise the {@code Host}
-     * of a request must be an address, {@code localhost} or the host of one of the client URLs, so
-     * that no page in somebody's browser gets through to the store under a name of its own.
+     * Accepts HTTP/1 requests for these host names too; {@code *} means any. Otherwise the {@code
+     * Host} header must be an IP address, {@code localhost} or the host of a client URL, so that a
+     * web page cannot reach the store through DNS rebinding.
      */
     public Builder allowHosts(List<String> names) {
       hosts = List.copyOf(names);
       return this;
     }
 
-    /** Lets pages from these origins use the JSON interface; {@code *} means all pages. */
+    /** Allows these origins to use the JSON API (CORS); {@code *} means any origin. */
     public Builder allowOrigins(List<String> allowed) {
       origins = List.copyOf(allowed);
       return this;
     }
 
     /**
-     * Serves the console at {@code /console/}: a page that shows members, keys, watches, leases and
-     * figures in a browser, and changes nothing. It shows what the other clients at this port can
-     * read, and asks for a name and password when users are in force.
+     * Serves the console at {@code /console/}: a read-only web page that shows members, keys,
+     * watches, leases and metrics. It shows what other clients of this port can read, and asks for
+     * a user name and password when authentication is enabled.
      */
     public Builder console() {
       console = true;
       return this;
     }
 
-    /** The configuration. */
+    /** Builds the configuration. */
     public GatewayConfig build() {
       if (addresses.isEmpty() && plaintextAddresses.isEmpty()) {
         addresses.add("127.0.0.1:2379");

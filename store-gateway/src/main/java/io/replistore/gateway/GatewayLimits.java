@@ -4,18 +4,19 @@ import io.replistore.api.error.InvalidConfigException;
 import java.time.Duration;
 
 /**
- * What the clients of a gateway can use up. Who is over a limit is refused, and told why; the
- * others go on.
+ * Resource limits for a gateway's clients. A client that exceeds a limit is rejected with the
+ * reason; other clients are unaffected.
  *
  * @param requestBytesMax the largest request
- * @param connectionsMax connections at a time; more are closed at once
- * @param callsMax calls and streams at a time, of all connections together
- * @param answerBytesMax bytes of large answers that are on their way, of all connections together
- * @param requestTimeout how long a request may take; clients may want less, but not more
- * @param connectionCallsMax calls and streams at a time of one connection, or of all clients of
- *     HTTP/1 together; further ones wait until one of them is over
+ * @param connectionsMax concurrent connections; additional ones are closed immediately
+ * @param callsMax concurrent calls and streams, across all connections
+ * @param answerBytesMax bytes of large responses in flight, across all connections
+ * @param requestTimeout the request timeout; clients may set a shorter deadline, but not a longer
+ *     one
+ * @param connectionCallsMax concurrent calls and streams per connection, or of all HTTP/1 clients
+ *     together; additional ones wait
  * @param watchBytesMax memory for watches (about 1.7 KiB each), streams (4 KiB) and lock waiters (6
- *     KiB), of all connections together; one connection gets at most as much as stays free
+ *     KiB), across all connections; one connection gets at most as much as stays free
  * @param pendingBytesMax memory for requests, from their first byte until their response, shared in
  *     the same way. The gateway uses at most half of the JVM's direct memory limit, and at least 8
  *     times {@code requestBytesMax}
@@ -31,11 +32,11 @@ public record GatewayLimits(
     long pendingBytesMax) {
   private static final long QUARTER_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
 
-  /** What an idle connection takes, rounded up. */
+  /** The memory of an idle connection, rounded up. */
   private static final int CONNECTION_BYTES = 16 << 10;
 
   /**
-   * Those of etcd, and a quarter of the heap for each budget. 10,000 connections, or one per 64 KiB
+   * etcd's limits, and a quarter of the heap for each budget. 10,000 connections, or one per 64 KiB
    * of a heap below 625 MiB.
    */
   public static final GatewayLimits DEFAULT =
@@ -47,7 +48,7 @@ public record GatewayLimits(
           Duration.ofSeconds(7));
 
   /**
-   * Makes limits.
+   * Validates the limits.
    *
    * @throws InvalidConfigException if one is not positive
    */
@@ -62,7 +63,7 @@ public record GatewayLimits(
     require("pendingBytesMax", pendingBytesMax);
   }
 
-  /** Makes limits with a quarter of the heap for watches, and as much for pending requests. */
+  /** Creates limits with a quarter of the heap for watches, and another for pending requests. */
   public GatewayLimits(
       int requestBytesMax,
       int connectionsMax,
@@ -81,7 +82,7 @@ public record GatewayLimits(
         QUARTER_OF_HEAP);
   }
 
-  /** Makes limits without one for the calls of a connection. */
+  /** Creates limits with no per-connection call limit. */
   public GatewayLimits(
       int requestBytesMax,
       int connectionsMax,
@@ -103,7 +104,7 @@ public record GatewayLimits(
     }
   }
 
-  /** The same with another size of requests. */
+  /** Returns a copy with another request size limit. */
   public GatewayLimits withRequestBytesMax(int bytes) {
     return new GatewayLimits(
         bytes,
@@ -116,7 +117,7 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another number of connections. */
+  /** Returns a copy with another connection limit. */
   public GatewayLimits withConnectionsMax(int connections) {
     return new GatewayLimits(
         requestBytesMax,
@@ -129,7 +130,7 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another number of calls. */
+  /** Returns a copy with another limit on concurrent calls. */
   public GatewayLimits withCallsMax(int calls) {
     return new GatewayLimits(
         requestBytesMax,
@@ -142,7 +143,7 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another size of answers. */
+  /** Returns a copy with another budget for responses in flight. */
   public GatewayLimits withAnswerBytesMax(long bytes) {
     return new GatewayLimits(
         requestBytesMax,
@@ -155,7 +156,7 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another timeout. */
+  /** Returns a copy with another request timeout. */
   public GatewayLimits withRequestTimeout(Duration timeout) {
     return new GatewayLimits(
         requestBytesMax,
@@ -168,7 +169,7 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another number of calls of one connection. */
+  /** Returns a copy with another limit on concurrent calls per connection. */
   public GatewayLimits withConnectionCallsMax(int calls) {
     return new GatewayLimits(
         requestBytesMax,
@@ -181,7 +182,7 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another budget for watches, streams and lock waiters. */
+  /** Returns a copy with another budget for watches, streams and lock waiters. */
   public GatewayLimits withWatchBytesMax(long bytes) {
     return new GatewayLimits(
         requestBytesMax,
@@ -194,7 +195,10 @@ public record GatewayLimits(
         pendingBytesMax);
   }
 
-  /** The same with another budget for requests that are arriving or waiting for their response. */
+  /**
+   * Returns a copy with another budget for requests that are arriving or waiting for their
+   * response.
+   */
   public GatewayLimits withPendingBytesMax(long bytes) {
     return new GatewayLimits(
         requestBytesMax,

@@ -5,20 +5,20 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * How a gateway encrypts its connections.
+ * A gateway's TLS configuration.
  *
- * @param contexts returns a context with the key of this gateway, and with the authorities of
- *     clients; called when the gateway opens, where a failure is thrown, and for each new
- *     connection, so it should return the same one until something has changed
- * @param needsClientCertificate whether clients without a certificate are refused
+ * @param contexts returns a context with the gateway's key and the CAs for client certificates. It
+ *     is called when the gateway opens, where a failure is thrown, and for each new connection, so
+ *     it should return the same instance until something changes
+ * @param needsClientCertificate whether clients without a certificate are rejected
  */
 public record GatewayTls(Supplier<SSLContext> contexts, boolean needsClientCertificate) {
-  /** Makes a configuration. */
+  /** Validates the configuration. */
   public GatewayTls {
     Objects.requireNonNull(contexts, "contexts");
   }
 
-  /** Without the contexts: what provides them may know a password. */
+  /** Omits the contexts: their supplier may hold a password. */
   @Override
   public String toString() {
     return "GatewayTls[needsClientCertificate=" + needsClientCertificate + "]";

@@ -1,4 +1,4 @@
-/** Lets clients of etcd v3 use a store that an application has opened. */
+/** Serves an application's embedded store to etcd v3 clients. */
 @NullMarked
 package io.replistore.gateway;
 

@@ -275,7 +275,7 @@ class AuthRulesTest {
       Login.enable(served.channel());
       HttpResponse<String> refused =
           served.post("/v3/auth/authenticate", "{\"name\":\"a\\ud800\",\"password\":\"r\"}");
-      assertThat(refused.body()).contains("half of a surrogate pair");
+      assertThat(refused.body()).contains("unpaired surrogate");
       assertThat(refused.statusCode()).isEqualTo(400);
     }
   }

@@ -4,7 +4,7 @@ import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Certificates that flags name. */
+/** Loads the certificate files named by flags. */
 final class CertificateFiles {
   private static final String REVOKED = "-crl-file";
   private static final String ALLOWED = "-cert-allowed";
@@ -12,11 +12,12 @@ final class CertificateFiles {
   private CertificateFiles() {}
 
   /**
-   * Those of one side.
+   * The certificates for the client or the peer port.
    *
-   * @param prefix how the flags of that side begin
-   * @param authorities who is trusted
-   * @param others {@code client} or {@code peer}: how the flags begin that say who may connect
+   * @param prefix the prefix of that port's flags
+   * @param authorities the trusted CAs
+   * @param others {@code client} or {@code peer}: the prefix of the flags that restrict who may
+   *     connect
    */
   static TlsConfig of(Flags flags, String prefix, Path authorities, String others) {
     Path certificate = flags.file(prefix + "cert-file");
@@ -30,10 +31,10 @@ final class CertificateFiles {
   }
 
   /**
-   * Throws if a flag says whose certificates are refused, but nobody has to show one.
+   * Throws if a flag restricts certificates although none are required.
    *
    * @param others as above
-   * @param needed what makes them show one
+   * @param needed the flags that make certificates required
    */
   static void requireNone(Flags flags, String others, String needed) {
     for (String flag : List.of(REVOKED, ALLOWED + "-cn", ALLOWED + "-hostname")) {

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 
-/** Whose certificates are accepted, by the names in them. */
+/** Restricts accepted certificates by common name or host name. */
 final class CertificateNames {
-  /** Kinds of names in a certificate (RFC 5280, GeneralName). */
+  /** Name types in a certificate (RFC 5280, GeneralName). */
   private static final int HOST = 2;
 
   private static final int IP_ADDRESS = 7;
@@ -27,15 +27,15 @@ final class CertificateNames {
   private CertificateNames() {}
 
   /**
-   * What the flags {@code prefix-cn} and {@code prefix-hostname} ask for; empty if neither is
-   * there.
+   * The restriction from the flags {@code prefix-cn} and {@code prefix-hostname}; empty if neither
+   * is set.
    */
   static Optional<Predicate<X509Certificate>> of(Flags flags, String prefix) {
     List<String> common = flags.list(prefix + "-cn", "");
     List<String> hosts = flags.list(prefix + "-hostname", "");
     if (!common.isEmpty() && !hosts.isEmpty()) {
       throw new UsageException(
-          "--" + prefix + "-cn and --" + prefix + "-hostname exclude each other; choose one");
+          "--" + prefix + "-cn and --" + prefix + "-hostname are mutually exclusive; set only one");
     }
     if (!common.isEmpty()) {
       return Optional.of(shown -> common.stream().anyMatch(name -> hasCommonName(shown, name)));
@@ -64,10 +64,13 @@ final class CertificateNames {
     }
   }
 
-  /** Compared as such, because IPv6 has several forms; empty if {@code text} is no address. */
+  /**
+   * Parses an IP address for comparison, because IPv6 has several notations; empty if {@code text}
+   * is not one.
+   */
   private static Optional<InetAddress> address(String text) {
     if (!ADDRESS.matcher(text).matches()) {
-      return Optional.empty(); // It would be looked up.
+      return Optional.empty(); // Avoids a DNS lookup.
     }
     try {
       return Optional.of(InetAddress.getByName(text));
@@ -76,7 +79,7 @@ final class CertificateNames {
     }
   }
 
-  /** {@code name} has its kind and its text. */
+  /** {@code name} is a pair of type and value. */
   private static boolean isFor(List<?> name, String host) {
     String text = String.valueOf(name.get(1)).toLowerCase(Locale.ROOT);
     String wanted = host.toLowerCase(Locale.ROOT);
@@ -84,7 +87,7 @@ final class CertificateNames {
       Optional<InetAddress> address = address(wanted);
       return address.isPresent() && address.equals(address(text));
     }
-    // A star stands for one label, the first one.
+    // A wildcard matches only the first label.
     return name.get(0).equals(HOST)
         && (text.equals(wanted)
             || (text.startsWith("*.")

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The cipher suites of TLS 1.2 that the program speaks. Those of 1.3 cannot be chosen in etcd. */
+/**
+ * The TLS 1.2 cipher suites that the server supports. As in etcd, those of TLS 1.3 are not
+ * configurable.
+ */
 final class CipherSuites {
   private static final String FLAG = "cipher-suites";
 
-  /** With forward secrecy, and encryption that notices changes. No port speaks others. */
+  /** Suites with forward secrecy and authenticated encryption. No port supports others. */
   private static final List<String> SPOKEN =
       List.of(
           "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
@@ -19,7 +22,7 @@ final class CipherSuites {
           "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
           "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
-  /** Others that etcd knows. */
+  /** Other suites that etcd accepts. */
   private static final Set<String> KNOWN =
       Set.of(
           "TLS_AES_128_GCM_SHA256",
@@ -44,7 +47,7 @@ final class CipherSuites {
 
   private CipherSuites() {}
 
-  /** Those that would be spoken, but are not wanted. */
+  /** The supported suites that the flag excludes. */
   static List<String> unwanted(Flags flags) {
     List<String> wanted =
         flags.list(FLAG, "").stream()
@@ -61,7 +64,7 @@ final class CipherSuites {
     }
     List<String> unwanted = new ArrayList<>(SPOKEN);
     if (!unwanted.removeAll(wanted)) {
-      throw new UsageException("--" + FLAG + " must have one of " + String.join(", ", SPOKEN));
+      throw new UsageException("--" + FLAG + " must include one of " + String.join(", ", SPOKEN));
     }
     return unwanted;
   }

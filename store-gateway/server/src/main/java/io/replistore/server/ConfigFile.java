@@ -17,27 +17,27 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configuration file of etcd: a line for each flag, and two groups for what belongs to TLS. That
- * is the part of YAML that such files use; anything else is refused with its line.
+ * An etcd configuration file: one line per flag, and two sections for TLS. Parses only the YAML
+ * subset that such files use; anything else is rejected with its line number.
  */
 final class ConfigFile {
   private static final Pattern LINE =
       Pattern.compile("(?<indent> *)(?<name>[\"']?[A-Za-z0-9_-]+[\"']?)\\s*:(?:\\s+(?<value>.*))?");
 
-  /** A line of a list, as programs write it. */
+  /** A list item, as YAML generators write it. */
   private static final Pattern ITEM = Pattern.compile(" *- +(?<value>.*)");
 
-  /** Times, which programs write as a number of nanoseconds. */
+  /** Durations, which generators write as nanoseconds. */
   private static final Set<String> TIMES =
       Set.of("watch-progress-notify-interval", "experimental-watch-progress-notify-interval");
 
-  /** A list that goes on in the next line. */
+  /** A list that continues on the next line. */
   private static final Pattern OPEN_LIST = Pattern.compile("[^\"']*:\\s+\\[[^]]*");
 
   private static final Map<String, String> GROUPS =
       Map.of("client-transport-security", "", "peer-transport-security", "peer-");
 
-  /** Names in these groups that are not those of their flags. */
+  /** Keys in these sections whose names differ from their flags. */
   private static final Map<String, String> RENAMED =
       Map.of(
           "allowed-cn", "client-cert-allowed-cn",
@@ -54,7 +54,7 @@ final class ConfigFile {
   private String prefix = "";
   private boolean inGroup;
 
-  /** The flag of the last line, and whether items of a list have followed. */
+  /** The flag on the previous line, and whether list items followed it. */
   private @Nullable String last;
 
   private boolean isInList;
@@ -66,15 +66,15 @@ final class ConfigFile {
   static ConfigFile read(String file) {
     List<String> lines;
     try {
-      // Editors on Windows put a mark before the first line, which is no part of it.
+      // Windows editors prepend a byte order mark.
       lines = Files.readString(Path.of(file), UTF_8).replaceFirst("^\uFEFF", "").lines().toList();
     } catch (CharacterCodingException e) {
       throw notUtf8(file);
     } catch (IOException | RuntimeException e) {
-      throw new UsageException("the configuration file cannot be read: " + e);
+      throw new UsageException("cannot read the configuration file: " + e);
     }
     if (lines.stream().anyMatch(line -> line.indexOf(0) >= 0)) {
-      throw notUtf8(file); // UTF-16 without a mark
+      throw notUtf8(file); // UTF-16 without a byte order mark
     }
     ConfigFile config = new ConfigFile(file);
     for (int i = 0; i < lines.size(); i++) {
@@ -125,13 +125,13 @@ final class ConfigFile {
     }
     boolean isIndented = !parts.group("indent").isEmpty();
     if (isIndented && !inGroup) {
-      throw wrong(number, "is indented, but belongs to no group");
+      throw wrong(number, "is indented, but belongs to no section");
     }
     String name = unquoted(parts.group("name")).toLowerCase(Locale.ROOT);
     String value = parts.group("value") == null ? "" : parts.group("value").strip();
     if (!isIndented && GROUPS.containsKey(name)) {
       if (!value.isEmpty() && !EMPTY.contains(value.toLowerCase(Locale.ROOT))) {
-        throw wrong(number, "has a value; write those of the group below it, indented, one a line");
+        throw wrong(number, "gives a section a value; write the section's settings below it, indented, one per line");
       }
       inGroup = true;
       prefix = GROUPS.getOrDefault(name, "");
@@ -147,7 +147,7 @@ final class ConfigFile {
         number);
   }
 
-  /** Adds a line of a list to the flag of the line before. */
+  /** Adds a list item to the preceding flag. */
   private void addItem(String text, int number) {
     String before = last == null ? null : values.get(last);
     if (last == null || before == null || (!before.isEmpty() && !isInList)) {
@@ -174,11 +174,11 @@ final class ConfigFile {
       return text.substring(1, text.length() - 1).replaceAll("[\"']", "");
     }
     if (text.matches("[|>&*!%@`{\\[].*")) {
-      throw wrong(number, "has a value of a kind that is not supported: " + text);
+      throw wrong(number, "has an unsupported kind of value: " + text);
     }
     boolean isOpen = text.matches("[\"'].*") && unquoted(text).equals(text);
     if (isOpen) {
-      throw wrong(number, "has a quotation mark that is not closed");
+      throw wrong(number, "has an unclosed quotation mark");
     }
     return unquoted(text);
   }
@@ -197,13 +197,13 @@ final class ConfigFile {
         : inner.replace("''", "'");
   }
 
-  /** A comment begins with a hash at the beginning or after a space, but not in quotes. */
+  /** A comment starts with a hash at the start of the line or after a space, outside quotes. */
   private static String withoutComment(String line) {
     char quote = 0;
     for (int i = 0; i < line.length(); i++) {
       char c = line.charAt(i);
       if ((quote == '"' && c == '\\') || (quote == '\'' && line.startsWith("''", i))) {
-        i++; // what follows ends no quotation
+        i++; // an escaped character does not close the quote
       } else if (quote != 0) {
         quote = c == quote ? 0 : quote;
       } else if ((c == '"' || c == '\'') && i > 0 && " :[".indexOf(line.charAt(i - 1)) >= 0) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times as Go writes them, such as {@code 1h30m}. */
+/** Parses Go durations, such as {@code 1h30m}. */
 final class Durations {
   private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ms|us|ns|h|m|s)");
   private static final Map<String, Long> NANOS =
@@ -32,7 +32,7 @@ final class Durations {
       end = part.end();
     }
     if (text.isEmpty() || end != text.length()) {
-      throw Flags.invalid(flag, text, "a time such as 10m or 1h30m");
+      throw Flags.invalid(flag, text, "a duration such as 10m or 1h30m");
     }
     return Duration.ofNanos((long) nanos);
   }

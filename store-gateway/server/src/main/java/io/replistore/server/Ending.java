@@ -11,16 +11,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Sees to it that the process ends when it cannot go on, and that it comes to an end once it has
- * begun to. Whoever has started it can then start it again.
+ * Ensures that the process exits when it cannot continue, and that a shutdown always completes, so
+ * that its supervisor can restart it.
  */
 final class Ending {
-  /** How long closing may take. Kubernetes kills a process after 30 seconds, without a word. */
+  /** The shutdown timeout. Kubernetes silently kills a process after 30 seconds. */
   static final Duration CLOSE_MAX = Duration.ofSeconds(25);
 
   private static final int FAILED = 1;
 
-  /** As with etcd: whoever starts failed processes again shall leave this one alone. */
+  /** As in etcd: a supervisor that restarts failed processes should not restart this one. */
   private static final int REMOVED = 0;
 
   private static final long LOOK_SECONDS = 1;
@@ -30,8 +30,8 @@ final class Ending {
   private Ending() {}
 
   /**
-   * From now on the process ends if a thread dies for lack of memory, as nobody knows what that
-   * thread still had to do; and closing takes {@code closeMax} at most.
+   * Makes the process exit if a thread dies of OutOfMemoryError, because that thread's pending work
+   * is unknown, and limits shutdown to {@code closeMax}.
    */
   static Ending watch(Duration closeMax) {
     Ending ending = new Ending();
@@ -43,7 +43,7 @@ final class Ending {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> {
           if (failure instanceof OutOfMemoryError) {
-            ending.fail("out of memory; give the JVM more (-Xmx), and start again: " + failure);
+            ending.fail("out of memory; increase the heap (-Xmx) and restart: " + failure);
           }
           System.err.print("Exception in thread \"" + thread.getName() + "\" ");
           failure.printStackTrace();
@@ -52,8 +52,7 @@ final class Ending {
   }
 
   /**
-   * Returns when the process ends. Ends it as soon as the member has stopped itself, or was removed
-   * from the cluster.
+   * Blocks until shutdown. Exits as soon as the member has failed or was removed from the cluster.
    */
   void await(Supplier<Optional<StoreException>> failureOfMember, BooleanSupplier isRemoved)
       throws InterruptedException {
@@ -86,7 +85,7 @@ final class Ending {
         System.exit(status); // closes the store; does not return
       }
     } finally {
-      // It ends already, and a thread that closes it may have died.
+      // Shutdown is already in progress, and a shutdown thread may have died.
       Runtime.getRuntime().halt(status);
     }
   }
@@ -95,7 +94,7 @@ final class Ending {
     try {
       System.err.println("error: " + reason);
     } catch (OutOfMemoryError e) {
-      // The status has to do.
+      // The exit status has to suffice.
     }
   }
 
@@ -103,9 +102,9 @@ final class Ending {
     try {
       begun.await();
       Thread.sleep(closeMax.toMillis());
-      say("closing takes too long; the process ends without it");
+      say("graceful shutdown timed out; exiting");
     } catch (InterruptedException e) {
-      // Nobody does that; then it ends now.
+      // Not expected; halt immediately.
     } finally {
       Runtime.getRuntime().halt(FAILED);
     }

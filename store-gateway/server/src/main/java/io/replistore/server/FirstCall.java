@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first call of a client loads what all later ones need. That takes longer than some clients
- * wait for an answer, so the program makes this call itself, before it says that it is ready.
+ * A warm-up request. The first request loads the classes that all later ones need, which takes
+ * longer than some clients' timeouts, so the server sends one itself before it reports readiness.
  */
 final class FirstCall {
   private static final Logger log = LoggerFactory.getLogger(FirstCall.class);
@@ -22,27 +22,27 @@ final class FirstCall {
 
   private FirstCall() {}
 
-  /** Makes it; only for a gateway without TLS, as others may ask for a certificate. */
+  /**
+   * Sends the request; only to a gateway without TLS, as others may require a client certificate.
+   */
   static void make(EtcdGateway gateway) {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(gateway.addresses().get(0))
             .usePlaintext()
-            .proxyDetector(address -> null) // It leads to this very process.
+            .proxyDetector(address -> null) // The connection goes to this process.
             .build();
     try {
       KVGrpc.newBlockingStub(channel)
           .withDeadlineAfter(SECONDS_MAX, TimeUnit.SECONDS)
           .txn(changesNothing());
     } catch (StatusRuntimeException e) {
-      log.debug("the first call has failed, perhaps because it names no user", e);
+      log.debug("the warm-up request failed, possibly because it is unauthenticated", e);
     } finally {
       channel.shutdownNow();
     }
   }
 
-  /**
-   * It would delete a key if that had a version that no key has, so members have to agree on it.
-   */
+  /** A delete with a compare that never holds: it changes nothing, but goes through consensus. */
   private static TxnRequest changesNothing() {
     ByteString key = ByteString.copyFromUtf8("health");
     TxnRequest.Builder txn = TxnRequest.newBuilder();

@@ -15,19 +15,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What was asked for: names and values, wherever they came from. */
+/** Flag names and values, from the command line, the environment or a file. */
 final class Flags {
   private static final String FILE = "config-file";
   private static final String VARIABLE = "ETCD_";
 
-  /** What switches are set to; Go takes the short forms too, and YAML the last ones. */
+  /** Boolean values; Go also accepts the short forms, and YAML the last ones. */
   private static final Set<String> ON = Set.of("true", "t", "1", "yes", "on");
 
   private static final Set<String> OFF = Set.of("false", "f", "0", "no", "off");
 
   private final Map<String, String> values;
 
-  /** Null if they do not come from one. */
+  /** Null if the flags do not come from a file. */
   private final @Nullable ConfigFile file;
 
   private Flags(Map<String, String> values, @Nullable ConfigFile file) {
@@ -36,8 +36,8 @@ final class Flags {
   }
 
   /**
-   * Those of the command line, or else of the environment. If there is a file, nothing else counts,
-   * as in etcd.
+   * Reads the command line, with the environment as fallback. As in etcd, a configuration file
+   * overrides both entirely.
    */
   static Flags of(List<String> arguments, Map<String, String> environment) {
     Map<String, String> values = new HashMap<>();
@@ -52,7 +52,7 @@ final class Flags {
     String path = values.getOrDefault(FILE, "");
     ConfigFile file = path.isEmpty() ? null : ConfigFile.read(path);
     Flags flags = new Flags(file == null ? values : file.values(), file);
-    // Other programs have variables with the same beginning, such as the version of an image.
+    // Other programs set variables with the same prefix, such as an image version.
     Set<String> meant = file == null ? parse(arguments).keySet() : flags.names();
     return flags.use(
         () -> {
@@ -62,7 +62,7 @@ final class Flags {
         });
   }
 
-  /** What {@code reader} makes of them. If it refuses one from a file, the line is named too. */
+  /** Applies {@code reader}. If it rejects a flag from a file, the error also names the line. */
   <T> T use(Supplier<T> reader) {
     try {
       return reader.get();
@@ -111,7 +111,7 @@ final class Flags {
     return has(name) ? values.getOrDefault(name, "").trim() : otherwise;
   }
 
-  /** A value whose capitals mean nothing, without them. */
+  /** A case-insensitive value, in lower case. */
   String word(String name, String otherwise) {
     return text(name, otherwise).toLowerCase(Locale.ROOT);
   }
@@ -121,20 +121,20 @@ final class Flags {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw invalid(name, text, "a path (for letters beyond ASCII, set LANG=C.UTF-8)");
+      throw invalid(name, text, "a path (for non-ASCII characters, set LANG=C.UTF-8)");
     }
   }
 
-  /** One that is there, so that a mistake is found before a cluster is founded. */
+  /** An existing file, so that a typo is detected before the cluster is bootstrapped. */
   Path file(String name) {
     Path path = path(name, "");
     if (!Files.isReadable(path) || Files.isDirectory(path)) {
-      throw invalid(name, path.toString(), "a file that can be read");
+      throw invalid(name, path.toString(), "a readable file");
     }
     return path;
   }
 
-  /** Values between commas. */
+  /** Comma-separated values. */
   List<String> list(String name, String otherwise) {
     String text = text(name, otherwise);
     return text.isEmpty() ? List.of() : List.of(text.trim().split("\\s*,\\s*"));

@@ -15,22 +15,22 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the flags say of clients: where they come, and who they must be. */
+/** Maps flags to the gateway's configuration: client URLs and authentication. */
 final class GatewayOptions {
   private static final Logger log = LoggerFactory.getLogger(GatewayOptions.class);
 
   private static final String CLIENT_URL = "http://localhost:2379";
 
-  /** What a request has beside keys and values. */
+  /** A request's overhead beyond keys and values. */
   private static final int FRAME_BYTES = 512 * 1024;
 
-  /** What etcd does with a password if nobody says otherwise. */
+  /** etcd's default bcrypt cost. */
   private static final int BCRYPT_COST = 10;
 
   private static final int BCRYPT_COST_MIN = 4;
   private static final int BCRYPT_COST_MAX = 20;
 
-  /** The largest number of 32 bits. */
+  /** The largest 32-bit number. */
   private static final long STREAMS_MAX = 0xFFFF_FFFFL;
 
   private final Flags flags;
@@ -49,7 +49,7 @@ final class GatewayOptions {
             .clientUrls(told.stream().map(URI::toString).toList())
             .allowHosts(flags.list("host-whitelist", ""))
             .allowOrigins(flags.list("cors", ""))
-            // Whoever writes http:// and an address has said it.
+            // An explicit http:// URL is the opt-in.
             .allowPlaintextOutsideLoopback()
             .auth(auth())
             .limits(limits());
@@ -85,12 +85,12 @@ final class GatewayOptions {
   private GatewayAuth auth() {
     GatewayAuth normal = GatewayAuth.DEFAULT;
     int cost = flags.number("bcrypt-cost", BCRYPT_COST, BCRYPT_COST_MIN, BCRYPT_COST_MAX);
-    // There is no bcrypt, but here too, one more doubles the work.
+    // The hash is not bcrypt, but here too each increment doubles the work.
     int rounds = (int) ((long) normal.passwordRounds() << cost >> BCRYPT_COST);
     return new GatewayAuth(tokenLifetime(normal.tokenLifetime()), rounds);
   }
 
-  /** Clients never look into a token, so all are of our own kind, whichever was asked for. */
+  /** Tokens are opaque to clients, so our own format is used whichever type is configured. */
   private Duration tokenLifetime(Duration normal) {
     String kind = flags.word("auth-token", "simple");
     if (!kind.equals("simple") && !kind.startsWith("jwt,")) {
@@ -111,7 +111,7 @@ final class GatewayOptions {
         .withConnectionCallsMax(streamsMax());
   }
 
-  /** As in etcd, 0 is no limit, and so is the largest number, its default. */
+  /** As in etcd, 0 means unlimited, and so does the maximum, which is etcd's default. */
   private int streamsMax() {
     long streams = flags.number("max-concurrent-streams", 0);
     if (streams < 0 || streams > STREAMS_MAX) {
@@ -132,7 +132,7 @@ final class GatewayOptions {
       }
       if (!flags.isOn("auto-tls")) {
         throw new UsageException(
-            "clients at https:// need --cert-file and --key-file, or --auto-tls");
+            "https:// client URLs need --cert-file and --key-file, or --auto-tls");
       }
       SSLContext own =
           OwnCertificate.forClients(encrypted, flags.number("self-signed-cert-validity", 1));
@@ -142,7 +142,7 @@ final class GatewayOptions {
     if (!flags.has("key-file")) {
       throw new UsageException("--cert-file needs --key-file");
     }
-    // Without authorities, clients are not asked for certificates, but the reader wants some.
+    // Without CAs, clients are not asked for certificates, but the loader requires some.
     Path authorities = flags.file(flags.has("trusted-ca-file") ? "trusted-ca-file" : "cert-file");
     TlsConfig files = CertificateFiles.of(flags, "", authorities, "client");
     builder.tls(new GatewayTls(files::sslContext, needsCertificate));

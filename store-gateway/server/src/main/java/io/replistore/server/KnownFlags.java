@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The flags of etcd 3.6, and what becomes of each; {@code --console} is our own. */
+/** The flags of etcd 3.6, and how each is handled; {@code --console} is our own. */
 final class KnownFlags {
   private static final Set<String> USED =
       words(
@@ -27,7 +27,7 @@ final class KnownFlags {
           client-cert-allowed-cn client-cert-allowed-hostname
           """);
 
-  /** To ignore them would be dangerous: their users count on what they do. */
+  /** Rejected, because ignoring them would be dangerous: users rely on their effect. */
   private static final Set<String> REFUSED =
       words(
           """
@@ -85,17 +85,17 @@ final class KnownFlags {
     return SWITCHES.contains(name) || name.startsWith("experimental-enable-");
   }
 
-  /** Throws if there is no such flag, so that nobody counts on one that is misspelt. */
+  /** Throws for an unknown flag, so that a typo is not silently ignored. */
   static void check(Collection<String> names) {
     for (String name : names) {
       boolean isKnown = USED.contains(name) || REFUSED.contains(name) || isIgnored(name);
       if (!isKnown) {
-        throw new UsageException("there is no flag --" + name);
+        throw new UsageException("unknown flag --" + name);
       }
     }
   }
 
-  /** Throws if a flag asks for something that cannot be had. */
+  /** Throws if a flag requests an unsupported feature. */
   static void check(Flags flags) {
     for (String name : REFUSED) {
       if (isSwitch(name) ? flags.isOn(name) : flags.has(name)) {
@@ -108,7 +108,7 @@ final class KnownFlags {
     return IGNORED.contains(name) || name.startsWith("experimental-");
   }
 
-  /** Those of {@code flags} that do nothing here, in order. */
+  /** The flags in {@code flags} that have no effect here, in order. */
   static List<String> ignored(Flags flags) {
     Set<String> ignored = new TreeSet<>(flags.names());
     ignored.removeIf(name -> USED.contains(name) || !isIgnored(name));

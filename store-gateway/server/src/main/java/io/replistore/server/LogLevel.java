@@ -2,9 +2,9 @@ package io.replistore.server;
 
 import java.util.Map;
 
-/** How much the program logs. */
+/** The log level of the server. */
 final class LogLevel {
-  /** The names of etcd, and ours for them. It has several for what ends it. */
+  /** Maps etcd's level names to ours. etcd has several fatal levels. */
   private static final Map<String, String> NAMES =
       Map.of(
           "debug", "debug",
@@ -17,7 +17,7 @@ final class LogLevel {
 
   private LogLevel() {}
 
-  /** Sets it, if it was asked for, unless there is a logger already: the first one reads it. */
+  /** Sets the level if the flag is given. Works only before the first logger is created. */
   static void set(Flags flags) {
     if (flags.has("log-level")) {
       String given = flags.word("log-level", "");

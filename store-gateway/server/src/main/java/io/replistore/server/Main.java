@@ -5,24 +5,24 @@ import io.replistore.gateway.EtcdGateway;
 import io.replistore.server.ctl.Ctl;
 import java.util.List;
 
-/** The program: a member with a gateway for clients of etcd, or a client for emergencies. */
+/** Entry point of {@code store-server}: a member with an etcd gateway, or an emergency client. */
 public final class Main {
   private static final String HELP =
       """
-      Serves clients of etcd v3 from a store of this process.
+      Runs a Replistore member that serves the etcd v3 API.
 
         store-server --name a --data-dir data/a \\
             --listen-client-urls http://127.0.0.1:2379
 
-      Flags, variables (ETCD_*) and the configuration file are those of etcd 3.6.
-      With --console, a browser can look at the store: http://127.0.0.1:2379/console/
-      store-server ctl --help tells of the client.
-      The runnable jar takes the same: java -jar store-server.jar --name a
+      Accepts the flags, environment variables (ETCD_*) and configuration file of etcd 3.6.
+      --console serves a read-only web console at http://127.0.0.1:2379/console/
+      For the built-in client, run: store-server ctl --help
+      The runnable jar takes the same arguments: java -jar store-server.jar --name a
       """;
 
   private Main() {}
 
-  /** Runs until the process is told to end, or cannot go on. */
+  /** Runs until the process is signaled to stop, or cannot continue. */
   public static void main(String[] arguments) throws InterruptedException {
     List<String> words = List.of(arguments);
     if (!words.isEmpty() && words.get(0).equals("ctl")) {
@@ -51,7 +51,7 @@ public final class Main {
     StoreServer server = flags.use(() -> open(flags));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(server), "shutdown"));
     Thread ready = new Thread(server::awaitReady, "ready");
-    ready.setDaemon(true); // A member that was removed waits for a leader for ever.
+    ready.setDaemon(true); // A removed member would wait for a leader forever.
     ready.start();
     ending.await(() -> server.store().status().failure(), Removal.watch(server.store().cluster()));
   }
@@ -66,7 +66,7 @@ public final class Main {
       server.close();
     } catch (RuntimeException e) {
       e.printStackTrace();
-      Runtime.getRuntime().halt(1); // while the process ends, nothing else changes its status
+      Runtime.getRuntime().halt(1); // during shutdown, nothing else changes the exit status
     }
   }
 }

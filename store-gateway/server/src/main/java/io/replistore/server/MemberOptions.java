@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the flags say of the member: its cluster, its data and its limits. */
+/** Maps flags to the member's configuration: cluster, data and limits. */
 final class MemberOptions {
   private static final Logger log = LoggerFactory.getLogger(MemberOptions.class);
   private static final String PEER_URL = "http://localhost:2380";
@@ -29,7 +29,7 @@ final class MemberOptions {
   private static final int ELECTION_MILLIS_MIN = 50;
   private static final int ELECTION_MILLIS_MAX = 60_000;
 
-  /** What members can send each other without delaying their heartbeats. */
+  /** The most that members can replicate without delaying their heartbeats. */
   private static final int REQUEST_BYTES_MAX = 8 << 20;
 
   private final Flags flags;
@@ -45,9 +45,9 @@ final class MemberOptions {
   }
 
   /**
-   * The configuration of the member. What begins with {@code initial} founds a cluster, and counts
-   * no more when there is one, as in etcd: its name is known to its members and to their data. So a
-   * member that has lost its disk is taken back, whatever it is told.
+   * The member's configuration. As in etcd, the {@code initial} flags bootstrap a cluster and are
+   * ignored once it exists: its name is known to its members and stored in their data. So a member
+   * that has lost its disk rejoins, whatever these flags are.
    */
   RaftStoreConfig config() {
     RaftStoreConfig.Builder builder = builder();
@@ -55,17 +55,16 @@ final class MemberOptions {
     Optional<String> found = RaftStore.findClusterName(config);
     if (found.isEmpty() && config.neverFounds()) {
       throw new UsageException(
-          "none of the members in --initial-cluster answers; one has to, as"
-              + " --initial-cluster-state is existing");
+          "no member in --initial-cluster is reachable; at least one must be, because --initial-cluster-state is existing");
     }
     String cluster = found.orElse(config.clusterName());
     if (flags.has("initial-cluster-token") && !cluster.equals(config.clusterName())) {
-      log.warn("--initial-cluster-token is not that of the cluster; correct it name={}", cluster);
+      log.warn("--initial-cluster-token does not match the cluster; correct it name={}", cluster);
     }
     return builder.clusterName(cluster).build();
   }
 
-  /** What the flags say, before anybody is asked. */
+  /** The configuration from the flags alone, before any peer is contacted. */
   RaftStoreConfig.Builder builder() {
     List<URI> advertised = Urls.of(flags, "initial-advertise-peer-urls", PEER_URL);
     List<URI> listening = Urls.of(flags, "listen-peer-urls", PEER_URL);
@@ -89,7 +88,7 @@ final class MemberOptions {
       builder.snapshotEntries(entries);
     }
     addTls(builder, own);
-    // Nobody else is named yet, so this only looks into the data directory.
+    // No peers are configured yet, so this only reads the data directory.
     boolean wasMember = RaftStore.findClusterName(builder.build()).isPresent();
     Map<String, URI> cluster = initialCluster(own);
     TlsFlags.checkPeers(flags, listening, advertised, List.copyOf(cluster.values()), wasMember)
@@ -98,7 +97,7 @@ final class MemberOptions {
     return builder;
   }
 
-  /** Names that are not allowed here are allowed in etcd. */
+  /** etcd allows names that are invalid here. */
   static String clusterName(String token) {
     return token.matches("[A-Za-z][A-Za-z0-9_-]{0,63}")
         ? token
@@ -110,9 +109,7 @@ final class MemberOptions {
     if (Files.exists(directory.resolve("member/snap"))
         || Files.exists(directory.resolve("member/wal"))) {
       throw new UsageException(
-          directory
-              + " holds data of etcd, which cannot be read here; take another --data-dir, and copy"
-              + " the keys with etcdctl make-mirror");
+          directory + " contains etcd data, which store-server cannot read; use another --data-dir, and copy the keys with etcdctl make-mirror");
     }
     return directory;
   }
@@ -131,7 +128,7 @@ final class MemberOptions {
     return Duration.ofMillis(election);
   }
 
-  /** How many bytes of keys and values a request may have. */
+  /** The limit on the bytes of keys and values in a request. */
   static int requestBytesMax(Flags flags) {
     return flags.number("max-request-bytes", 1536 * 1024, 1, REQUEST_BYTES_MAX);
   }
@@ -179,9 +176,9 @@ final class MemberOptions {
     for (String member : flags.list("initial-cluster", name + "=" + own)) {
       String[] parts = member.split("=", 2);
       if (parts.length < 2) {
-        throw Flags.invalid("initial-cluster", member, "name=URL, with commas between");
+        throw Flags.invalid("initial-cluster", member, "a comma-separated list of name=URL");
       }
-      // A name may come once for each of its URLs; members have one here.
+      // A name may be repeated for each of its URLs; here a member has only one.
       members.putIfAbsent(parts[0], Urls.parse("initial-cluster", parts[1]));
     }
     return members;
@@ -192,7 +189,7 @@ final class MemberOptions {
     Map<String, String> members = new LinkedHashMap<>();
     cluster.forEach((member, url) -> members.put(member, Urls.address(url)));
     if (wasMember) {
-      // It may have moved since, perhaps to where another one was.
+      // The member may have moved since, possibly to another member's former address.
       members.values().remove(Urls.address(own));
       members.put(name, Urls.address(own));
     }
@@ -209,7 +206,7 @@ final class MemberOptions {
       case "new" -> builder.peers(texts(members));
       case "existing" -> {
         members.remove(name);
-        // So it asks to be taken in, which a gateway does when somebody has added its address.
+        // So it requests to join, which a gateway grants once a client has added its address.
         builder.join(texts(members)).neverVotes().neverFounds();
       }
       default -> throw Flags.invalid("initial-cluster-state", state, "new or existing");
@@ -224,15 +221,15 @@ final class MemberOptions {
 
   private void addTls(RaftStoreConfig.Builder builder, URI own) {
     if (!Urls.isEncrypted(own) || !flags.has("peer-cert-file")) {
-      CertificateFiles.requireNone(flags, "peer", "--peer-cert-file and members at https://");
+      CertificateFiles.requireNone(flags, "peer", "--peer-cert-file and https:// peer URLs");
     }
     if (!Urls.isEncrypted(own)) {
-      // Whoever writes http:// and an address has said it.
+      // An explicit http:// URL is the opt-in.
       builder.allowPlaintextOutsideLoopback();
       return;
     }
     if (flags.isOn("peer-auto-tls") && !flags.has("peer-cert-file")) {
-      log.warn("members encrypt what they say, but anybody who reaches them is taken for a member");
+      log.warn("peer traffic is encrypted but not authenticated; any host that reaches the peer port is accepted as a member");
       SSLContext context =
           OwnCertificate.forMembers(List.of(own), flags.number("self-signed-cert-validity", 1));
       builder.tls(TlsConfig.contexts(() -> context));
@@ -240,7 +237,7 @@ final class MemberOptions {
     }
     for (String flag : new String[] {"peer-cert-file", "peer-key-file", "peer-trusted-ca-file"}) {
       if (!flags.has(flag)) {
-        throw new UsageException("members at https:// need --" + flag + ", or --peer-auto-tls");
+        throw new UsageException("https:// peer URLs need --" + flag + ", or --peer-auto-tls");
       }
     }
     Path authorities = flags.file("peer-trusted-ca-file");

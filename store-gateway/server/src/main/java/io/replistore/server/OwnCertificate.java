@@ -18,18 +18,18 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A certificate that this process makes for itself, for {@code --auto-tls} and {@code
- * --peer-auto-tls}. The key never stays on disk, so each start makes another one.
+ * A self-signed certificate for {@code --auto-tls} and {@code --peer-auto-tls}. The key is not kept
+ * on disk, so each start generates a new one.
  */
 final class OwnCertificate {
   private static final String ALIAS = "own";
 
-  /** Of a file that nobody else may read, and that is gone at once. */
+  /** Protects a file that only the owner can read, and that is deleted immediately. */
   private static final String PASSWORD = "replistore";
 
   private OwnCertificate() {}
 
-  /** For connections of clients; none of them can show a certificate that would be trusted. */
+  /** For client connections; no client certificate is trusted. */
   static SSLContext forClients(Collection<URI> urls, long years) {
     try {
       KeyStore keys = make(urls, years);
@@ -45,7 +45,7 @@ final class OwnCertificate {
     }
   }
 
-  /** For connections between members, which take any certificate of each other. */
+  /** For peer connections, which accept any certificate. */
   static SSLContext forMembers(Collection<URI> urls, long years) {
     try {
       return context(make(urls, years), new TrustManager[] {new AnyCertificate()});
@@ -55,7 +55,7 @@ final class OwnCertificate {
   }
 
   private static UsageException failed(Exception cause) {
-    return new UsageException("cannot make a certificate, so give files: " + cause.getMessage());
+    return new UsageException("cannot generate a self-signed certificate; configure certificate files instead: " + cause.getMessage());
   }
 
   private static SSLContext context(KeyStore keys, TrustManager[] trust)
@@ -92,7 +92,7 @@ final class OwnCertificate {
         .collect(Collectors.joining(","));
   }
 
-  /** Every Java has this program, but none has a public class that makes certificates. */
+  /** Every JVM ships keytool, but none has a public API for generating certificates. */
   private static void keytool(Path file, String names, long years) throws IOException {
     String options =
         "-genkeypair -keyalg EC -groupname secp256r1 -dname O=etcd -storetype PKCS12"

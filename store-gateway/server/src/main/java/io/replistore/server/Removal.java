@@ -12,15 +12,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Finds out whether clients have removed this member. It hears nothing more of the others then, as
- * it may come back where an application has it; but in etcd a removed member is gone, and its
- * process ends. So each program tells the others whom it has for members, and one without a leader
- * asks whoever leads.
+ * Detects that a client has removed this member. Its peers then simply stop contacting it, because
+ * an embedded member may rejoin; but in etcd removal is permanent, and the process exits. So each
+ * server publishes its member list, and a server without a leader checks the leader's list.
  */
 final class Removal implements BooleanSupplier {
   private static final String ATTRIBUTE = "members";
 
-  /** A new leader may not have read yet that this member was added. */
+  /** A new leader may not have applied this member's addition yet. */
   private static final int LOOKS = 5;
 
   private final Cluster cluster;
@@ -30,7 +29,7 @@ final class Removal implements BooleanSupplier {
     this.cluster = cluster;
   }
 
-  /** Tells the others whom {@code cluster} has, as long as it is open. */
+  /** Publishes the members of {@code cluster} while it is open. */
   static Removal watch(Cluster cluster) {
     Removal removal = new Removal(cluster);
     cluster.addMembershipListener(removal::tell);
@@ -44,11 +43,11 @@ final class Removal implements BooleanSupplier {
           ATTRIBUTE,
           members.stream().map(member -> member.id().name()).collect(Collectors.joining(",")));
     } catch (InvalidArgumentException e) {
-      cluster.setAttribute(ATTRIBUTE, ""); // too many to tell
+      cluster.setAttribute(ATTRIBUTE, ""); // too many to publish
     }
   }
 
-  /** Whether it was removed. To be called about once in a second, always by the same thread. */
+  /** Whether this member was removed. Call it about once a second, always from the same thread. */
   @Override
   public boolean getAsBoolean() {
     looks = cluster.leader().isEmpty() && isLeftOut() ? looks + 1 : 0;
@@ -65,7 +64,7 @@ final class Removal implements BooleanSupplier {
             .isPresent();
   }
 
-  /** Who says that it leads. */
+  /** The member that reports itself as leader. */
   private Optional<MemberId> leader() {
     return cluster.health().members().stream()
         .filter(other -> other.condition() != MemberHealth.Condition.UNREACHABLE)

@@ -2,20 +2,23 @@ package io.replistore.server;
 
 import java.lang.reflect.Proxy;
 
-/** What the process does when it is told to end. */
+/** Handles termination signals. */
 final class Signals {
   private Signals() {}
 
   /**
-   * Has the process end with the status 0 when somebody stops it. Java's own status is another one,
-   * which systemd and others take for a failure.
+   * Makes the process exit with status 0 when it is stopped. The JVM's default is non-zero, which
+   * systemd and other supervisors treat as a failure.
    */
   static void endWell() {
     endWell("INT");
     endWell("TERM");
   }
 
-  /** By name, because the compiler warns of these classes, although there are no others for it. */
+  /**
+   * Uses reflection, because the compiler warns about these classes although they have no
+   * alternative.
+   */
   private static void endWell(String name) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
@@ -32,7 +35,7 @@ final class Signals {
           .getMethod("handle", signal, handler)
           .invoke(null, signal.getConstructor(String.class).newInstance(name), end);
     } catch (ReflectiveOperationException e) {
-      // Where Java does not hand on the signal, its status is that of Java.
+      // If the JVM does not forward the signal, its default exit status applies.
     }
   }
 }

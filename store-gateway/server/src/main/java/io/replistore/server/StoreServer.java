@@ -27,11 +27,11 @@ final class StoreServer implements AutoCloseable {
     this.usesTls = usesTls;
   }
 
-  /** Opens what the flags ask for. */
+  /** Opens the member and gateway that the flags describe. */
   static StoreServer open(Flags flags) {
     KnownFlags.ignored(flags).forEach(name -> log.info("--{} has no effect here", name));
     if (System.getenv("NOTIFY_SOCKET") != null) {
-      log.warn("systemd is not told when this is ready: write Type=exec in the service file");
+      log.warn("systemd readiness notification is not supported; set Type=exec in the service file");
     }
     TlsVersions.restrict(flags);
     MemberOptions member = new MemberOptions(flags);
@@ -57,8 +57,8 @@ final class StoreServer implements AutoCloseable {
   }
 
   /**
-   * Waits for a leader, and says so in the words of etcd: scripts wait for the last line, and its
-   * own tests, up to 3.4, for those before.
+   * Waits for a leader, then logs etcd's readiness lines: scripts wait for the last one, and etcd's
+   * own tests, up to 3.4, for the earlier ones.
    */
   void awaitReady() {
     while (true) {
@@ -73,7 +73,7 @@ final class StoreServer implements AutoCloseable {
         return;
       } catch (UnavailableException e) {
         log.debug("not ready yet", e);
-        // A member that waits for its data refuses at once.
+        // A member that is waiting for its data rejects immediately.
         LockSupport.parkNanos(RETRY_NANOS);
       } catch (StoreClosedException e) {
         return;

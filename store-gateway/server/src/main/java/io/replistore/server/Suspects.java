@@ -11,16 +11,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Which flags a refusal is about, the most likely one first. */
+/** Finds the flags that caused a configuration error, the most likely one first. */
 final class Suspects {
-  /** How the messages of the program name a flag. */
+  /** How the server's messages name a flag. */
   private static final Pattern NAMED = Pattern.compile("--([\\w-]+)");
 
   private static final String PEERS = "listen-peer-urls";
   private static final List<String> CLIENTS =
       List.of("listen-client-urls", "listen-client-http-urls", "listen-metrics-urls");
 
-  /** By the names that the store and the gateway have for their options. */
+  /** Flags by the option names of the store and the gateway. */
   private static final Map<String, List<String>> OF_OPTION =
       Map.ofEntries(
           entry("autoCompaction", List.of("auto-compaction-retention")),
@@ -48,7 +48,7 @@ final class Suspects {
 
   private Suspects() {}
 
-  /** None if that is not known. */
+  /** Empty if the cause is unknown. */
   static Stream<String> of(RuntimeException refusal, Flags flags) {
     String message = String.valueOf(refusal.getMessage());
     if (refusal instanceof UsageException) {
@@ -64,14 +64,14 @@ final class Suspects {
     return Stream.empty();
   }
 
-  /** Those whose values are in {@code message}, in the order that they have there. */
+  /** The flags whose values occur in {@code message}, in order of occurrence. */
   private static Stream<String> quoted(Stream<String> names, String message, Flags flags) {
     return names
         .filter(name -> position(name, message, flags) >= 0)
         .sorted(Comparator.comparingInt(name -> position(name, message, flags)));
   }
 
-  /** Where {@code message} first has a name, an address or a path of a flag; or else -1. */
+  /** The first index in {@code message} of a name, address or path from the flag; or -1. */
   private static int position(String name, String message, Flags flags) {
     return flags.list(name, "").stream()
         .flatMap(value -> Stream.of(value.split("=")))

@@ -93,7 +93,7 @@ final class TlsFlags {
         flag, encrypted, ADVERTISE_PEER, own);
   }
 
-  /** Automatic TLS has no CA, so it accepts every certificate or asks for none. */
+  /** Automatic TLS has no CA, so it accepts every certificate or requests none. */
   private void requireVerification(String prefix) {
     if (flags.has(prefix + "cert-file") || !flags.isOn(prefix + "auto-tls")) {
       return;

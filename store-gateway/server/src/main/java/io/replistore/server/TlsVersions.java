@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The versions of TLS that the program speaks: 1.2 and 1.3, unless a flag wants only one. */
+/** The supported TLS versions: 1.2 and 1.3, unless a flag allows only one. */
 final class TlsVersions {
   private static final String DISABLED = "jdk.tls.disabledAlgorithms";
   private static final String OLDER = "TLS1.2";
@@ -15,21 +15,21 @@ final class TlsVersions {
   private TlsVersions() {}
 
   /**
-   * Has this process do without the version and the cipher suites that are not wanted. Before it
-   * uses any.
+   * Disables the excluded version and cipher suites for this process. Call it before any use of
+   * TLS.
    */
   static void restrict(Flags flags) {
     List<String> disabled = new ArrayList<>(CipherSuites.unwanted(flags));
     Optional<String> version = unwanted(flags);
     if (flags.has("cipher-suites") && version.equals(Optional.of("TLSv1.2"))) {
-      throw new UsageException("--cipher-suites cannot be chosen when only TLS1.3 is spoken");
+      throw new UsageException("--cipher-suites cannot be set when only TLS1.3 is enabled");
     }
     version.ifPresent(disabled::add);
     disabled.add(0, Security.getProperty(DISABLED));
     Security.setProperty(DISABLED, String.join(", ", disabled));
   }
 
-  /** The version that is not wanted, as Java calls it. */
+  /** The excluded version, by its JSSE name. */
   static Optional<String> unwanted(Flags flags) {
     String least = version(flags, "tls-min-version", OLDER);
     String most = version(flags, "tls-max-version", NEWER);

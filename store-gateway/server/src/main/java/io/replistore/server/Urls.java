@@ -8,8 +8,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * URLs as etcd takes them: a scheme, a host and a port. {@link URI} has no host and no port for
- * names with an underscore, as containers have them.
+ * URLs in etcd's format: a scheme, a host and a port. {@link URI} returns no host or port for names
+ * with an underscore, which containers often have.
  */
 final class Urls {
   private static final Pattern ADDRESS = Pattern.compile("([\\w.-]+|\\[[^]]+]):\\d{1,5}");
@@ -35,7 +35,7 @@ final class Urls {
         return url;
       }
     } catch (URISyntaxException e) {
-      // Refused like the others.
+      // Rejected below.
     }
     throw Flags.invalid(
         flag, text, "URLs such as http://127.0.0.1:2379, with ports up to " + PORT_MAX);

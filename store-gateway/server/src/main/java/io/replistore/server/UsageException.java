@@ -1,6 +1,6 @@
 package io.replistore.server;
 
-/** What is wrong with how the program was called; the message says how to put it right. */
+/** An invalid invocation; the message explains how to fix it. */
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -1,4 +1,4 @@
-/** A member with a gateway as a program of its own, started as etcd is. */
+/** {@code store-server}: a standalone member with a gateway, started like etcd. */
 @NullMarked
 package io.replistore.server;
 

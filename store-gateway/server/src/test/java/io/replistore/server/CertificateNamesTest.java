@@ -70,7 +70,7 @@ class CertificateNamesTest {
         Flags.of(List.of("--peer-cert-allowed-cn=a", "--peer-cert-allowed-hostname=b"), Map.of());
     assertThatThrownBy(() -> CertificateNames.of(both, "peer-cert-allowed"))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining("exclude each other");
+        .hasMessageContaining("mutually exclusive");
     assertThat(CertificateNames.of(both, "client-cert-allowed")).isEmpty();
   }
 }

@@ -35,7 +35,7 @@ class EndingTest {
   @Test
   void threadHasNoMemory_endsByItself_andSaysWhy() throws Exception {
     assertThat(start("thread-without-memory").waitFor()).isEqualTo(1);
-    assertThat(output()).content().contains("error: out of memory; give the JVM more (-Xmx)");
+    assertThat(output()).content().contains("error: out of memory; increase the heap (-Xmx)");
   }
 
   @Test
@@ -51,6 +51,6 @@ class EndingTest {
     await().until(() -> Files.readString(output()).contains("ready"));
     process.destroy();
     assertThat(process.waitFor()).isEqualTo(1);
-    assertThat(output()).content().contains("error: closing takes too long");
+    assertThat(output()).content().contains("error: graceful shutdown timed out");
   }
 }

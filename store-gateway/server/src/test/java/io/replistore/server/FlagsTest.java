@@ -81,7 +81,7 @@ class FlagsTest {
 
   @Test
   void commandLine_misspeltRefusedOrWithoutValue_saysWhich() {
-    assertThatThrownBy(() -> flags("--nmae=a")).hasMessage("there is no flag --nmae");
+    assertThatThrownBy(() -> flags("--nmae=a")).hasMessage("unknown flag --nmae");
     assertThatThrownBy(() -> flags("--discovery=d")).hasMessageContaining("--discovery");
     assertThatThrownBy(() -> flags("--name")).hasMessage("--name needs a value");
     assertThat(KnownFlags.ignored(flags("--max-wals=5", "--name=a", "--heartbeat-interval=9")))
@@ -158,9 +158,9 @@ class FlagsTest {
     assertThatThrownBy(() -> file("name: a\n- b\n")).hasMessageContaining("line 2");
     assertThatThrownBy(() -> file("name: a\n\tdata-dir: b\n")).hasMessageContaining("line 2");
     assertThatThrownBy(() -> file("name: a\nname: b\n")).hasMessageContaining("second time");
-    assertThatThrownBy(() -> file("name: 'a\n")).hasMessageContaining("not closed");
+    assertThatThrownBy(() -> file("name: 'a\n")).hasMessageContaining("unclosed");
     assertThatThrownBy(() -> file("name: a\nnmae: a\n"))
-        .hasMessageEndingWith("etcd.conf.yml, line 2: there is no flag --nmae");
+        .hasMessageEndingWith("etcd.conf.yml, line 2: unknown flag --nmae");
   }
 
   @Test
@@ -191,7 +191,7 @@ class FlagsTest {
 
     assertThatThrownBy(() -> flags.use(new GatewayOptions(flags)::config))
         .hasMessageEndingWith(
-            "line 3: --cert-file must be a file that can be read, but is \"no.pem\"");
+            "line 3: --cert-file must be a readable file, but is \"no.pem\"");
   }
 
   @Test
@@ -375,7 +375,7 @@ class FlagsTest {
   void member_dataOfEtcd_refused() throws IOException {
     Files.createDirectories(directory.resolve("member/snap"));
     assertThatThrownBy(() -> new MemberOptions(flags("--data-dir", directory.toString())).config())
-        .hasMessageContaining("holds data of etcd");
+        .hasMessageContaining("contains etcd data");
   }
 
   @Test

@@ -84,7 +84,7 @@ class InitialFlagsTest {
     };
     assertThatThrownBy(() -> config("b", there, joining))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining("none of the members in --initial-cluster answers");
+        .hasMessageContaining("no member in --initial-cluster is reachable");
     RaftStoreConfig first = config("a", here, "--initial-cluster-token=shop");
     try (ReplicatedStore store = RaftStore.open(first)) {
       assertThat(config("b", there, joining).clusterName()).isEqualTo("shop");

@@ -64,7 +64,7 @@ class TlsVersionsTest {
     assertThatThrownBy(() -> unwantedSuites("TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,TLS_NONE"))
         .hasMessageContaining("unexpected TLS cipher suite \"TLS_NONE\"");
     assertThatThrownBy(() -> unwantedSuites("TLS_RSA_WITH_AES_128_CBC_SHA"))
-        .hasMessageContaining("must have one of TLS_ECDHE_");
+        .hasMessageContaining("must include one of TLS_ECDHE_");
   }
 
   private static List<String> unwantedSuites(String wanted) {

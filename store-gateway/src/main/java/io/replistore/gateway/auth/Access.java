@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a client may do. What requires something throws the refusal that the client is told. */
+/** A client's permissions. The require methods throw the rejection that the client receives. */
 public final class Access {
   private static final long NEVER = -1;
 
-  /** Of all clients, as long as users are not in force. */
+  /** For all clients while authentication is disabled. */
   public static final Access UNLIMITED = new Access(null, NEVER, true, Set.of(), List.of());
 
-  /** Of clients that do not say who they are. */
+  /** For unauthenticated clients. */
   static final Access NOBODY = new Access(null, NEVER, false, Set.of(), List.of());
 
   private final @Nullable String name;
@@ -43,7 +43,7 @@ public final class Access {
     return new Access(name, user.since(), user.isRoot(), user.roles(), permissions);
   }
 
-  /** Of somebody who shows a certificate with a name that no user has. */
+  /** For a client whose certificate names an unknown user. */
   static Access ofStranger(String name) {
     return new Access(name, NEVER, false, Set.of(), List.of());
   }
@@ -83,7 +83,7 @@ public final class Access {
     }
   }
 
-  /** The client must manage the cluster. */
+  /** The client must have the root role. */
   public void requireRoot() {
     requireUser();
     if (!isRoot) {
@@ -91,14 +91,14 @@ public final class Access {
     }
   }
 
-  /** The client must manage the cluster, or ask for itself. */
+  /** The client must have the root role, or be that user. */
   public void requireRootOrUser(String user) {
     if (!user.equals(name)) {
       requireRoot();
     }
   }
 
-  /** The client must manage the cluster, or have the role that it asks for. */
+  /** The client must have the root role, or that role. */
   public void requireRootOrRole(String role) {
     if (!roles.contains(role)) {
       requireRoot();
@@ -110,7 +110,7 @@ public final class Access {
     require(readable, range);
   }
 
-  /** The client must be allowed to change all of {@code range}. */
+  /** The client must be allowed to write all of {@code range}. */
   public void requireWrite(KeyRange range) {
     require(writable, range);
   }
@@ -120,12 +120,12 @@ public final class Access {
     return readable.others();
   }
 
-  /** All keys that the client may not change. */
+  /** All keys that the client may not write. */
   public List<KeyRange> unwritable() {
     return writable.others();
   }
 
-  /** The smallest range that contains all keys that the client may change. */
+  /** The smallest range that contains all keys that the client may write. */
   public KeyRange writableSpan() {
     return isRoot ? KeyRange.all() : writable.span();
   }

@@ -3,14 +3,14 @@ package io.replistore.gateway.auth;
 import io.replistore.api.Bytes;
 
 /**
- * What holds for all users.
+ * The cluster-wide authentication state.
  *
- * @param isOn whether users are in force
- * @param revision the number of changes of users and roles, and one
- * @param secret signs tokens; another one makes them all worthless
+ * @param isOn whether authentication is enabled
+ * @param revision the number of changes to users and roles, plus one
+ * @param secret signs tokens; replacing it invalidates all of them
  */
 record AuthState(boolean isOn, long revision, Bytes secret) {
-  /** Of a store that never had users. */
+  /** The state of a store that never had users. */
   static final AuthState NEW = new AuthState(false, 1, Bytes.empty());
 
   AuthState next() {

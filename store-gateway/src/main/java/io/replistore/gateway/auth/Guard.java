@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Knows clients by their tokens or certificates, and what they may do. */
+/** Authenticates clients by token or certificate, and looks up their permissions. */
 public final class Guard implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Guard.class);
 
-  /** How long after a failure the users are read again; clients are refused meanwhile. */
+  /** The delay before users are reloaded after a failure; clients are rejected meanwhile. */
   private static final int RETRY_MILLIS = 100;
 
   private final ReplicatedStore store;
 
-  /** Answers what this member knows before the call returns, so that nothing overtakes it. */
+  /** Completes local reads before the call returns, so that nothing overtakes them. */
   private final AsyncStore direct;
 
   private final UserStore users;
@@ -53,17 +53,17 @@ public final class Guard implements AutoCloseable {
   private final Changes changes = new Changes();
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
 
-  /** Why the users are not followed now. */
+  /** Why the users are currently not being watched. */
   private volatile @Nullable StoreException failure;
 
   /**
-   * Follows the users in {@code store}.
+   * Watches the users in {@code store}.
    *
-   * @param certificatesNameUsers whether a certificate does instead of a password
-   * @param timeout how long a request waits for a leader while the users are not known
-   * @param timer ends that wait, and has the users read again after a failure
-   * @param executor continues what waits for the store
-   * @param hashing makes hashes of passwords, which takes long; may refuse
+   * @param certificatesNameUsers whether a certificate authenticates instead of a password
+   * @param timeout how long a request waits for a leader while the users are not loaded
+   * @param timer ends that wait, and schedules the reload after a failure
+   * @param executor runs continuations of store calls
+   * @param hashing runs slow password hashing; may reject tasks
    */
   public Guard(
       ReplicatedStore store,
@@ -85,7 +85,7 @@ public final class Guard implements AutoCloseable {
     Subscription unused = users.view().addListener(changes);
   }
 
-  /** The store goes on after a lack of memory that has merely ended the view of the users. */
+  /** The store survives an OutOfMemoryError that only closed the view of the users. */
   private void followAgain() {
     try {
       Subscription unused = users.reopen().addListener(changes);
@@ -112,7 +112,7 @@ public final class Guard implements AutoCloseable {
       take();
     }
 
-    /** A view that takes the place of another one may have nothing to tell but this. */
+    /** A replacement view may deliver no callback except this one. */
     @Override
     public void onReady(ViewSnapshot snapshot) {
       take();
@@ -124,12 +124,11 @@ public final class Guard implements AutoCloseable {
       boolean isOn = now.isOn();
       if (isOn != wasOn) {
         wasOn = isOn;
-        log.info("clients {}", isOn ? "must be users from now on" : "need not be users any more");
+        log.info("authentication is {}", isOn ? "enabled" : "disabled");
       }
       if (now.isLost()) {
         log.error(
-            "users and roles were deleted from the store, so clients are refused; to begin again,"
-                + " close all gateways and delete them once more");
+            "users and roles were deleted from the store, so all clients are rejected; to reset authentication, close all gateways and delete them again");
         Outcomes.of(users.keepState(), Changes::onKept);
       }
       listeners.forEach(Runnable::run);
@@ -137,7 +136,7 @@ public final class Guard implements AutoCloseable {
 
     private static void onKept(Header header, @Nullable Throwable failure) {
       if (failure != null) {
-        log.error("gateways that are opened from now on will let in everybody", failure);
+        log.error("cannot restore the auth state; gateways opened from now on will accept all clients", failure);
       }
     }
 
@@ -149,7 +148,7 @@ public final class Guard implements AutoCloseable {
         return;
       }
       if (isNew) {
-        log.warn("clients are refused until the users can be read again", cause);
+        log.warn("rejecting clients until users and roles can be read again", cause);
       }
       followLater();
     }
@@ -165,27 +164,27 @@ public final class Guard implements AutoCloseable {
     return current;
   }
 
-  /** Whether {@code view} is all of the store, and not what a certificate has selected. */
+  /** Whether {@code view} is the whole store, and not a view selected by a certificate. */
   public boolean isWhole(ReplicatedStore view) {
     return Objects.equals(view, store);
   }
 
-  /** Why clients are refused, although the store may serve the application. */
+  /** Why clients are rejected, although the store may still serve the application. */
   public Optional<StoreException> failure() {
     return Optional.ofNullable(failure).map(StoreException::copy);
   }
 
-  /** Whether the users are known. */
+  /** Whether the users are loaded. */
   public boolean isReady() {
     return known.isReached();
   }
 
   /**
-   * Completes when the users are known. A member that was away may have missed that they are in
-   * force, so it has to ask the others once.
+   * Completes when the users are loaded. A member that was down may have missed that authentication
+   * was enabled, so it must contact the cluster once.
    *
-   * @param needsOthers whether the request has to ask them anyway; if not, what this member has is
-   *     enough to refuse nobody
+   * @param needsOthers whether the request needs the cluster anyway; if not, this member's local
+   *     state is enough to reject no client
    */
   public CompletableFuture<?> ready(boolean needsOthers) {
     return needsOthers
@@ -201,15 +200,15 @@ public final class Guard implements AutoCloseable {
   }
 
   /**
-   * What a client may do according to {@code now}.
+   * A client's permissions according to {@code now}.
    *
-   * @param token what it got for its password; counts more than a certificate
-   * @throws StatusRuntimeException if the token has ended
+   * @param token issued for its password; takes precedence over a certificate
+   * @throws StatusRuntimeException if the token is no longer valid
    */
   public Access access(Users now, Optional<String> token, List<X509Certificate> certificates) {
     StoreException ended = failure;
     if (ended != null) {
-      throw ended.copy(); // many clients may ask at once
+      throw ended.copy(); // many clients may call this concurrently
     }
     if (!now.isOn()) {
       return Access.UNLIMITED;
@@ -249,15 +248,15 @@ public final class Guard implements AutoCloseable {
     return present;
   }
 
-  /** Calls {@code listener} when somebody may do more or less than before. */
+  /** Calls {@code listener} when permissions change. */
   public Subscription onChange(Runnable listener) {
-    // Two streams may bring the same one.
+    // Two streams may register the same listener.
     Runnable own = () -> listener.run();
     listeners.add(own);
     return () -> listeners.remove(own);
   }
 
-  /** A token for who knows the password. */
+  /** Checks the password and issues a token. */
   public CompletableFuture<String> authenticate(String name, String password) {
     return users.fresh().thenCompose(now -> authenticate(name, password, now));
   }

@@ -11,9 +11,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Remembers which passwords were right, so that it costs little to log in again: each {@code
- * etcdctl} does. What it keeps says nothing without a key that never leaves this process. A wrong
- * password takes as long as ever.
+ * Caches verified passwords, so that repeated logins are cheap: every {@code etcdctl} run logs in.
+ * The entries are useless without a key that never leaves this process. A wrong password still
+ * takes the full time.
  */
 final class KnownPasswords {
   private static final String ALGORITHM = "HmacSHA256";
@@ -22,7 +22,7 @@ final class KnownPasswords {
 
   private final SecretKeySpec key;
 
-  /** By the hash in the store, which is another one after each change. Guarded by this object. */
+  /** Keyed by the stored hash, which differs after each password change. Guarded by this. */
   private final Map<String, byte[]> codes =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
@@ -37,7 +37,7 @@ final class KnownPasswords {
     this.key = new SecretKeySpec(secret, ALGORITHM);
   }
 
-  /** Whether {@code password} was right for {@code hash} before. */
+  /** Whether {@code password} was verified against {@code hash} before. */
   synchronized boolean has(String hash, String password) {
     byte[] known = codes.get(hash);
     return known != null && MessageDigest.isEqual(known, code(password));
@@ -53,7 +53,7 @@ final class KnownPasswords {
       mac.init(key);
       return mac.doFinal(password.getBytes(UTF_8));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("every JVM must provide " + ALGORITHM, e);
     }
   }
 }

@@ -13,7 +13,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Hashes passwords so slowly that nobody can try many. This has threads of its own: other requests
+ * Hashes passwords slowly, to resist brute force. Runs on dedicated threads, so that other requests
  * do not wait for it.
  */
 final class Passwords {
@@ -22,7 +22,7 @@ final class Passwords {
   private static final int SALT_BYTES = 16;
   private static final int HASH_BITS = 256;
 
-  /** So that it takes as long to learn that there is no such user. */
+  /** A dummy hash, so that rejecting an unknown user takes as long as a wrong password. */
   private static final String OF_NOBODY = NAME + ":%d:AAAAAAAAAAAAAAAAAAAAAA==:AAAA";
 
   private final int rounds;
@@ -36,8 +36,8 @@ final class Passwords {
   }
 
   /**
-   * The hash of {@code password}, with all that is needed to compare it. Who has just set it can
-   * log in at once.
+   * The hash of {@code password}, with the parameters needed to verify it. The first login after
+   * setting it is fast.
    */
   CompletableFuture<String> hash(String password) {
     byte[] salt = new byte[SALT_BYTES];
@@ -56,7 +56,7 @@ final class Passwords {
         });
   }
 
-  /** Whether {@code hash} is that of {@code password}; an empty one is that of none. */
+  /** Whether {@code password} matches {@code hash}; an empty hash matches nothing. */
   CompletableFuture<Boolean> matches(String hash, String password) {
     if (known.has(hash, password)) {
       return CompletableFuture.completedFuture(true);
@@ -88,7 +88,7 @@ final class Passwords {
     try {
       return SecretKeyFactory.getInstance(ALGORITHM).generateSecret(spec).getEncoded();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("every JVM must provide " + ALGORITHM, e);
     } finally {
       spec.clearPassword();
     }

@@ -10,7 +10,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keys in any number of ranges. Those that touch are one: together they may hold a third one. */
+/** A set of key ranges. Adjacent ranges are merged: together they may contain a third one. */
 final class Ranges {
   private final NavigableMap<Bytes, KeyRange> byStart = new TreeMap<>();
   private final List<KeyRange> others = new ArrayList<>();
@@ -61,7 +61,7 @@ final class Ranges {
     others.add(KeyRange.atLeast(from));
   }
 
-  /** The ranges of all keys that are not here. */
+  /** The complement of this set. */
   List<KeyRange> others() {
     return others;
   }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds requests back until something is known, and then lets them pass in the order in which they
- * came: a client that asks for a watch and writes at once must see what it wrote.
+ * Holds requests back until initialization completes, then releases them in arrival order: a client
+ * that creates a watch and immediately writes must see its own write.
  */
 final class Readiness {
   private final Supplier<? extends CompletableFuture<?>> known;
@@ -29,12 +29,12 @@ final class Readiness {
   private volatile boolean isReached;
 
   /**
-   * Makes it.
+   * Creates a barrier.
    *
-   * @param known returns what completes when it is known; asked again only when that has failed, as
-   *     it may keep each question until there is a leader
+   * @param known returns a future of the initialization; called again only after that has failed,
+   *     because each call may be retained until there is a leader
    * @param timeout how long each request waits
-   * @param timer ends that
+   * @param timer enforces the timeout
    */
   Readiness(
       Supplier<? extends CompletableFuture<?>> known,
@@ -45,12 +45,12 @@ final class Readiness {
     this.timer = timer;
   }
 
-  /** Whether nothing has to wait any more. */
+  /** Whether requests no longer have to wait. */
   boolean isReached() {
     return isReached;
   }
 
-  /** Completes when it is the turn of whoever asks, or fails if nobody leads in time. */
+  /** Completes on the caller's turn, or fails if there is no leader before the timeout. */
   CompletableFuture<Boolean> await() {
     CompletableFuture<Boolean> turn = new CompletableFuture<>();
     boolean isFirst;
@@ -72,7 +72,7 @@ final class Readiness {
     try {
       CompletableFuture<?> unused = known.get().whenComplete((done, failure) -> end(failure));
     } catch (RuntimeException | Error e) {
-      refuse(e); // or nobody would ask again
+      refuse(e); // otherwise it would never be retried
     }
   }
 
@@ -82,8 +82,8 @@ final class Readiness {
       Runnable giveUp,
       Duration timeout,
       ScheduledExecutorService timer) {
-    // The thread by which futures end after a time themselves stays for ever, and keeps the classes
-    // of the application that was the first to need it.
+    // CompletableFuture's own timeout thread never exits, and pins the classes of the first
+    // application that used it.
     try {
       Future<?> end = timer.schedule(giveUp, timeout.toMillis(), TimeUnit.MILLISECONDS);
       CompletableFuture<?> unused = future.whenComplete((done, failure) -> end.cancel(false));
@@ -95,7 +95,7 @@ final class Readiness {
   private void giveUp(CompletableFuture<Boolean> turn) {
     turn.completeExceptionally(Refusal.NO_LEADER.exception());
     synchronized (waiting) {
-      // Nobody leaves before those that came earlier.
+      // Waiters are released in order.
       for (var first = waiting.peek(); first != null && first.isDone(); first = waiting.peek()) {
         waiting.remove();
       }
@@ -116,7 +116,7 @@ final class Readiness {
     }
   }
 
-  /** Who is next; if nobody is, those that come later need not wait. */
+  /** The next waiter; if there is none, later requests need not wait. */
   private @Nullable CompletableFuture<Boolean> next() {
     synchronized (waiting) {
       CompletableFuture<Boolean> next = waiting.poll();
@@ -128,7 +128,7 @@ final class Readiness {
     }
   }
 
-  /** Fails all that wait, but not who asks again as soon as it is told: that one asks anew. */
+  /** Fails all waiters. One that retries from its failure callback starts a new attempt instead. */
   private void refuse(Throwable failure) {
     List<CompletableFuture<Boolean>> refused;
     synchronized (waiting) {

@@ -7,23 +7,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What its users may do.
+ * A named set of permissions.
  *
- * @param permissions ranges of keys, in the order of their first keys
+ * @param permissions key ranges, ordered by first key
  */
 public record Role(List<Permission> permissions) {
   /** The role that may do everything. */
   public static final String ROOT = "root";
 
-  /** May do nothing yet. */
+  /** A role without permissions. */
   public static final Role EMPTY = new Role(List.of());
 
-  /** Makes a role; {@code permissions} is copied if it can change. */
+  /** Copies {@code permissions} if it is mutable. */
   public Role {
     permissions = List.copyOf(permissions);
   }
 
-  /** The same with {@code permission}, in the place of one for the same keys. */
+  /** A copy with {@code permission}, which replaces any for the same keys. */
   public Role with(Permission permission) {
     List<Permission> all =
         new ArrayList<>(without(permission.getKey(), permission.getRangeEnd()).permissions());
@@ -33,7 +33,7 @@ public record Role(List<Permission> permissions) {
     return new Role(all);
   }
 
-  /** The same without the permission for these keys. */
+  /** A copy without the permission for these keys. */
   public Role without(ByteString key, ByteString end) {
     return new Role(
         permissions.stream()

@@ -46,7 +46,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What a client must be allowed to do for each request. Those that are not here are for root. */
+/** The permissions that each request requires. Unlisted requests require root. */
 public final class Rules {
   private static final Map<Class<?>, Rule<Message>> RULES = new HashMap<>();
   private static final Map<Class<?>, Timing> TIMINGS = new HashMap<>();
@@ -72,19 +72,19 @@ public final class Rules {
   }
 
   /**
-   * Leases whose keys have to be looked at as well. No request needs both kinds.
+   * Leases whose keys must be checked as well. No request needs both kinds.
    *
-   * @param written the client must be allowed to change all their keys
-   * @param read or to read them
+   * @param written the client needs write permission on all their keys
+   * @param read the client needs read permission on all their keys
    */
   public record Leases(Set<Long> written, Set<Long> read) {}
 
-  /** Whether {@code request} is for everybody, at any time. */
+  /** Whether {@code request} is always allowed for every client. */
   public static boolean isOpen(Message request) {
     return request instanceof HealthCheckRequest || request instanceof AuthenticateRequest;
   }
 
-  /** Whether a member can answer {@code request} without asking the others. */
+  /** Whether a member can serve {@code request} without contacting its peers. */
   public static boolean isLocal(Message request) {
     if (request instanceof RangeRequest range) {
       return range.getSerializable();
@@ -161,7 +161,7 @@ public final class Rules {
     }
   }
 
-  /** Throws the refusal that the client is told if it may not make this request. */
+  /** Throws the rejection for the client if it may not make this request. */
   public static Leases check(Message request, Access access) {
     Rules rules = new Rules(access);
     Rule<Message> rule = RULES.get(request.getClass());
@@ -173,7 +173,7 @@ public final class Rules {
     return new Leases(rules.written, rules.read);
   }
 
-  @SuppressWarnings("unchecked") // Each rule is found by the type that it is for.
+  @SuppressWarnings("unchecked") // Each rule is looked up by its request type.
   private static <Q extends Message> void rule(Class<Q> type, Rule<Q> rule) {
     RULES.put(type, (Rule<Message>) rule);
   }
@@ -209,7 +209,7 @@ public final class Rules {
     access.requireRead(range(request.getKey(), request.getRangeEnd()));
   }
 
-  /** Who names a first key must be permitted to use it, even if no key lies before the end. */
+  /** The start key must be permitted even if the range is empty. */
   private static KeyRange range(ByteString key, ByteString end) {
     KeyRange range = Wire.range(key, end);
     return range.isEmpty() ? KeyRange.single(Wire.bytes(key)) : range;
@@ -224,7 +224,9 @@ public final class Rules {
     useLease(request.getLease());
   }
 
-  /** Who may not change all keys of a lease could not end it, and must not add to it. */
+  /**
+   * A client that cannot write all keys of a lease cannot revoke it, so it must not attach keys.
+   */
   private void useLease(long id) {
     if (id != 0) {
       written.add(id);
@@ -260,7 +262,7 @@ public final class Rules {
 
   private static void forLeases() {
     rule(LeaseGrantRequest.class, (rules, request) -> rules.access.requireUser());
-    // What it lists is checked later.
+    // The keys that it lists are checked later.
     rule(LeaseLeasesRequest.class, (rules, request) -> rules.access.requireUser());
     rule(LeaseRevokeRequest.class, (rules, request) -> rules.changeLease(request.getID()));
     rule(LeaseKeepAliveRequest.class, (rules, request) -> rules.changeLease(request.getID()));

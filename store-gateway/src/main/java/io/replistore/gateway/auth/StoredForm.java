@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** How users and roles are written in the store: as JSON, to which later releases may add. */
+/** The storage format of users and roles: JSON, to which later releases may add fields. */
 final class StoredForm {
   private StoredForm() {}
 

@@ -15,8 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What clients get for their password, and show with each request. Tokens are signed with a secret
- * that all gateways know, so each one takes those of the others. One that is not used ends.
+ * Tokens that clients get at login and send with each request. They are signed with a secret that
+ * all gateways share, so each gateway accepts the others' tokens. An unused token expires.
  */
 final class Tokens {
   private static final String ALGORITHM = "HmacSHA256";
@@ -25,17 +25,17 @@ final class Tokens {
   private final Duration lifetime;
   private final InstantSource clock;
 
-  /** When each token was last used here, and what it says. */
+  /** Each token's claim, and when it was last used on this gateway. */
   private final Map<String, Use> uses = new ConcurrentHashMap<>();
 
   private volatile long cleanedMillis;
 
   /**
-   * What a token says.
+   * A token's content.
    *
-   * @param issuedMillis when it was made
+   * @param issuedMillis when it was issued
    * @param since {@link User#since} of its user
-   * @param user the name
+   * @param user the user name
    */
   record Claim(long issuedMillis, long since, String user) {
     private String text() {
@@ -56,7 +56,7 @@ final class Tokens {
     return text + "." + ENCODER.encodeToString(sign(text, secret));
   }
 
-  /** What {@code token} says; empty if it has ended, or is not one of ours. */
+  /** The claim of {@code token}; empty if it has expired or was not issued by this cluster. */
   Optional<Claim> read(String token, Bytes secret) {
     long now = clock.millis();
     Use known = uses.get(token);
@@ -73,7 +73,7 @@ final class Tokens {
     return claim;
   }
 
-  /** Forgets tokens that have ended, now and then. */
+  /** Periodically removes expired tokens. */
   private void clean(long now) {
     if (now - cleanedMillis >= lifetime.toMillis()) {
       cleanedMillis = now;
@@ -106,7 +106,7 @@ final class Tokens {
       mac.init(new SecretKeySpec(secret.toByteArray(), ALGORITHM));
       return mac.doFinal(text.getBytes(UTF_8));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has " + ALGORITHM, e);
+      throw new IllegalStateException("every JVM must provide " + ALGORITHM, e);
     }
   }
 }

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** What can be changed of users and roles, under the rules of etcd. */
+/** Changes to users and roles, with etcd's rules. */
 public final class UserChanges {
   private static final int SECRET_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private UserChanges() {}
 
-  /** Puts users in force. All older tokens end. */
+  /** Enables authentication, and invalidates all older tokens. */
   public static Edit enable() {
     byte[] secret = new byte[SECRET_BYTES];
     RANDOM.nextBytes(secret);
@@ -37,7 +37,7 @@ public final class UserChanges {
     };
   }
 
-  /** Lets everybody do everything again. */
+  /** Disables authentication. */
   public static Edit disable() {
     return users ->
         new Change(
@@ -47,7 +47,7 @@ public final class UserChanges {
             List.of());
   }
 
-  /** Adds a user; without a {@code password}, it can only show a certificate. */
+  /** Adds a user; without a {@code password}, it can only authenticate by certificate. */
   public static Edit addUser(String name, Optional<String> password) {
     if (name.isEmpty()) {
       throw Refusal.USER_EMPTY.exception();
@@ -61,7 +61,7 @@ public final class UserChanges {
     };
   }
 
-  /** Removes a user; its tokens end. */
+  /** Removes a user, and invalidates its tokens. */
   public static Edit deleteUser(String name) {
     return users -> {
       requireManaged(users, name.equals(User.ROOT));
@@ -70,7 +70,7 @@ public final class UserChanges {
     };
   }
 
-  /** Gives a user another password; its tokens end. */
+  /** Changes a user's password, and invalidates its tokens. */
   public static Edit changePassword(String name, String password) {
     return users -> {
       User user = user(users, name);
@@ -83,7 +83,7 @@ public final class UserChanges {
     };
   }
 
-  /** Gives a user a role; nothing changes if it has it. */
+  /** Grants a role to a user; a no-op if already granted. */
   public static Edit grantRole(String name, String role) {
     return users -> {
       User user = user(users, name);
@@ -96,7 +96,7 @@ public final class UserChanges {
     };
   }
 
-  /** Takes a role from a user. */
+  /** Revokes a role from a user. */
   public static Edit revokeRole(String name, String role) {
     return users -> {
       requireManaged(users, name.equals(User.ROOT) && role.equals(Role.ROOT));
@@ -108,7 +108,7 @@ public final class UserChanges {
     };
   }
 
-  /** Adds a role that permits nothing yet. */
+  /** Adds a role without permissions. */
   public static Edit addRole(String name) {
     if (name.isEmpty()) {
       throw Refusal.ROLE_EMPTY.exception();
@@ -122,8 +122,8 @@ public final class UserChanges {
   }
 
   /**
-   * Takes a role from at most {@code usersMax} users, since a transaction has a limit, and removes
-   * it if no other user has it. Repeat it until the role is gone.
+   * Revokes a role from at most {@code usersMax} users, since a transaction has a limit, and
+   * removes it if no other user has it. Repeat it until the role is gone.
    */
   public static Edit deleteRole(String name, int usersMax) {
     return users -> {
@@ -144,7 +144,7 @@ public final class UserChanges {
     };
   }
 
-  /** Lets the users of a role do more, or something else with the same keys. */
+  /** Adds a permission to a role, or replaces the one for the same keys. */
   public static Edit grantPermission(String name, Permission permission) {
     if (!isRange(permission)) {
       throw Refusal.AUTH_MANAGEMENT.exception();
@@ -158,7 +158,7 @@ public final class UserChanges {
         && !Wire.range(permission.getKey(), permission.getRangeEnd()).equals(KeyRange.none());
   }
 
-  /** Takes a permission from a role. */
+  /** Revokes a permission from a role. */
   public static Edit revokePermission(String name, ByteString key, ByteString end) {
     return users -> {
       Role before = role(users, name);
@@ -170,7 +170,7 @@ public final class UserChanges {
     };
   }
 
-  /** Somebody must be left who can manage the users. */
+  /** A user who can manage users must remain. */
   private static void requireManaged(Users users, boolean endsThat) {
     if (users.isOn() && endsThat) {
       throw Refusal.AUTH_MANAGEMENT.exception();

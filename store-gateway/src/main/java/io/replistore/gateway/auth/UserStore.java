@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Keeps users and roles in the store, where the gateways of all members follow them. Each change
- * also writes the state, by which those that are made at the same time notice each other.
+ * Keeps users and roles in the store, where all gateways watch them. Each change also writes the
+ * state key, so that concurrent changes conflict.
  */
 public final class UserStore implements AutoCloseable {
   private final Watches watches;
@@ -28,10 +28,10 @@ public final class UserStore implements AutoCloseable {
   private volatile boolean isClosed;
   private volatile Users newest;
 
-  /** What to write; nothing if all is as wanted. */
+  /** Computes what to write; nothing if no change is needed. */
   @FunctionalInterface
   public interface Edit {
-    /** May throw why the change cannot be made. It is asked again if the users have changed. */
+    /** May throw to reject the change. Called again if the users have changed meanwhile. */
     Change of(Users now);
 
     /** The same edit, made only if {@code check} does not throw for the users that it changes. */
@@ -44,10 +44,10 @@ public final class UserStore implements AutoCloseable {
   }
 
   /**
-   * A change.
+   * A change to commit.
    *
-   * @param state what holds for all users afterwards
-   * @param ops writes users and roles
+   * @param state the auth state afterwards
+   * @param ops the writes of users and roles
    */
   record Change(AuthState state, List<Op> ops) {}
 
@@ -62,7 +62,7 @@ public final class UserStore implements AutoCloseable {
     return view;
   }
 
-  /** Follows the users anew after the view of them has ended. Throws if the store has, too. */
+  /** Reopens the view of the users after it has ended. Throws if the store has stopped too. */
   LiveView reopen() {
     LiveView next = watches.view(Users.RANGE);
     view = next;
@@ -87,7 +87,7 @@ public final class UserStore implements AutoCloseable {
     return newest;
   }
 
-  /** The users with all changes that were made before this call, at whatever member. */
+  /** The users including all changes committed before this call, on any member. */
   public CompletableFuture<Users> fresh() {
     return store
         .kv()
@@ -96,12 +96,12 @@ public final class UserStore implements AutoCloseable {
         .thenApply(snapshot -> now());
   }
 
-  /** Makes a change. When the future completes, it holds for all further calls here. */
+  /** Commits a change. Once the future completes, it applies to all later calls on this gateway. */
   public CompletableFuture<Header> change(Edit edit) {
     return fresh().thenCompose(users -> change(edit, edit.of(users), users));
   }
 
-  /** Writes the state again if it is lost, so that gateways that are opened later know it too. */
+  /** Rewrites the state if it was deleted, so that gateways opened later see it too. */
   CompletableFuture<Header> keepState() {
     return change(users -> new Change(users.state(), List.of()));
   }

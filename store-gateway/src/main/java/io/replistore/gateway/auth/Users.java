@@ -27,14 +27,14 @@ public final class Users {
   private final long stateRevision;
   private final Revision asOf;
 
-  /** What has been asked for already. */
+  /** Caches earlier lookups. */
   private final Map<String, Access> access = new ConcurrentHashMap<>();
 
   /**
    * The users in {@code entries}.
    *
-   * @param before the state until then. It stays if users were in force: nothing that a gateway
-   *     writes removes it, so somebody has deleted the keys, which must not let in everybody.
+   * @param before the previous state. It is kept if authentication was enabled: no gateway ever
+   *     deletes it, so the keys were deleted externally, which must not disable authentication.
    */
   Users(ViewSnapshot entries, AuthState before) {
     this.entries = entries;
@@ -86,7 +86,7 @@ public final class Users {
     try {
       return directory.concat(Bytes.utf8(name));
     } catch (InvalidArgumentException e) {
-      throw Refusal.NAME_INVALID.exception(); // Only JSON can spell half of a surrogate pair.
+      throw Refusal.NAME_INVALID.exception(); // Only JSON can encode an unpaired surrogate.
     }
   }
 
@@ -104,12 +104,12 @@ public final class Users {
     return stateRevision;
   }
 
-  /** Whether users are in force, although the store does not say so any more. */
+  /** Whether authentication is enabled although its state is missing from the store. */
   boolean isLost() {
     return isOn() && stateRevision() == 0;
   }
 
-  /** Whether users are in force. */
+  /** Whether authentication is enabled. */
   public boolean isOn() {
     return state.isOn();
   }
@@ -146,7 +146,7 @@ public final class Users {
         .toList();
   }
 
-  /** What the user with that name may do. */
+  /** The permissions of the user with that name. */
   Access access(String name) {
     Access known = access.get(name);
     if (known != null) {

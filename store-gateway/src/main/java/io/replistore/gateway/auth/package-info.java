@@ -1,4 +1,4 @@
-/** Users, their roles, and what these permit. */
+/** Users, roles and permissions. */
 @NullMarked
 package io.replistore.gateway.auth;
 

@@ -20,19 +20,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the cluster and this member are; the page gets this as JSON, without what is null.
+ * The status of the cluster and this member; sent to the console as JSON, without null fields.
  *
- * @param cluster its name
- * @param self the member that was asked
- * @param leader its name
- * @param absence why there is no leader; for people
+ * @param cluster the cluster name
+ * @param self the responding member
+ * @param leader the leader's name
+ * @param absence why there is no leader, for display
  * @param members all members
- * @param store what this member has
- * @param backups how its scheduled backups are going
- * @param backupAtLeader when the leader has begun the last one, if that is another member
- * @param lastSnapshot when a client has last got a backup from it
- * @param everySeconds the time between two figures
- * @param figures of the last minutes, the oldest first
+ * @param store this member's store statistics
+ * @param backups the status of its scheduled backups
+ * @param backupAtLeader when the leader started its last backup, if that is another member
+ * @param lastSnapshot when a client last downloaded a backup from this member
+ * @param everySeconds the sampling interval
+ * @param figures the samples of the last minutes, oldest first
  */
 public record ClusterState(
     String cluster,
@@ -75,7 +75,7 @@ public record ClusterState(
       long made,
       @Nullable String lastFailure) {}
 
-  /** Asks the leader, so it may block for an election timeout. */
+  /** Queries the leader, so it may block for an election timeout. */
   public static ClusterState of(
       ReplicatedStore store, Figures figures, @Nullable Instant lastSnapshot) {
     ClusterHealth health = store.cluster().health();

@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What this member did in the last minutes: the requests of its clients and of its application. */
+/** This member's request metrics for the last minutes, from gateway clients and the application. */
 public final class Figures implements TimingListener {
-  /** How long a period is: the time between two calls of {@link #sample}. */
+  /** The sampling period: the time between two calls of {@link #sample}. */
   public static final Duration INTERVAL = Duration.ofSeconds(5);
 
   private static final int SAMPLES_MAX = 120;
@@ -21,21 +21,21 @@ public final class Figures implements TimingListener {
   private final Latencies changes = new Latencies();
   private final Latencies syncs = new Latencies();
 
-  /** When the present period began. Only the thread that samples uses it. */
+  /** When the current period began. Used only by the sampling thread. */
   private long begunNanos = System.nanoTime();
 
   /** The oldest first. Guarded by this. */
   private final Deque<Sample> samples = new ArrayDeque<>();
 
   /**
-   * What happened in a period. Times are those within which 99 % were done.
+   * The metrics of one period. Latencies are p99.
    *
-   * @param reads a second
-   * @param changes a second
-   * @param readMillis the time of a read
-   * @param changeMillis the time of a change
-   * @param syncMillis the time to sync the log
-   * @param bytes the data at the end, as the quota counts it
+   * @param reads reads per second
+   * @param changes writes per second
+   * @param readMillis read latency
+   * @param changeMillis write latency
+   * @param syncMillis log sync latency
+   * @param bytes the data size at the end, as counted against the quota
    */
   record Sample(
       double reads,

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows keys as a tree, with slashes between the names. It jumps over what lies in folders, so a
- * page costs the same however many keys there are.
+ * Shows keys as a tree, with slashes between the names. It skips the contents of folders, so a page
+ * costs the same however many keys there are.
  *
  * <pre>
  * below "":     "/shop/", "/users/", "version"
@@ -26,10 +26,10 @@ public final class KeyTree {
   private KeyTree() {}
 
   /**
-   * Some of what lies below a folder.
+   * A page of a folder's children.
    *
    * @param nodes folders, whose names end with a slash, and keys
-   * @param next where to go on; null if this was all
+   * @param next where the next page starts; null if this is the last
    */
   public record Page(List<Bytes> nodes, @Nullable Bytes next) {}
 

@@ -8,26 +8,26 @@ import io.replistore.api.error.NotPermittedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Only the leader makes scheduled backups. So that all consoles show them, it tells the others. */
+/** Only the leader takes scheduled backups. It publishes the last one's time for all consoles. */
 final class LastBackup {
   private static final String ATTRIBUTE = "last-backup";
 
   private LastBackup() {}
 
-  /** Has this member tell when it has made one, if it is in charge. */
+  /** Publishes when this member took its last backup, if it is responsible for backups. */
   static void publish(ReplicatedStore store) {
     List<BackupStatus> backups = store.monitoring().scheduledBackups();
     if (!backups.isEmpty() && backups.get(0).isInCharge() && backups.get(0).newest().isPresent()) {
       try {
         store.cluster().setAttribute(ATTRIBUTE, backups.get(0).newest().get().toString());
       } catch (NotPermittedException | InvalidArgumentException e) {
-        // The gateway serves a part of the store, and may not speak for the member; or the
-        // application has taken all attributes. The figures must go on all the same.
+        // The gateway serves a view and may not set member attributes, or the application has used
+        // all attributes. Sampling must continue regardless.
       }
     }
   }
 
-  /** What the leader tells; null if it tells nothing. May block for an election timeout. */
+  /** The time that the leader published, or null. May block for an election timeout. */
   static @Nullable String atLeader(Cluster cluster) {
     return cluster
         .leader()

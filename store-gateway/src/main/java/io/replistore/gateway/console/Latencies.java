@@ -3,13 +3,13 @@ package io.replistore.gateway.console;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long things took since somebody asked last. Four buckets for each doubling of the time, so a
- * figure is at most a fifth too high.
+ * A latency histogram that resets when it is read. It has four buckets per doubling, so a value is
+ * at most 20 % too high.
  */
 final class Latencies {
   private static final int STEPS = 4;
 
-  /** Shorter times are a microsecond, longer ones a minute. */
+  /** Latencies are clamped to between a microsecond and a minute. */
   private static final long NANOS_MIN = 1 << 10;
 
   private static final int DOUBLINGS = 26;
@@ -18,10 +18,10 @@ final class Latencies {
   private final AtomicLongArray counts = new AtomicLongArray(STEPS * DOUBLINGS);
 
   /**
-   * What happened in a period.
+   * The summary of one period.
    *
-   * @param count how often
-   * @param nanos within which time 99 % were done; 0 if there was nothing
+   * @param count the number of operations
+   * @param nanos the p99 latency; 0 if there were no operations
    */
   record Summary(long count, double nanos) {}
 
@@ -30,7 +30,7 @@ final class Latencies {
     counts.incrementAndGet(Math.min(counts.length() - 1, (int) (doublings * STEPS)));
   }
 
-  /** What was added since the last call. */
+  /** Summarizes the latencies added since the last call. */
   Summary take() {
     long[] taken = new long[counts.length()];
     long count = 0;

@@ -1,4 +1,4 @@
-/** What the console shows beside the answers of the protocol; it changes nothing. */
+/** Read-only data that the console needs beyond the etcd API. */
 @NullMarked
 package io.replistore.gateway.console;
 

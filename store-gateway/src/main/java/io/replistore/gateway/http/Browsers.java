@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps out pages that somebody has opened in a browser. Any of them could otherwise change the
- * store of a developer, at {@code 127.0.0.1} or under a name of its own that leads there.
+ * Blocks requests from foreign web pages. Any page could otherwise write to a developer's store, at
+ * {@code 127.0.0.1} or through DNS rebinding.
  */
 public final class Browsers {
   private static final String ALL = "*";
@@ -25,11 +25,11 @@ public final class Browsers {
   private final List<String> origins;
 
   /**
-   * Makes the rules.
+   * Creates the rules.
    *
-   * @param clientUrls where clients are told to come
-   * @param hosts further names that requests may be for
-   * @param origins pages that are welcome
+   * @param clientUrls the advertised client URLs
+   * @param hosts additional allowed host names
+   * @param origins allowed origins
    */
   public Browsers(List<String> clientUrls, List<String> hosts, List<String> origins) {
     this.hosts =
@@ -41,7 +41,7 @@ public final class Browsers {
 
   private static String hostOf(String url) {
     try {
-      // URI knows no host with an underscore.
+      // URI does not parse hosts with an underscore.
       String authority = new URI(url).getRawAuthority();
       return authority == null ? "" : withoutPort(authority);
     } catch (URISyntaxException e) {
@@ -54,10 +54,10 @@ public final class Browsers {
   }
 
   /**
-   * Whether a request may be made.
+   * Whether a request is allowed.
    *
-   * @param anyHost whether a name of somebody else's may lead here: over TLS a browser would notice
-   *     it, and where nothing is told of the data it does no harm
+   * @param anyHost whether any host name is accepted: over TLS a browser detects a foreign name,
+   *     and on ports that expose no data it is harmless
    */
   boolean admits(HttpHeaders headers, boolean anyHost) {
     String host = headers.get(HttpHeaderNames.HOST, "");
@@ -73,7 +73,7 @@ public final class Browsers {
         || hosts.contains(host);
   }
 
-  /** Only browsers tell an origin. That of the gateway's own pages is where the request goes. */
+  /** Only browsers send an origin. For the gateway's own pages it equals the request's host. */
   private boolean admitsOrigin(@Nullable String origin, String host) {
     return origin == null
         || isWelcome(origin)
@@ -84,7 +84,7 @@ public final class Browsers {
     return origins.contains(ALL) || origins.contains(origin);
   }
 
-  /** Tells a browser that the page may read the answer. */
+  /** Adds the CORS headers that let the page read the response. */
   void allow(HttpHeaders asked, HttpHeaders answered) {
     String origin = asked.get(HttpHeaderNames.ORIGIN);
     if (origin != null && isWelcome(origin)) {

@@ -3,10 +3,7 @@ package io.replistore.gateway.http;
 import io.replistore.gateway.shaded.netty.buffer.ByteBuf;
 import io.replistore.gateway.shaded.netty.buffer.ByteBufUtil;
 
-/**
- * Writes text into a buffer outside of the heap, where a large answer would otherwise be several
- * times.
- */
+/** Writes text into an off-heap buffer, to avoid several heap copies of a large response. */
 record BufferText(ByteBuf buffer) implements Appendable {
   @Override
   public Appendable append(CharSequence text) {

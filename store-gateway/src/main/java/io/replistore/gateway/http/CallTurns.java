@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lets a limited number of calls run at a time. The others wait for their turn. etcd hands on the
- * calls of all clients of HTTP/1 over one connection, so its limit for a connection is one for all
- * of them together.
+ * Limits concurrent calls, and queues the rest. etcd forwards the calls of all HTTP/1 clients over
+ * one connection, so its per-connection limit applies to all of them together.
  */
 final class CallTurns {
   private final int runningMax;
@@ -23,9 +22,9 @@ final class CallTurns {
   }
 
   /**
-   * Begins {@code call}, now or later. Its turn is over with the exchange.
+   * Starts {@code call}, now or later. Its slot is released when the exchange ends.
    *
-   * <p>Call this on the thread of the connection.
+   * <p>Call this on the connection's thread.
    */
   void take(Exchange exchange, Runnable call) {
     exchange.whenOver(() -> leave(exchange));

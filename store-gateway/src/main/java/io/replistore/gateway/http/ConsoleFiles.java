@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The files of the console. A browser may load them, and talk to this gateway, and no more. */
+/** The console's static files. A browser may only load them and contact this gateway. */
 final class ConsoleFiles {
   private static final String PAGE = "index.html";
   private static final List<String> NAMES =
@@ -39,7 +39,9 @@ final class ConsoleFiles {
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
-  /** What is stored is shown as text. Should that ever fail, a browser still runs none of it. */
+  /**
+   * Stored data is rendered as text. Should that ever fail, this policy still blocks its execution.
+   */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
@@ -51,7 +53,7 @@ final class ConsoleFiles {
   private static String read(String name) {
     try (InputStream file = ConsoleFiles.class.getResourceAsStream("console/" + name)) {
       if (file == null) {
-        throw new IllegalStateException("the jar of the gateway is not complete: no " + name);
+        throw new IllegalStateException("the gateway jar is incomplete: missing " + name);
       }
       return new String(file.readAllBytes(), UTF_8);
     } catch (IOException e) {
@@ -69,7 +71,7 @@ final class ConsoleFiles {
     exchange
         .with("Content-Security-Policy", POLICY)
         .with("Referrer-Policy", "no-referrer")
-        // After an upgrade, all files are the new ones.
+        // Prevents stale files after an upgrade.
         .with("Cache-Control", "no-cache")
         .answer(200, TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), ""), text);
   }

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The console: a page for people, and what it needs beside the calls of the protocol. Who may not
- * make such a call does not get it here either.
+ * The web console, and the endpoints that it needs beyond the etcd API. Each is authorized like the
+ * equivalent etcd call.
  */
 public final class ConsolePages {
   private static final String FOLDER = "/console/";
@@ -40,11 +40,11 @@ public final class ConsolePages {
   private final Executor blocking;
 
   /**
-   * Pages with these parts.
+   * Creates the pages.
    *
-   * @param gate refuses who may not ask
-   * @param state tells how the cluster is; may ask other members
-   * @param blocking runs what blocks
+   * @param gate rejects unauthorized clients
+   * @param state returns the cluster status; may query other members
+   * @param blocking runs blocking tasks
    */
   public ConsolePages(Gate gate, Function<Caller, ClusterState> state, Executor blocking) {
     this.gate = gate;
@@ -52,14 +52,14 @@ public final class ConsolePages {
     this.blocking = blocking;
   }
 
-  /** Whether {@code path} is a page of the console, or leads there. */
+  /** Whether {@code path} is a console page, or redirects to one. */
   static boolean has(String path) {
     return path.startsWith(FOLDER) || path.equals("/console") || path.equals("/");
   }
 
   void handle(Exchange exchange, Caller caller) {
     if (!exchange.path().startsWith(FOLDER)) {
-      // Relative, as there may be a proxy in front that has other paths.
+      // Relative, because a reverse proxy may use other paths.
       exchange.redirect(FOLDER.substring(1));
       return;
     }
@@ -123,7 +123,7 @@ public final class ConsolePages {
     }
   }
 
-  /** Answers with what {@code read} finds, if the client might make {@code request}. */
+  /** Responds with the result of {@code read}, if the client is authorized for {@code request}. */
   private void answer(Exchange exchange, Caller caller, Message request, Supplier<?> read) {
     CompletableFuture<String> answer =
         gate.answerLike(

@@ -4,11 +4,14 @@ import io.replistore.gateway.shaded.google.gson.JsonObject;
 import io.replistore.gateway.shaded.grpc.Status;
 import java.util.Objects;
 
-/** Failures as JSON. Clients were written for several releases of etcd, so all fields are there. */
+/**
+ * Errors as JSON. Includes the fields of several etcd releases, because clients expect different
+ * ones.
+ */
 final class ErrorText {
   private ErrorText() {}
 
-  /** As the answer to a request. */
+  /** As a unary response. */
   static String of(Status status) {
     JsonObject object = new JsonObject();
     object.addProperty("error", message(status));
@@ -17,7 +20,7 @@ final class ErrorText {
     return object.toString();
   }
 
-  /** As the last part of a stream. */
+  /** As the last message of a stream. */
   static String ofStream(Status status) {
     int code = HttpCodes.of(status.getCode());
     JsonObject error = new JsonObject();

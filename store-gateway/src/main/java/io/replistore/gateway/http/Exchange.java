@@ -28,10 +28,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One request and its answer, which any thread may give. The callbacks come on the thread of the
- * connection.
+ * One request and its response, which any thread may send. Callbacks run on the connection's
+ * thread.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class Exchange {
   private final ChannelHandlerContext context;
   private final HttpHeaders asked;
@@ -43,18 +43,18 @@ final class Exchange {
   private volatile Runnable onWritable = () -> {};
   private volatile Runnable onOver = () -> {};
 
-  /** How many parts of the thread of the connection Netty does not count yet. */
+  /** Parts queued for the connection's thread that Netty does not count yet. */
   private final AtomicInteger uncounted = new AtomicInteger();
 
   /** Only used on the thread of the connection. */
   private boolean isOver;
 
-  /** An exchange that calls {@code onEnd} when the answer has been written. */
+  /** An exchange that calls {@code onEnd} when the response has been written. */
   Exchange(
       ChannelHandlerContext context, FullHttpRequest request, Browsers browsers, Runnable onEnd) {
     this.context = context;
     this.asked = request.headers();
-    // Nothing that follows what cannot be read is read either.
+    // Nothing after a malformed request is read.
     this.keepsAlive = HttpUtil.isKeepAlive(request) && request.decoderResult().isSuccess();
     this.browsers = browsers;
     this.onEnd = onEnd;
@@ -65,19 +65,19 @@ final class Exchange {
     return target.path();
   }
 
-  /** The values of a parameter; empty if it is not there. */
+  /** The values of a parameter; empty if it is absent. */
   List<String> parameter(String name) {
     return target.parameters().getOrDefault(name, List.of());
   }
 
-  /** Calls {@code listener} when the client takes more. */
+  /** Calls {@code listener} when the connection becomes writable. */
   void whenWritable(Runnable listener) {
     onWritable = listener;
   }
 
   /**
-   * Calls {@code listener} when the answer is complete, or when the client has gone away, before
-   * those that were there already.
+   * Calls {@code listener} when the response is complete or the client has disconnected, before the
+   * listeners registered earlier.
    */
   void whenOver(Runnable listener) {
     Runnable before = onOver;
@@ -88,7 +88,7 @@ final class Exchange {
         };
   }
 
-  /** Does {@code action} on the thread of the connection, unless this is over by then. */
+  /** Runs {@code action} on the connection's thread, unless the exchange has ended by then. */
   void continueWith(Runnable action) {
     try {
       context.executor().execute(() -> attemptUnlessOver(action));
@@ -103,7 +103,7 @@ final class Exchange {
     }
   }
 
-  /** Does {@code action}; if it throws, that is the answer. */
+  /** Runs {@code action}; if it throws, responds with that error. */
   void attempt(Runnable action) {
     try {
       action.run();
@@ -121,12 +121,12 @@ final class Exchange {
     onOver.run();
   }
 
-  /** Whether the client takes more now; after it did not, the listener is called. */
+  /** Whether the connection is writable; after it was not, the listener is called. */
   boolean isWritable() {
     return uncounted.get() == 0 && context.channel().isWritable();
   }
 
-  /** Adds a header to the answer that follows. */
+  /** Adds a header to the response. */
   Exchange with(String header, String value) {
     further.set(header, value);
     return this;
@@ -137,12 +137,12 @@ final class Exchange {
     with(HttpHeaderNames.LOCATION.toString(), location).answer(302, "text/plain", "");
   }
 
-  /** Answers with a whole text. */
+  /** Responds with a complete text. */
   void answer(int code, String type, String text) {
     answer(code, type, Unpooled.wrappedBuffer(text.getBytes(UTF_8)));
   }
 
-  /** Answers with a whole body, and releases it. */
+  /** Responds with a complete body, and releases it. */
   void answer(int code, String type, ByteBuf body) {
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code), body);
@@ -151,17 +151,17 @@ final class Exchange {
     end(write(response));
   }
 
-  /** Says what is wrong, with the names of old and new releases of etcd. */
+  /** Responds with an error, using the field names of both old and new etcd releases. */
   void fail(Status status) {
     answer(HttpCodes.of(status.getCode()), "application/json", ErrorText.of(status));
   }
 
-  /** The same where parts of an answer were asked for. */
+  /** Responds with an error to a streaming request. */
   void failStream(Status status) {
     answer(HttpCodes.of(status.getCode()), "application/json", ErrorText.ofStream(status));
   }
 
-  /** Begins an answer that comes in parts. */
+  /** Starts a chunked response. */
   void begin(String type) {
     HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     describe(response, type);
@@ -169,19 +169,19 @@ final class Exchange {
     write(response);
   }
 
-  /** Sends a part. */
+  /** Sends a chunk. */
   void send(String text) {
     write(new DefaultHttpContent(Unpooled.wrappedBuffer(text.getBytes(UTF_8))));
   }
 
-  /** Ends an answer that came in parts. */
+  /** Ends a chunked response. */
   void end() {
     end(write(LastHttpContent.EMPTY_LAST_CONTENT));
   }
 
   /**
-   * Writes after what other threads have written. Netty would let the thread of the connection go
-   * first, so that an answer could end before it begins.
+   * Writes after the pending writes of other threads. Netty would let the connection's thread go
+   * first, so a response could end before it starts.
    */
   private ChannelFuture write(Object part) {
     if (!context.executor().inEventLoop()) {

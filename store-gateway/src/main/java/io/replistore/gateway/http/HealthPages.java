@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether this member is well, for probes and load balancers. */
+/** Health endpoints for probes and load balancers. */
 public final class HealthPages {
   private static final Bytes ANY_KEY = Bytes.utf8("health");
   private static final String TEXT = "text/plain; charset=utf-8";
@@ -32,14 +32,14 @@ public final class HealthPages {
   private static final String READ = "linearizable_read";
   private static final List<String> ALIVE = List.of(LOCAL_READ);
 
-  /** Always well: learners serve clients too. */
+  /** Always passes: learners serve clients too. */
   private static final String NO_LEARNER = "non_learner";
 
   private static final List<String> READY = List.of(DATA, LOCAL_READ, NO_LEARNER, READ);
 
   private final Supplier<Optional<StoreException>> refusal;
 
-  /** Shows that clients are not served, also as long as {@code refusal} has a reason for it. */
+  /** Also reports the member as not serving while {@code refusal} returns a reason. */
   public HealthPages(Supplier<Optional<StoreException>> refusal) {
     this.refusal = refusal;
   }
@@ -113,8 +113,8 @@ public final class HealthPages {
   }
 
   /**
-   * Answers {@code /livez}, whether the member works at all, and {@code /readyz}, whether it can
-   * answer clients now; behind a slash may be the name of a single check. False for other pages.
+   * Serves {@code /livez} (liveness) and {@code /readyz} (readiness), optionally followed by a
+   * slash and the name of a single check. Returns false for other paths.
    */
   boolean check(Exchange exchange, Caller caller) {
     Matcher page = CHECKS.matcher(exchange.path());
@@ -158,7 +158,7 @@ public final class HealthPages {
     return new Check(LOCAL_READ, failure.map(StoreException::describe));
   }
 
-  /** The checks are shown if one has failed, or if somebody asks for them. */
+  /** Lists the checks if one has failed, or on request. */
   private static void tell(Exchange exchange, List<Check> made, Stream<Check> further) {
     List<Check> checks = Stream.concat(made.stream(), further).toList();
     boolean isWell = checks.stream().allMatch(check -> check.failure().isEmpty());

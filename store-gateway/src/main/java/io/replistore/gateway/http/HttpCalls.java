@@ -9,11 +9,11 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.HttpServerCodec;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what serves a connection that speaks HTTP/1. */
+/** Creates the handlers of HTTP/1 connections. */
 public final class HttpCalls {
   /**
-   * For the first line of a request, and for its headers. The console names two keys of 32 KiB in
-   * the line, and a browser sends the cookies of everything else on this host.
+   * The limit for the request line, and for the headers. The console puts two keys of 32 KiB in the
+   * line, and a browser sends all cookies of this host.
    */
   private static final int HEAD_BYTES_MAX = 128 << 10;
 
@@ -24,12 +24,12 @@ public final class HttpCalls {
   private final UploadLimits uploads;
 
   /**
-   * Serves connections.
+   * Creates the factory.
    *
-   * @param json the calls of the protocol
-   * @param pages everything else
-   * @param browsers which pages may use them
-   * @param callers who calls
+   * @param json the etcd API calls
+   * @param pages all other endpoints
+   * @param browsers the host and origin checks
+   * @param callers identifies callers
    * @param uploads the limits of a request that is still arriving
    */
   public HttpCalls(
@@ -44,7 +44,7 @@ public final class HttpCalls {
   /**
    * The handlers of a new connection.
    *
-   * @param session that of TLS
+   * @param session the TLS session
    * @param takesCalls whether the client may use the store, or only see health and metrics
    * @param connection the accounts of the connection
    */

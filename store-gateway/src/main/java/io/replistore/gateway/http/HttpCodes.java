@@ -2,7 +2,7 @@ package io.replistore.gateway.http;
 
 import io.replistore.gateway.shaded.grpc.Status;
 
-/** The codes of HTTP that stand for those of gRPC. */
+/** Maps gRPC status codes to HTTP status codes. */
 final class HttpCodes {
   private HttpCodes() {}
 

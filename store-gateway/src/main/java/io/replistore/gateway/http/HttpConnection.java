@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers the requests of one connection, one after the other. */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+/** Serves the requests of one connection in order. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
 
-  /** How many requests may come before the first one is answered. */
+  /** The maximum number of pipelined requests. */
   private static final int WAITING_MAX = 16;
 
   private final @Nullable JsonCalls json;
@@ -39,7 +39,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   private final boolean isEncrypted;
   private final Connection connection;
 
-  // Of the thread of this connection.
+  // Confined to the connection's thread.
   private final Queue<Request> waiting = new ArrayDeque<>();
   private @Nullable Exchange present;
 
@@ -100,7 +100,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
     }
   }
 
-  /** Why a request cannot be read. */
+  /** Why a request is malformed. */
   private static HttpResponseStatus problem(Throwable cause) {
     if (cause instanceof TooLongHttpLineException) {
       return HttpResponseStatus.REQUEST_URI_TOO_LONG;
@@ -151,7 +151,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    log.debug("a connection has failed", failure);
+    log.debug("HTTP connection failed", failure);
     context.close();
   }
 }

@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The calls of the protocol with messages as JSON, at the paths of etcd. */
+/** The etcd API as JSON, at etcd's paths. */
 public final class JsonCalls {
   private static final String TYPE = "application/json";
   private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
@@ -45,9 +45,9 @@ public final class JsonCalls {
   private final CallTurns turns;
 
   /**
-   * Lets {@code calls} be made, through {@code gate}, with answers within {@code budget}.
+   * Serves {@code calls} through {@code gate}, with responses limited by {@code budget}.
    *
-   * @param runningMax how many of them run at a time
+   * @param runningMax the maximum number of concurrent calls
    */
   public JsonCalls(List<Call<?, ?>> calls, Gate gate, SendBudget budget, int runningMax) {
     this.gate = gate;
@@ -60,13 +60,13 @@ public final class JsonCalls {
   }
 
   void handle(Exchange exchange, FullHttpRequest request, Caller caller) {
-    // Older clients say v3beta.
+    // Older clients use v3beta.
     String path = exchange.path().replaceFirst("^/v3(alpha|beta)?/", "");
     Call<?, ?> call = calls.get(names.getOrDefault(path, ""));
     String text = request.content().toString(UTF_8);
     String body = text.isBlank() ? "{}" : text;
     if (call != null && !request.method().equals(HttpMethod.POST)) {
-      // Browsers follow links without asking, and pages need no permission for that.
+      // Browsers follow links unprompted, and pages need no CORS permission for that.
       exchange.fail(Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
     } else if (call instanceof Call.Single<?, ?> single) {
       turns.take(exchange, () -> answer(single, body, exchange, caller));
@@ -104,7 +104,7 @@ public final class JsonCalls {
         });
   }
 
-  /** All requests of the stream are in the body; the client goes on reading as long as it wants. */
+  /** The body holds all requests of the stream; the client reads responses as long as it wants. */
   private <Q extends Message, A extends Message> void stream(
       Call.Streamed<Q, A> call, String body, Exchange exchange, Caller caller) {
     boolean isOne = call.method().getType().clientSendsOneMessage();
@@ -120,7 +120,7 @@ public final class JsonCalls {
     handOn(call.method(), bodies, requests, answers, exchange);
   }
 
-  /** Hands the next request on, and then those after it, each when the one before was handled. */
+  /** Dispatches the remaining requests, each after the previous one was handled. */
   private static <Q extends Message> void handOn(
       MethodDescriptor<Q, ?> method,
       Iterator<String> bodies,
@@ -132,7 +132,7 @@ public final class JsonCalls {
           try {
             handOn(method, bodies, requests, answers, exchange);
           } catch (StatusRuntimeException e) {
-            answers.fail(e); // The answer may have begun.
+            answers.fail(e); // The response may have started.
           }
         };
     Outcomes.of(
@@ -162,7 +162,7 @@ public final class JsonCalls {
       return body;
     } catch (IOException | Error e) {
       body.release();
-      throw new IllegalStateException("an answer cannot be written", e);
+      throw new IllegalStateException("cannot write a response", e);
     }
   }
 
@@ -174,7 +174,7 @@ public final class JsonCalls {
     }
   }
 
-  /** Begins with the first answer, so that a refusal before it has a status of its own. */
+  /** Starts with the first response, so that an earlier rejection gets its own HTTP status. */
   private static final class JsonSink<A extends Message> implements Answers.Sink<A> {
     private final Exchange exchange;
     private boolean hasBegun; // its calls come one at a time

@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * The JSON objects in a text, which follow each other with nothing or space in between. What is no
- * object is handed out with all that follows it, so that whoever reads it can say what is wrong.
+ * Iterates over concatenated JSON objects, optionally separated by whitespace. Anything else is
+ * returned with the rest of the text, so that the parser can report the error.
  */
 final class JsonObjects implements Iterator<String> {
   private final String text;
@@ -33,7 +33,7 @@ final class JsonObjects implements Iterator<String> {
     return text.substring(begin, position);
   }
 
-  /** Where the object ends that begins here. */
+  /** The end of the object that starts here. */
   private int end() {
     int depth = 0;
     boolean isQuoted = false;

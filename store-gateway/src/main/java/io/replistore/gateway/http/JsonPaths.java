@@ -3,7 +3,7 @@ package io.replistore.gateway.http;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Which path stands for which call. */
+/** Maps URL paths to calls. */
 final class JsonPaths {
   private static final String TABLE =
       """

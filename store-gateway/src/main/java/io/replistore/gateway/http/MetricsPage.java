@@ -25,8 +25,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Figures for Prometheus. Those that mean the same as in etcd have its names, so that its
- * dashboards work.
+ * Prometheus metrics. Those with an etcd equivalent use etcd's names, so that its dashboards work.
  */
 public final class MetricsPage {
   private final CallCounts calls;
@@ -35,21 +34,21 @@ public final class MetricsPage {
   private final Executor blocking;
 
   /**
-   * What is known of the clients.
+   * Client statistics.
    *
-   * @param connections how many connections are open
-   * @param receivedBytes what they have sent
-   * @param sentBytes what they have got
+   * @param connections open connections
+   * @param receivedBytes bytes received from clients
+   * @param sentBytes bytes sent to clients
    */
   public record Clients(
       IntSupplier connections, LongSupplier receivedBytes, LongSupplier sentBytes) {}
 
   /**
-   * A page of these figures.
+   * Creates the page.
    *
-   * @param calls the calls so far
-   * @param times how long things take at the store
-   * @param blocking runs what looks at files
+   * @param calls call counts
+   * @param times store latencies
+   * @param blocking runs file access
    */
   public MetricsPage(CallCounts calls, Clients clients, StoreTimes times, Executor blocking) {
     this.calls = calls;
@@ -145,7 +144,7 @@ public final class MetricsPage {
   }
 
   private void addCalls(MetricsText text) {
-    // First those that have ended: none of them has not begun.
+    // Read the finished calls first, so that they never exceed the started ones.
     var ended = calls.ended();
     text.type("grpc_server_started_total", "counter");
     calls

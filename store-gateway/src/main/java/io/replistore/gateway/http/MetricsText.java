@@ -37,7 +37,7 @@ final class MetricsText {
     lines(name, "", histogram);
   }
 
-  /** Those of a histogram; {@code labels} may be empty. */
+  /** The lines of a histogram; {@code labels} may be empty. */
   void lines(String name, String labels, Histogram histogram) {
     double[] bounds = histogram.bounds();
     long[] counts = histogram.counts();
@@ -53,7 +53,7 @@ final class MetricsText {
     line(name + "_count" + braced, sum);
   }
 
-  /** As etcd writes it, without a zero or an exponent at its end: some queries name a bucket. */
+  /** Formats as etcd does, without a trailing zero or an exponent: some queries name a bucket. */
   private static String plain(double bound) {
     return BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString();
   }

@@ -5,20 +5,20 @@ import io.replistore.gateway.service.Versions;
 import io.replistore.gateway.shaded.grpc.Status;
 import java.util.Optional;
 
-/** What monitoring and people ask for. */
+/** The monitoring endpoints and the console. */
 public final class Pages {
   private final HealthPages health;
   private final MetricsPage metrics;
   private final Optional<ConsolePages> console;
 
-  /** Pages with these parts; {@code console} is not there unless somebody wants it. */
+  /** Creates the pages; {@code console} is absent unless it is enabled. */
   public Pages(HealthPages health, MetricsPage metrics, Optional<ConsolePages> console) {
     this.health = health;
     this.metrics = metrics;
     this.console = console;
   }
 
-  /** What tells nothing of the data: all but the console. */
+  /** The pages that expose no data: all except the console. */
   Pages forMonitoring() {
     return new Pages(health, metrics, Optional.empty());
   }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the process takes from the system. Only Linux tells all of it. */
+/** The process's resource usage. Only Linux reports all of it. */
 final class ProcessFigures {
   private static final Path PROCESS = Path.of("/proc/self");
   private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -38,13 +38,13 @@ final class ProcessFigures {
     }
   }
 
-  /** The first number in the line of {@code file} that begins like that. */
+  /** The first number on the line of {@code file} that has this prefix. */
   private static long numberIn(String file, String beginning) throws IOException {
     return Files.readAllLines(PROCESS.resolve(file)).stream()
         .filter(line -> line.startsWith(beginning))
         .flatMap(line -> NUMBER.matcher(line).results())
         .mapToLong(number -> Long.parseLong(number.group()))
         .findFirst()
-        .orElseThrow(() -> new IOException("no number of " + beginning + " in " + file));
+        .orElseThrow(() -> new IOException("no value for " + beginning + " in " + file));
   }
 }

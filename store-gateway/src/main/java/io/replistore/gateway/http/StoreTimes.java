@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long it takes to sync the log, to apply it, and to hear from the other members: the first
- * things to look at if a store is slow. And how often that has failed.
+ * Latencies of log sync, apply and peer round trips, which are the first things to check on a slow
+ * store, and failure counts.
  */
 public final class StoreTimes implements TimingListener {
   private static final double[] DISK_BOUNDS = doubling(0.001, 14);
@@ -27,7 +27,7 @@ public final class StoreTimes implements TimingListener {
   private final LongAdder failedChanges = new LongAdder();
   private final Map<MemberId, Peer> peers = new ConcurrentHashMap<>();
 
-  /** What is known of the way to another member. */
+  /** Statistics of the connection to a peer. */
   private record Peer(Histogram roundTrips, LongAdder failures) {
     Peer() {
       this(new Histogram(NETWORK_BOUNDS), new LongAdder());
@@ -35,15 +35,15 @@ public final class StoreTimes implements TimingListener {
   }
 
   /**
-   * Without times.
+   * Starts empty.
    *
-   * @param identity has the numbers of the members
+   * @param identity provides the member IDs
    */
   public StoreTimes(Identity identity) {
     this.identity = identity;
   }
 
-  /** The bounds of etcd, in seconds: each is twice the one before. */
+  /** etcd's bucket bounds in seconds; each is twice the previous one. */
   private static double[] doubling(double first, int count) {
     return IntStream.range(0, count).mapToDouble(bucket -> first * (1 << bucket)).toArray();
   }
@@ -62,7 +62,7 @@ public final class StoreTimes implements TimingListener {
     };
   }
 
-  /** Whether the members did not agree in time, rather than on a refusal. */
+  /** Whether the proposal failed to commit in time, as opposed to committing with a rejection. */
   private static boolean isOfProposal(Throwable failure) {
     return failure instanceof NoLeaderException
         || failure instanceof DeadlineExceededException

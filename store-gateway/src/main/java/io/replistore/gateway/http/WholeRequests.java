@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * over the budget it drops the body and passes on the rest, so that the rejection has a text and
  * follows the responses that are still due.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class WholeRequests extends SimpleChannelInboundHandler<HttpObject> {
   /** The heap that a parsed header takes without its text. */
   private static final int HEADER_BYTES = 128;
@@ -44,7 +44,7 @@ final class WholeRequests extends SimpleChannelInboundHandler<HttpObject> {
   private final Duration timeout;
   private final MemoryBudget.Account account;
 
-  // Of the thread of this connection.
+  // Confined to the connection's thread.
   private final Reservation undecodedMemory;
   private long undecoded;
   private @Nullable Request present;
@@ -127,7 +127,8 @@ final class WholeRequests extends SimpleChannelInboundHandler<HttpObject> {
     long length = HttpUtil.getContentLength(head, 0L);
     Status rejection = reserve(request, length);
     if (rejection != null) {
-      // If it asked first, the body may follow or not, so the next request cannot be found.
+      // After Expect: 100-continue the body may or may not follow, so the next request cannot be
+      // found.
       reject(context, request, rejection, asksFirst);
     } else if (asksFirst) {
       context.writeAndFlush(

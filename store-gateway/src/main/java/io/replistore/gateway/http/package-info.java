@@ -1,4 +1,4 @@
-/** What is answered over HTTP/1: the calls as JSON, health, and figures for monitoring. */
+/** The HTTP/1 endpoints: the JSON API, health and metrics. */
 @NullMarked
 package io.replistore.gateway.http;
 

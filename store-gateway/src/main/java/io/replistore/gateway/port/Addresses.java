@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Where to listen. */
+/** Parses and validates listen addresses. */
 final class Addresses {
   private Addresses() {}
 
-  /** Those of {@code config}, unless it must not listen there. */
+  /** The addresses of {@code config}; throws if one is not allowed. */
   static List<Listener> of(GatewayConfig config) {
     boolean hasTls = config.tls().isPresent();
     Map<InetSocketAddress, Listener> listeners = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class Addresses {
     listeners.merge(added.address(), added, Listener::with);
   }
 
-  /** Connections are told apart by where they come, so it must be known before. */
+  /** Connections are classified by their local address, so the port must be known in advance. */
   private static InetSocketAddress parseFixed(String text) {
     InetSocketAddress address = parse(text);
     if (address.getPort() == 0) {
@@ -59,7 +59,7 @@ final class Addresses {
         return address;
       }
     } catch (IllegalArgumentException | StringIndexOutOfBoundsException e) {
-      // Refused like the others.
+      // Rejected below.
     }
     throw new InvalidConfigException("listen", text, "must be host:port of this machine");
   }
@@ -69,8 +69,7 @@ final class Addresses {
       throw new InvalidConfigException(
           "listen",
           text(address),
-          "is beyond this machine, where whoever reaches it can change everything; use tls, or call"
-              + " allowPlaintextOutsideLoopback");
+          "is not a loopback address, so any host that reaches it would have full access; use tls, or call allowPlaintextOutsideLoopback");
     }
   }
 

@@ -4,12 +4,12 @@ import io.replistore.gateway.shaded.grpc.Metadata;
 import io.replistore.gateway.shaded.grpc.ServerStreamTracer;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the bytes of the messages that clients send and get over gRPC. */
+/** Counts the bytes of gRPC messages from and to clients. */
 final class ClientTraffic extends ServerStreamTracer.Factory {
   private final LongAdder received = new LongAdder();
   private final LongAdder sent = new LongAdder();
 
-  /** One for all streams, as none is told apart. */
+  /** Shared by all streams, because nothing is counted per stream. */
   private final ServerStreamTracer tracer =
       new ServerStreamTracer() {
         @Override

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the connections, and closes those that are too many. */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+/** Counts connections, and closes those above the limit. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class ConnectionCount {
   private static final Logger log = LoggerFactory.getLogger(ConnectionCount.class);
 

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells by the first bytes of a connection what it speaks, and hands it over. */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+/** Detects a connection's protocol from its first bytes, and installs the matching handlers. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class FirstBytes extends ChannelInboundHandlerAdapter {
   private static final Logger log = LoggerFactory.getLogger(FirstBytes.class);
 
-  /** How a client of HTTP/2 begins; no method of HTTP/1 begins like that. */
+  /** The start of the HTTP/2 preface; no HTTP/1 method starts with it. */
   private static final byte[] PREFACE = "PRI * HTTP/2.0".getBytes(US_ASCII);
 
   private static final int PATIENCE_SECONDS = 30;
@@ -44,7 +44,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
   private final ConnectionCount count;
   private final Connection connection;
 
-  // Of the thread of this connection.
+  // Confined to the connection's thread.
   private ByteBuf read = Unpooled.EMPTY_BUFFER;
   private ProtocolNegotiationEvent event = InternalProtocolNegotiationEvent.getDefault();
   private @Nullable Future<?> tooLate;
@@ -78,7 +78,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
                       : used.handler(context.channel()))
           .ifPresent(handler -> context.pipeline().addBefore(context.name(), "tls", handler));
     } catch (RuntimeException e) {
-      log.warn("a connection is refused, because there is no certificate to show", e);
+      log.warn("rejecting a connection: no server certificate is available", e);
       context.close();
     }
   }
@@ -91,7 +91,9 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** gRPC tells by this what it knows of the connection. It waits here for the first bytes. */
+  /**
+   * gRPC passes the connection's attributes in this event. It is held until the first bytes arrive.
+   */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object happened) {
     if (happened instanceof ProtocolNegotiationEvent known) {
@@ -152,7 +154,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-    log.debug("a connection has failed before its first request", failure);
+    log.debug("connection failed before its first request", failure);
     context.close();
   }
 }

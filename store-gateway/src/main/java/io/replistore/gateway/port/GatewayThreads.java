@@ -20,12 +20,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The threads of a gateway.
  *
  * <table>
- *   <caption>What they do</caption>
- *   <tr><td>connections</td><td>read requests, and write what is ready</td></tr>
- *   <tr><td>answers</td><td>read the store, and build all but the shortest messages</td></tr>
- *   <tr><td>blocking</td><td>ask for members, hashes and the like</td></tr>
- *   <tr><td>backups</td><td>make backups, as fast as clients read them</td></tr>
- *   <tr><td>passwords</td><td>hash passwords, and leave half of the processors to others</td></tr>
+ * <caption>Thread pools</caption>
+ * <tr><td>connections</td><td>read requests, and write what is ready</td></tr>
+ * <tr><td>answers</td><td>read the store, and build all but the shortest messages</td></tr>
+ * <tr><td>blocking</td><td>fetch member lists, hashes and the like</td></tr>
+ * <tr><td>backups</td><td>make backups, as fast as clients read them</td></tr>
+ * <tr><td>passwords</td><td>hash passwords, and leave half of the CPUs to other work</td></tr>
  * </table>
  */
 final class GatewayThreads implements AutoCloseable {
@@ -37,8 +37,8 @@ final class GatewayThreads implements AutoCloseable {
   private static final int PASSWORDS_WAITING_MAX = 32;
 
   static {
-    // Only gateways use that copy of the library. By itself it looks at samples of buffers, for up
-    // to 4 % of the processor time of a member. Whoever asks for more still gets it.
+    // Only gateways use this copy of Netty. By default its leak detector samples buffers, which
+    // costs up to 4 % of a member's CPU time. An explicit setting is still honored.
     if (ResourceLeakDetector.getLevel() == ResourceLeakDetector.Level.SIMPLE) {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
@@ -80,8 +80,8 @@ final class GatewayThreads implements AutoCloseable {
   }
 
   /**
-   * Threads that work for everybody: they inherit nothing, such as the user of a request, but have
-   * the context class loader of whoever opens the gateway.
+   * Shared threads: they inherit no thread-locals, such as a request's user, but use the context
+   * class loader of the thread that opens the gateway.
    */
   private static ThreadFactory named(String name) {
     AtomicInteger number = new AtomicInteger();
@@ -123,7 +123,7 @@ final class GatewayThreads implements AutoCloseable {
     return timer;
   }
 
-  /** Ends them. Blocking calls are interrupted; they end when they notice. */
+  /** Stops the threads. Blocking calls are interrupted, and end when they notice. */
   @Override
   public void close() {
     timer.shutdownNow();

@@ -4,17 +4,15 @@ import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Error;
 import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Exception;
 import java.util.logging.Logger;
 
-/** What gRPC logs by itself, with the logger of the JDK. */
+/** Filters gRPC's own logging, which uses java.util.logging. */
 final class GrpcLog {
-  /** Held here, because the JDK forgets what was set for a logger that nobody holds. */
+  /** A strong reference, because the JDK drops the settings of an unreferenced logger. */
   private static final Logger STREAMS =
       Logger.getLogger("io.replistore.gateway.shaded.grpc.netty.NettyServerHandler");
 
   private GrpcLog() {}
 
-  /**
-   * A client that gives up while it gets an answer is no fault, and no reason for a stack trace.
-   */
+  /** A client that cancels during a response is not an error, and needs no stack trace. */
   static void leaveOutClosedStreams() {
     STREAMS.setFilter(
         entry ->

@@ -5,22 +5,24 @@ import java.net.SocketAddress;
 import java.util.List;
 
 /**
- * An address where clients come, and what they may do there.
+ * A listen address and what it accepts.
  *
- * @param address where it is
- * @param takesTls whether they may encrypt the connection
- * @param takesPlaintext whether they need not
- * @param takesCalls whether they can use the store; otherwise they see health and metrics alone
+ * @param address the address
+ * @param takesTls whether TLS connections are accepted
+ * @param takesPlaintext whether plaintext connections are accepted
+ * @param takesCalls whether clients can use the store; otherwise only health and metrics are served
  */
 record Listener(
     InetSocketAddress address, boolean takesTls, boolean takesPlaintext, boolean takesCalls) {
-  /** The one of {@code all} to which a connection has come whose end is here at {@code local}. */
+  /**
+   * The listener in {@code all} that accepted a connection with the local address {@code local}.
+   */
   static Listener of(List<Listener> all, SocketAddress local) {
     return all.stream()
         .filter(one -> one.address.equals(local))
         .findFirst()
         .or(() -> all.stream().filter(one -> one.isAtAnyAddressOf(local)).findFirst())
-        .orElseGet(() -> all.get(0)); // Its port was chosen when it was opened.
+        .orElseGet(() -> all.get(0)); // Its port was assigned at bind time.
   }
 
   private boolean isAtAnyAddressOf(SocketAddress local) {
@@ -29,9 +31,9 @@ record Listener(
         && known.getPort() == address.getPort();
   }
 
-  /** What may be done at this address if {@code other} is the same one. */
+  /** Merges this listener with {@code other}, which has the same address. */
   Listener with(Listener other) {
-    // Who may see metrics without TLS must not get at the store by that.
+    // Plaintext access to metrics must not grant plaintext access to the store.
     return takesCalls != other.takesCalls
         ? this
         : new Listener(

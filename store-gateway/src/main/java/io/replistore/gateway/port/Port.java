@@ -55,13 +55,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A gateway that is open: puts its parts together, and ends them. */
+/** An open gateway: wires its components together, and closes them. */
 public final class Port implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Port.class);
   private static final Duration ABSENCE_MAX = Duration.ofSeconds(3);
   private static final long CLOSE_SECONDS = 2;
 
-  /** If clients read nothing for as long, those who wait for room are refused. */
+  /** If clients read nothing for this long, streams waiting for send budget are rejected. */
   private static final long UNREAD_SECONDS = 30;
 
   private static final int HANDSHAKE_DAYS = 365;
@@ -78,7 +78,7 @@ public final class Port implements AutoCloseable {
   private final Server server;
   private final GatewayConfig config;
 
-  /** What has to be closed, the last first. */
+  /** Resources to close, in reverse order. */
   private static final class Parts {
     private final Deque<Subscription> open = new ArrayDeque<>();
 
@@ -95,12 +95,12 @@ public final class Port implements AutoCloseable {
       try {
         part.close();
       } catch (RuntimeException | Error e) {
-        log.error("a part of a gateway does not close", e);
+        log.error("cannot close a gateway component", e);
       }
     }
   }
 
-  /** Opens it. Whoever calls closes {@code parts} if this fails. */
+  /** Opens the gateway. The caller closes {@code parts} if this fails. */
   private Port(
       ReplicatedStore store,
       GatewayConfig config,
@@ -198,9 +198,9 @@ public final class Port implements AutoCloseable {
     home.invitations().resume(store.cluster());
   }
 
-  /** Opens it. */
+  /** Opens a gateway. */
   public static Port open(ReplicatedStore store, GatewayConfig config) {
-    // What is wrong with the configuration is found before anything is opened.
+    // Validate the configuration before anything is opened.
     List<Listener> listeners = Addresses.of(config);
     Browsers browsers = new Browsers(config.clientUrls(), config.hosts(), config.origins());
     config.tls().ifPresent(tls -> Objects.requireNonNull(tls.contexts().get(), "context"));
@@ -217,7 +217,7 @@ public final class Port implements AutoCloseable {
   }
 
   private static Supplier<Connection> accounts(GatewayLimits limits) {
-    // Uploads of gRPC lie in direct memory, which may be limited to less than the heap.
+    // gRPC uploads are in direct memory, whose limit may be below the heap size.
     long pending = Math.min(limits.pendingBytesMax(), PlatformDependent.maxDirectMemory() / 2);
     return Connection.sharing(
         Math.max(pending, LARGEST_REQUESTS * limits.requestBytesMax()), limits.watchBytesMax());
@@ -232,7 +232,7 @@ public final class Port implements AutoCloseable {
         .bossEventLoopGroup(threads.accepting())
         .workerEventLoopGroup(threads.connections())
         .directExecutor()
-        // Clients of HTTP/1 never finish what gRPC takes for a handshake; FirstBytes has its own.
+        // HTTP/1 clients never complete gRPC's handshake; FirstBytes has its own timeout.
         .handshakeTimeout(HANDSHAKE_DAYS, TimeUnit.DAYS)
         .maxInboundMessageSize(limits.requestBytesMax())
         .maxConcurrentCallsPerConnection(limits.connectionCallsMax())
@@ -260,14 +260,12 @@ public final class Port implements AutoCloseable {
         this::clientUrls, config.clientUrlsOfOthers(), config.peersUseTls() ? "https" : "http");
   }
 
-  /** Where it listens. */
   public List<InetSocketAddress> addresses() {
     return server.getListenSockets().stream()
         .map(InetSocketAddress.class::cast)
         .collect(Collectors.toList());
   }
 
-  /** What clients are told. */
   public List<String> clientUrls() {
     String scheme = config.tls().isPresent() ? "https://" : "http://";
     return config.clientUrls().isEmpty()

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Handles the beginning of a connection. gRPC calls this interface internal; the tests tell if an
+ * Handles the start of a connection. This gRPC interface is internal; the tests detect if an
  * upgrade changes it.
  */
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {

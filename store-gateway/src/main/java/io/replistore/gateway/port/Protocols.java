@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 /**
  * What serves a connection once its protocol is known.
  *
- * @param http makes the handlers of HTTP/1
- * @param grpcLimits installs the limits of uploads in the handler of gRPC
- * @param connections makes the accounts of a new connection
+ * @param http creates the HTTP/1 handlers
+ * @param grpcLimits installs the upload limits in the gRPC handler
+ * @param connections creates the accounts of a new connection
  */
 record Protocols(
     HttpCalls http,

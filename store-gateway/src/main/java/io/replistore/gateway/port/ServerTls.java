@@ -20,8 +20,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts connections. A client that speaks both versions of HTTP gets the first: those that want
- * gRPC offer only the second.
+ * Server-side TLS. ALPN prefers HTTP/1 if a client offers both versions, because gRPC clients offer
+ * only HTTP/2.
  */
 final class ServerTls {
   private static final ApplicationProtocolConfig PROTOCOLS =
@@ -37,13 +37,13 @@ final class ServerTls {
   private final Executor handshakes;
   private volatile @Nullable Known last;
 
-  /** The same context gives the same object. */
+  /** Cached per context. */
   private record Known(SSLContext source, SslContext context) {}
 
   /**
-   * TLS as {@code config} says.
+   * TLS as configured by {@code config}.
    *
-   * @param certificatesMatter whether clients may show certificates that they need not have
+   * @param certificatesMatter whether clients may present optional certificates
    */
   ServerTls(GatewayTls config, boolean certificatesMatter, Executor handshakes) {
     this.config = config;
@@ -52,12 +52,12 @@ final class ServerTls {
     this.handshakes = handshakes;
   }
 
-  /** What encrypts a new connection. May read files. */
+  /** The TLS handler for a new connection. May read files. */
   SslHandler handler(Channel connection) {
     return context().newHandler(connection.alloc(), handshakes);
   }
 
-  /** Encrypts a new connection if the client begins like that. May read files. */
+  /** A handler that uses TLS only if the client starts a TLS handshake. May read files. */
   ChannelHandler optionalHandler() {
     return new OptionalSslHandler(context()) {
       @Override

@@ -1,4 +1,4 @@
-/** Connections: who may make them, what they speak, and the threads that serve them. */
+/** Connections: admission, protocol detection, and the threads that serve them. */
 @NullMarked
 package io.replistore.gateway.port;
 

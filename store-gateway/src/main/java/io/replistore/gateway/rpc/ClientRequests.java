@@ -7,7 +7,7 @@ import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
 import io.replistore.gateway.translate.Outcomes;
 
-/** Hands the requests of a stream on, each one after the one before it has been handled. */
+/** Dispatches a stream's requests, each after the previous one has been handled. */
 final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
   private final Call.Requests<Q> requests;
   private final Answers<A> answers;
@@ -33,7 +33,7 @@ final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
     Outcomes.of(requests.next(request), (done, failure) -> client.request(1));
   }
 
-  /** The client has cancelled, which the handler for that is told as well. */
+  /** The client has cancelled; the cancel handler is notified as well. */
   @Override
   public void onError(Throwable failure) {}
 

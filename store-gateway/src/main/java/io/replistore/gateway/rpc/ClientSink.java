@@ -5,9 +5,9 @@ import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 
 /**
- * Sends the answers of a stream.
+ * Sends the responses of a stream.
  *
- * @param client who gets them
+ * @param client the recipient
  */
 record ClientSink<A>(ServerCallStreamObserver<A> client) implements Answers.Sink<A> {
   @Override

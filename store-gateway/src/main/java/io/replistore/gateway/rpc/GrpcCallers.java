@@ -14,20 +14,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Reads from a call of gRPC who makes it. */
+/** Identifies the caller of a gRPC call. */
 public final class GrpcCallers {
-  /** The attribute of a transport that has its connection. */
+  /** The transport attribute that holds its connection. */
   public static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
 
   private static final Metadata.Key<String> NEEDS_LEADER = key("hasleader");
   private static final Metadata.Key<String> TOKEN = key("token");
 
-  /** Where clients for Rust, and those that follow HTTP, have it. */
+  /** The header in which Rust clients, and those that follow HTTP conventions, send the token. */
   private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
 
   private final Callers callers;
 
-  /** Callers as {@code callers} makes them. */
+  /** Creates callers with {@code callers}. */
   public GrpcCallers(Callers callers) {
     this.callers = callers;
   }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** Makes services for gRPC of the calls. */
+/** Exposes the calls as gRPC services. */
 public final class GrpcServices {
   private final Gate gate;
   private final GrpcCallers callers;
@@ -34,7 +34,7 @@ public final class GrpcServices {
     this.budget = budget;
   }
 
-  /** One service for each that {@code calls} name. */
+  /** One definition for each service that {@code calls} belong to. */
   public List<ServerServiceDefinition> of(List<Call<?, ?>> calls) {
     Map<String, ServerServiceDefinition.Builder> services = new LinkedHashMap<>();
     for (Call<?, ?> call : calls) {
@@ -116,7 +116,7 @@ public final class GrpcServices {
     }
   }
 
-  /** What a client sends to a stream that was refused. */
+  /** Ignores what a client sends on a rejected stream. */
   private static final class Ignored<Q> implements StreamObserver<Q> {
     @Override
     public void onNext(Q request) {}

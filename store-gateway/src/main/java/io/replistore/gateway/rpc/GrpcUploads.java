@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * a stream has not asked for yet. gRPC bounds these per stream only. Runs on the connection's
  * thread, between the HTTP/2 decoder and gRPC.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What fails closes the connection.
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 public final class GrpcUploads extends Http2FrameListenerDecorator {
   /** The heap that a unary call takes before its request, rounded up. */
   private static final int CALL_BYTES = 4 << 10;

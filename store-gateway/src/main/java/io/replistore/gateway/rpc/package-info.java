@@ -1,4 +1,4 @@
-/** Carries the calls by gRPC. */
+/** The gRPC transport. */
 @NullMarked
 package io.replistore.gateway.rpc;
 

@@ -23,7 +23,7 @@ public final class Admission {
   private final Home home;
   private final Guard guard;
 
-  /** Asks the guard of {@code home} who the clients are. */
+  /** Authenticates clients with the guard of {@code home}. */
   public Admission(Home home) {
     this.home = home;
     this.guard = home.guard();
@@ -85,8 +85,8 @@ public final class Admission {
 
   private CompletableFuture<Boolean> authorize(Message request, Caller caller, Permit permit) {
     if (request instanceof WatchRequest) {
-      // Its stream knows better, and tells the client in an answer, after which clients log in
-      // again.
+      // Its stream has newer information, and reports the error in a response, after which clients
+      // log in again.
       return Permit.GRANTED;
     }
     if (Rules.timing(request) == Rules.Timing.AFTER_BARRIER) {
@@ -102,8 +102,8 @@ public final class Admission {
   }
 
   /**
-   * After a look at leases this member has caught up, and may know newer users. A rejection may be
-   * outdated as well: the client may have got its token or its role at another member just now.
+   * After a lease lookup this member has caught up, and may know newer users. A rejection may be
+   * outdated as well: the client may just have received its token or role on another member.
    */
   private CompletableFuture<Boolean> again(
       CompletableFuture<Boolean> first, Message request, Caller caller, Permit permit) {
@@ -144,7 +144,7 @@ public final class Admission {
 
   private static CompletableFuture<Boolean> check(
       long lease, Caller caller, List<KeyRange> forbidden) {
-    // The request itself tells of a lease that does not exist.
+    // The request itself reports a missing lease.
     return LeaseCalls.unlessUnknown(
             caller.async().leases().hasKeyIn(LeaseId.of(lease), forbidden),
             () -> CompletableFuture.completedFuture(false))

@@ -16,29 +16,31 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers of one stream. They go out in the order in which they were sent here, as fast as the
- * client reads. No call blocks; whoever sends must listen to {@link Flow} instead.
+ * The responses of one stream, sent in order, as fast as the client reads. No call blocks; senders
+ * must follow the backpressure signals of {@link Flow} instead.
  */
 public final class Answers<A extends Message> {
-  /** How many answers may wait before the stream is full. */
+  /** How many responses may be queued before the stream is full. */
   static final int WAITING_MAX = 64;
 
-  /** What carries the answers to the client. Its calls come one at a time. */
+  /** The transport to the client. It is never called concurrently. */
   public interface Sink<A> {
-    /** Whether it takes another answer now; after it was not, it calls {@link Answers#drain}. */
+    /**
+     * Whether it accepts another response now; after it did not, it calls {@link Answers#drain}.
+     */
     boolean isReady();
 
-    /** Sends an answer. */
+    /** Sends a response. */
     void send(A answer);
 
     /** Ends the stream. */
     void end(Status status);
   }
 
-  /** Is told whether to send more. */
+  /** Receives backpressure signals. */
   @FunctionalInterface
   public interface Flow {
-    /** The stream is full, or it is not any more. */
+    /** The stream has become full, or is no longer full. */
     void onChange(boolean isFull);
   }
 
@@ -50,7 +52,7 @@ public final class Answers<A extends Message> {
   private final Queue<A> waiting = new ArrayDeque<>();
   private long waitingBytes;
 
-  /** What the sink has taken, and still has: the client reads slowly. */
+  /** Bytes that the sink has accepted but still buffers, because the client reads slowly. */
   private long takenBytes;
 
   private boolean isClosed;
@@ -59,12 +61,12 @@ public final class Answers<A extends Message> {
 
   private volatile Flow flow = isFull -> {};
 
-  /** Not 0 while a thread tells the flow. The others do not wait for it: they may hold locks. */
+  /** Non-zero while a thread notifies the flow. Other threads do not wait: they may hold locks. */
   private final AtomicInteger tellers = new AtomicInteger();
 
-  private boolean toldFull; // of the thread that tells
+  private boolean toldFull; // owned by the notifying thread
 
-  /** The answers that {@code sink} carries; {@code budget} says how many bytes may wait. */
+  /** Responses sent through {@code sink}; {@code budget} limits the queued bytes. */
   public Answers(Sink<A> sink, SendBudget budget) {
     this.sink = sink;
     this.budget = budget;
@@ -74,15 +76,14 @@ public final class Answers<A extends Message> {
     flow = listener;
   }
 
-  /** Sends {@code answer} after those before it. Does nothing after the end. */
+  /** Queues {@code answer}. Does nothing after the stream has ended. */
   public void send(A answer) {
     add(List.of(answer));
   }
 
   /**
-   * Sends {@code parts} one after the other, with nothing in between. Returns false, and sends
-   * nothing, if clients do not read so much already that large ones would fill the heap; {@link
-   * #awaitRoom} tells when to try again.
+   * Sends {@code parts} contiguously. Returns false, and sends nothing, if clients have so much
+   * unread data that large responses would fill the heap; {@link #awaitRoom} signals when to retry.
    */
   boolean sendAll(List<A> parts) {
     long bytes = parts.stream().mapToLong(Message::getSerializedSize).sum();
@@ -99,9 +100,9 @@ public final class Answers<A extends Message> {
   }
 
   /**
-   * Hands {@code next} room for a large answer, as soon as there is some. It has to close that
-   * before it sends the answer, or when there is none. If clients read nothing for long, the stream
-   * ends instead.
+   * Passes {@code next} a reservation for a large response as soon as one is available. It must
+   * close the reservation before it sends the response, or if it has none to send. If clients read
+   * nothing for a long time, the stream ends instead.
    */
   void awaitRoom(Consumer<Subscription> next) {
     budget.await(
@@ -132,12 +133,12 @@ public final class Answers<A extends Message> {
     tellFlow();
   }
 
-  /** Ends the stream in good order, after what waits. */
+  /** Ends the stream gracefully, after the queued responses. */
   public void end() {
     end(Status.OK);
   }
 
-  /** Ends the stream because of {@code failure}, after what waits. */
+  /** Ends the stream with {@code failure}, after the queued responses. */
   public void fail(Throwable failure) {
     end(Failures.status(failure));
   }
@@ -151,7 +152,7 @@ public final class Answers<A extends Message> {
     }
   }
 
-  /** The sink takes answers again. */
+  /** Called when the sink accepts responses again. */
   public void drain() {
     CompletableFuture<Boolean> awaited = null;
     synchronized (lock) {
@@ -180,7 +181,7 @@ public final class Answers<A extends Message> {
     }
   }
 
-  /** Drops all answers: nobody reads them any more. */
+  /** Drops all responses, because the client no longer reads them. */
   public void close() {
     synchronized (lock) {
       isClosed = true;
@@ -191,7 +192,7 @@ public final class Answers<A extends Message> {
     }
   }
 
-  /** How the stream has ended. If not from here, the client has gone away. */
+  /** How the stream ended. If the server did not end it, the client disconnected. */
   Status ending() {
     synchronized (lock) {
       return end == null ? Status.CANCELLED : end;
@@ -216,7 +217,7 @@ public final class Answers<A extends Message> {
     }
   }
 
-  /** Whether too much waits; once it does, only half of that is little enough. */
+  /** Whether too much is queued; once full, the queue must drain to half. */
   private boolean isFull(boolean wasFull) {
     int part = wasFull ? 2 : 1;
     synchronized (lock) {

@@ -35,12 +35,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Users and roles. Each call was admitted before. */
+/** The Auth service. Each call has already been authorized. */
 final class AuthCalls {
-  /** So that no transaction is too long. */
+  /** Keeps transactions within the operation limit. */
   private static final int USERS_AT_A_TIME = 100;
 
-  /** What root may do. Its role need not be written down. */
+  /** The permission of root, whose role need not be stored. */
   private static final Permission EVERYTHING =
       Permission.newBuilder()
           .setPermType(Permission.Type.READWRITE)
@@ -128,7 +128,7 @@ final class AuthCalls {
     return guard.users().change(edit.after(caller.permit()::require));
   }
 
-  /** Who sees a part of the store only could otherwise lock out everybody else. */
+  /** A client that is restricted to a view could otherwise lock out all others. */
   private void requireWhole(Caller caller) {
     if (!guard.isWhole(caller.store())) {
       throw Refusal.NOT_PERMITTED.exception();
@@ -140,8 +140,8 @@ final class AuthCalls {
     return with(home.header(header), Objects.requireNonNull(marshaller.getMessagePrototype()));
   }
 
-  /** The same answer with a header, which is the first field of each. */
-  @SuppressWarnings("unchecked") // A builder builds what it was made from.
+  /** Adds a header, which is the first field of every response. */
+  @SuppressWarnings("unchecked") // A builder builds the type that it was created from.
   private static <A extends Message> A with(ResponseHeader header, A answer) {
     return (A)
         answer.toBuilder()
@@ -191,7 +191,7 @@ final class AuthCalls {
         .thenApply(hash -> UserChanges.addUser(name, Optional.of(hash)));
   }
 
-  /** An empty password lets nobody in any more. */
+  /** An empty password disables password login. */
   private CompletableFuture<Edit> changePassword(AuthUserChangePasswordRequest request) {
     requirePlain(request.getPassword(), request.getHashedPassword());
     CompletableFuture<String> hash =

@@ -5,59 +5,59 @@ import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A call of the protocol.
+ * An etcd API call.
  *
- * @param <Q> the message with the request
- * @param <A> the message with the answer
+ * @param <Q> the request message
+ * @param <A> the response message
  */
 public sealed interface Call<Q extends Message, A extends Message> {
-  /** Its name, and how its messages are read and written. */
+  /** The call's name and marshallers. */
   MethodDescriptor<Q, A> method();
 
   /**
-   * One request, one answer.
+   * A unary call.
    *
-   * @param method its name, and how its messages are read and written
-   * @param action what it does
+   * @param method its name and marshallers
+   * @param action its handler
    */
   record Single<Q extends Message, A extends Message>(
       MethodDescriptor<Q, A> method, Action<Q, A> action) implements Call<Q, A> {}
 
   /**
-   * Any number of answers, and often of requests.
+   * A call with any number of responses, and often of requests.
    *
-   * @param method its name, and how its messages are read and written
-   * @param opener begins a stream
+   * @param method its name and marshallers
+   * @param opener opens a stream
    */
   record Streamed<Q extends Message, A extends Message>(
       MethodDescriptor<Q, A> method, Opener<Q, A> opener) implements Call<Q, A> {}
 
-  /** Answers a request without blocking. */
+  /** Handles a request without blocking. */
   @FunctionalInterface
   interface Action<Q, A> {
     /**
-     * Begins to carry out {@code request}. May throw what is wrong with it. If the client goes
-     * away, the future is cancelled.
+     * Starts executing {@code request}. May throw if it is invalid. If the client disconnects, the
+     * future is cancelled.
      */
     CompletableFuture<A> answer(Q request, Caller caller);
   }
 
-  /** Begins a stream. */
+  /** Opens a stream. */
   @FunctionalInterface
   interface Opener<Q, A extends Message> {
-    /** Begins a stream that sends {@code answers}; returns what takes its requests. */
+    /** Opens a stream that sends {@code answers}; returns the handler of its requests. */
     Requests<Q> open(Answers<A> answers, Caller caller);
   }
 
-  /** Takes the requests of a stream. No two calls come at once. */
+  /** Handles the requests of a stream. It is never called concurrently. */
   interface Requests<Q> {
-    /** Takes a request. The next one is read when the future has completed; it never fails. */
+    /** Handles a request. The next one is read when the future has completed; it never fails. */
     CompletableFuture<?> next(Q request);
 
-    /** The client sends no further request, but may wait for answers. */
+    /** The client has half-closed the stream, but may still wait for responses. */
     default void onLast() {}
 
-    /** Nobody reads the answers any more, whatever the reason. Called exactly once. */
+    /** The responses are no longer read, for whatever reason. Called exactly once. */
     void onClosed();
   }
 }

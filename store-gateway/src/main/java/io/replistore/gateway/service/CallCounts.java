@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
-/** How many calls of each kind have begun, how they have ended, and how long they took. */
+/** Per-method counts of started and finished calls, with status codes and latencies. */
 public final class CallCounts {
-  /** Those of etcd, in seconds. */
+  /** etcd's bucket bounds, in seconds. */
   private static final double[] BOUNDS = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10};
 
   private final Map<MethodDescriptor<?, ?>, LongAdder> begun = new ConcurrentHashMap<>();
@@ -18,17 +18,17 @@ public final class CallCounts {
   private final Map<MethodDescriptor<?, ?>, Histogram> times = new ConcurrentHashMap<>();
 
   /**
-   * What is counted together.
+   * The labels of a counter.
    *
-   * @param method which call
-   * @param code how it ended
+   * @param method the call
+   * @param code its status code
    */
   public record Key(MethodDescriptor<?, ?> method, Status.Code code) {}
 
   /**
-   * All begin at 0, so that a dashboard can subtract them before the first call.
+   * Counters start at 0, so that dashboards can subtract them before the first call.
    *
-   * @param calls all that there are
+   * @param calls all calls
    */
   public CallCounts(List<Call<?, ?>> calls) {
     for (Call<?, ?> call : calls) {
@@ -43,7 +43,7 @@ public final class CallCounts {
     return new Running(call.method(), System.nanoTime());
   }
 
-  /** A call that has begun. */
+  /** A call in progress. */
   final class Running {
     private final MethodDescriptor<?, ?> method;
     private final long begunNanos;
@@ -62,17 +62,17 @@ public final class CallCounts {
     }
   }
 
-  /** How many have begun. */
+  /** The number of started calls. */
   public Map<MethodDescriptor<?, ?>, Long> begun() {
     return sums(begun);
   }
 
-  /** How many have ended, and how. */
+  /** The number of finished calls, by status code. */
   public Map<Key, Long> ended() {
     return sums(ended);
   }
 
-  /** How long those took that have ended. */
+  /** The latencies of finished calls. */
   public Map<MethodDescriptor<?, ?>, Histogram> times() {
     return Map.copyOf(times);
   }

@@ -14,18 +14,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a call, and what they ask of it.
+ * A call's client and its options.
  *
- * @param store the store as this client may use it
- * @param async the same, answering on the threads of the gateway
- * @param direct the same, answering on the thread that has the outcome, which may be the one that
- *     applies all changes: only for what is answered in a few bytes
- * @param timeout how long a request of the client may take
- * @param patience how long the client itself waits, for what may take longer than a request
- * @param needsLeader whether the call has no sense for the client while nobody leads
- * @param token what the client got for its name and password
- * @param certificates those that the client has shown, its own first
- * @param connection what the connection of the client holds
+ * @param store the client's view of the store
+ * @param async the same view, completing on the gateway's threads
+ * @param direct the same view, completing on the thread that has the result, which may be the apply
+ *     thread: only for responses of a few bytes
+ * @param timeout the timeout of the client's requests
+ * @param patience the client's own deadline, for calls that may outlast the request timeout
+ * @param needsLeader whether the client wants the call to fail while there is no leader
+ * @param token the client's auth token
+ * @param certificates the client's certificate chain, its own first
+ * @param connection the resources held by the client's connection
  * @param admitted the authorization of a unary request; null until it is admitted, and in streams
  */
 public record Caller(
@@ -39,7 +39,7 @@ public record Caller(
     List<X509Certificate> certificates,
     Connection connection,
     @Nullable Permit admitted) {
-  /** Makes a caller; {@code certificates} is copied if it can change. */
+  /** Copies {@code certificates} if it is mutable. */
   public Caller {
     certificates = List.copyOf(certificates);
   }

@@ -14,12 +14,12 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each client the store as it may use it. */
+/** Gives each client its view of the store. */
 public final class Callers {
   private static final Pattern BEARER = Pattern.compile("^bearer +", Pattern.CASE_INSENSITIVE);
   private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
 
-  /** The longest time that a store takes. */
+  /** The longest timeout that a store accepts. */
   private static final Duration PATIENCE_MAX = Duration.ofDays(1);
 
   private final Function<List<X509Certificate>, ReplicatedStore> stores;
@@ -27,15 +27,15 @@ public final class Callers {
   private final Duration timeoutMax;
   private volatile @Nullable Known last;
 
-  /** A store and its calls that answer on our threads; most clients have the same. */
+  /** A store and its async API on our threads; most clients share one. */
   private record Known(ReplicatedStore store, AsyncStore async, AsyncStore direct) {}
 
   /**
-   * Makes callers.
+   * Creates the factory.
    *
-   * @param stores the store for who shows these certificates
-   * @param executor builds answers
-   * @param timeoutMax how long a request may take; clients may want less, not more
+   * @param stores selects the store for a certificate chain
+   * @param executor builds responses
+   * @param timeoutMax the request timeout; clients may only shorten it
    */
   public Callers(
       Function<List<X509Certificate>, ReplicatedStore> stores,
@@ -46,7 +46,7 @@ public final class Callers {
     this.timeoutMax = timeoutMax;
   }
 
-  /** The certificates that a client has shown, its own first; none without TLS. */
+  /** The client's certificate chain, its own first; empty without TLS. */
   public static List<X509Certificate> certificates(@Nullable SSLSession session) {
     if (session == null) {
       return List.of();
@@ -58,7 +58,7 @@ public final class Callers {
     }
   }
 
-  /** A caller who says this of itself; {@code timeout} is how long it waits, if it tells. */
+  /** A caller with this metadata; {@code timeout} is its deadline, if it sent one. */
   public Caller of(
       Optional<Duration> timeout,
       boolean needsLeader,
@@ -91,7 +91,7 @@ public final class Callers {
 
   private static Duration limited(Duration wanted, Duration max) {
     if (wanted.compareTo(TIMEOUT_MIN) < 0) {
-      // The time is over already: the client has gone, and the answer does not matter.
+      // The deadline has passed: the client is gone, and the response does not matter.
       return TIMEOUT_MIN;
     }
     return wanted.compareTo(max) < 0 ? wanted : max;

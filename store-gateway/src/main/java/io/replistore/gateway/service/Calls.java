@@ -4,11 +4,11 @@ import io.replistore.gateway.shaded.etcd.WatchGrpc;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All calls of the protocol. */
+/** All calls of the etcd API. */
 public final class Calls {
   private Calls() {}
 
-  /** What the gateway of {@code home} answers. */
+  /** The calls that the gateway of {@code home} serves. */
   public static List<Call<?, ?>> all(Home home) {
     return Stream.of(
             new KeyValueCalls(home).all(),

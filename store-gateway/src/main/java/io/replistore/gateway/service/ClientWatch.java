@@ -27,13 +27,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch of a client: turns the signals of a watcher into answers. While clients leave so much
- * unread that there is no room for its events, it has no watcher. They wait in the history then,
- * and another watcher begins with them later.
+ * One client watch: converts a watcher's signals into responses. While unread responses leave no
+ * budget for its events, it has no watcher. The events then stay in the history, and a new watcher
+ * resumes from them later.
  */
 final class ClientWatch {
   private static final String TOO_LARGE =
-      "a revision has more events than an answer can hold; watch fewer keys, or without prev_kv";
+      "a revision has more events than a response can hold; watch fewer keys, or without prev_kv";
 
   private final Home home;
   private final Answers<WatchResponse> answers;
@@ -43,7 +43,7 @@ final class ClientWatch {
   private final Function<Revision, CompletableFuture<Boolean>> authorization;
   private final Consumer<ClientWatch> onEnd;
 
-  // Guarded by this object. It is held while an answer is queued, so that none follows the last
+  // Guarded by this. The lock is held while a response is queued, so that none follows the final
   // one.
   private boolean isOver;
 
@@ -53,10 +53,10 @@ final class ClientWatch {
   /**
    * Prepares a watch.
    *
-   * @param term the one in which it was created
-   * @param isFull whether the stream takes nothing more for now
+   * @param term the Raft term in which it was created
+   * @param isFull whether the stream currently accepts no more responses
    * @param authorization completes if the client may read the events up to a revision
-   * @param onEnd told of it when it has ended, whatever the reason; perhaps twice
+   * @param onEnd notified when the watch ends for any reason; possibly twice
    */
   ClientWatch(
       Home home,
@@ -75,7 +75,7 @@ final class ClientWatch {
     this.onEnd = onEnd;
   }
 
-  /** Begins to send events. Without a start of its own, the first one follows {@code now}. */
+  /** Starts sending events. Without a start revision, the first event follows {@code now}. */
   void open(ReplicatedStore store, WatchCreateRequest request, Revision now) {
     follow(
         new Stretch(
@@ -111,7 +111,7 @@ final class ClientWatch {
     }
   }
 
-  /** The client wants no more, or may not have more; then it is told the {@code reason}. */
+  /** Cancels at the client's request, or by the server, which then reports the {@code reason}. */
   void cancel(ResponseHeader header, String reason) {
     synchronized (this) {
       if (!isOver) {
@@ -128,7 +128,7 @@ final class ClientWatch {
     close();
   }
 
-  /** Nobody reads the answers any more. */
+  /** Called when the responses are no longer read. */
   void close() {
     synchronized (this) {
       isOver = true;
@@ -141,8 +141,8 @@ final class ClientWatch {
   }
 
   /**
-   * If the store serves no more, the whole stream fails, and clients go on at another member. What
-   * concerns this watch alone cancels it, which clients take for its end.
+   * If the store has stopped serving, the whole stream fails, and clients fail over to another
+   * member. An error of this watch alone cancels it, which clients treat as final.
    */
   private void fail(Throwable cause) {
     if (Failures.known(cause).getCode() == Status.Code.UNAVAILABLE) {
@@ -186,7 +186,7 @@ final class ClientWatch {
     return isOver;
   }
 
-  /** One of the watchers. */
+  /** One of this watch's successive watchers. */
   private final class Stretch implements WatchHandler {
     private final ReplicatedStore store;
     private final WatchCreateRequest request;
@@ -198,8 +198,8 @@ final class ClientWatch {
     /**
      * Prepares a watcher.
      *
-     * @param start where it begins
-     * @param room what is kept for its first events
+     * @param start its start revision
+     * @param room the reservation for its first events
      */
     Stretch(ReplicatedStore store, WatchCreateRequest request, Revision start, Subscription room) {
       this.store = store;
@@ -231,7 +231,7 @@ final class ClientWatch {
       }
     }
 
-    /** The stream may have become full, or have room again, before this could be told. */
+    /** The stream may have filled or drained before this watcher could be notified. */
     private void adjust() {
       boolean told = false;
       while (told != isFull.getAsBoolean()) {
@@ -244,7 +244,7 @@ final class ClientWatch {
       Watcher opened = watcher;
       if (opened != null && full) {
         opened.suspend();
-        room.close(); // Whose client does not read keeps it from nobody.
+        room.close(); // A client that does not read must not keep the reservation from others.
       } else if (opened != null) {
         opened.resume();
       }
@@ -273,7 +273,7 @@ final class ClientWatch {
       if (!authorized.isDone() || authorized.isCompletedExceptionally()) {
         resumeWhen(authorized, events.events().get(0).revision());
       } else if (!send(events)) {
-        // While the watcher is open: if it is compacted, the client has yet to be told.
+        // While the watcher is open: if it is compacted, the client has yet to be notified.
         Revision first = events.events().get(0).revision();
         leave();
         answers.awaitRoom(kept -> follow(new Stretch(store, request, first, kept)));
@@ -294,7 +294,7 @@ final class ClientWatch {
           });
     }
 
-    /** Returns false if there is no room. */
+    /** Returns false if the send budget is exhausted. */
     private boolean send(WatchSignal.Events events) {
       boolean fragments = request.getFragment();
       if (!(events.events() instanceof StoredList)) {
@@ -314,8 +314,8 @@ final class ClientWatch {
 
     private boolean send(List<EventParts.Part> parts) {
       synchronized (ClientWatch.this) {
-        // Together: a client puts the parts of one revision together, and drops them if it gets
-        // something else meanwhile.
+        // Contiguously: a client reassembles the fragments of a revision, and drops them if
+        // anything else arrives in between.
         return isOver
             || isLeft
             || answers.sendAll(

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The members of the cluster. All but the list blocks. */
+/** The Cluster service. All calls except the member list block. */
 final class ClusterCalls {
   private final Home home;
 
@@ -80,7 +80,7 @@ final class ClusterCalls {
         () -> {
           Cluster cluster = caller.store().cluster();
           boolean isWithdrawn = home.invitations().withdraw(request.getID(), cluster);
-          // Read now: the member that answers may be the one that is removed.
+          // Read now: the responding member may be the one that is removed.
           Known known = home.notes().read(o -> o);
           List<Member> left =
               isWithdrawn ? cluster.members() : remove(numbered(request.getID(), cluster), cluster);
@@ -92,7 +92,7 @@ final class ClusterCalls {
   }
 
   private List<Member> remove(MemberId member, Cluster cluster) {
-    // Operators of etcd give the same name again.
+    // etcd operators reuse the name.
     List<Member> left = cluster.membership().forget(member);
     home.notes().remove(member);
     return left;
@@ -147,7 +147,7 @@ final class ClusterCalls {
           try {
             return call.get();
           } catch (MemberRemovedException e) {
-            // If it is this one that was removed, others can answer.
+            // If this member was the one removed, other members can respond.
             throw e.member().equals(caller.store().cluster().self())
                 ? e
                 : Refusal.MEMBER_NOT_FOUND.exception();
@@ -160,7 +160,7 @@ final class ClusterCalls {
     return numbered(id, caller.store().cluster());
   }
 
-  /** Who has the number {@code id} by the notes that were read last. */
+  /** The member with the ID {@code id}, according to the last metadata read. */
   private MemberId numbered(long id, Cluster cluster) {
     return cluster.members().stream()
         .map(Member::id)
@@ -169,19 +169,19 @@ final class ClusterCalls {
         .orElseThrow(Refusal.MEMBER_NOT_FOUND::exception);
   }
 
-  /** A member has one address here: the first. */
+  /** A member has only one address here, so the first is used. */
   private static String address(List<String> urls) {
     if (!urls.isEmpty()) {
       try {
         URI url = new URI(urls.get(0));
         String authority = url.getRawAuthority();
         boolean isPlain = url.getRawPath() == null || url.getRawPath().isEmpty();
-        // URI knows no host or port of names with an underscore.
+        // URI does not parse the host or port of names with an underscore.
         if (authority != null && authority.matches(".+:[0-9]*[1-9][0-9]*") && isPlain) {
           return authority;
         }
       } catch (URISyntaxException e) {
-        // Refused like the others.
+        // Rejected below.
       }
     }
     throw Refusal.MEMBER_URLS_INVALID.exception();
@@ -193,7 +193,7 @@ final class ClusterCalls {
 
   private List<ClusterPb.Member> messages(List<Member> members, Known known, Caller caller) {
     Cluster cluster = caller.store().cluster();
-    // Several may be asked where their clients come, and one that is away is slow.
+    // Several members may be queried for their client URLs, and an unreachable one is slow.
     List<ClusterPb.Member> there =
         members.parallelStream().map(member -> message(member, known, cluster)).toList();
     return Stream.concat(there.stream(), known.invited().stream().map(this::message)).toList();

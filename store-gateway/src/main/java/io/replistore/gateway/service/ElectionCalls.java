@@ -25,7 +25,7 @@ import io.replistore.gateway.translate.Wire;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Elections, for clients without a library of their own for them. */
+/** The Election service, for clients whose library has no election recipe. */
 final class ElectionCalls {
   private final Home home;
 
@@ -58,7 +58,7 @@ final class ElectionCalls {
                     .map(header -> elected(request, place, header)));
   }
 
-  /** Who campaigns again with the same lease keeps the place, and may bring another value. */
+  /** Campaigning again with the same lease keeps the position, and may update the value. */
   private static CompletableFuture<?> withValue(Place place, Bytes value, Caller caller) {
     return place.value().equals(value)
         ? CompletableFuture.completedFuture(place)

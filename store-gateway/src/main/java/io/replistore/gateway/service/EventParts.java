@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts events into answers of about a mebibyte, since many clients refuse more than four. Events of
- * one revision stay together, unless the client has said that it can put them together again.
+ * Splits events into responses of about 1 MiB, since many clients reject more than 4 MiB. The
+ * events of one revision stay together, unless the client has enabled fragmentation.
  */
 final class EventParts {
   private static final int BYTES_MAX = 1 << 20;
 
-  /** What an event takes on the heap beside its keys and values. */
+  /** An event's heap overhead beyond its keys and values. */
   private static final int EVENT_OVERHEAD_BYTES = 200;
 
   private final boolean fragments;
@@ -27,9 +27,9 @@ final class EventParts {
   private Revision reached = Revision.ZERO;
 
   /**
-   * An answer without its head.
+   * A response without its header.
    *
-   * @param revision up to which the client knows everything then
+   * @param revision the revision up to which the client then has all events
    */
   record Part(WatchResponse.Builder answer, Revision revision) {}
 
@@ -37,7 +37,7 @@ final class EventParts {
     this.fragments = fragments;
   }
 
-  /** The answers that {@code signal} needs; none if they take more than {@code bytesMax}. */
+  /** The responses for {@code signal}; none if they exceed {@code bytesMax}. */
   static List<Part> of(WatchSignal.Events signal, boolean fragments, long bytesMax) {
     EventParts made = new EventParts(fragments);
     for (Event event : signal.events()) {

@@ -21,9 +21,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All calls pass here, whatever carries them: refuses what there is no room or no leader for. */
+/**
+ * Admission control for all calls on all transports: rejects those that exceed a limit or need a
+ * missing leader.
+ */
 public final class Gate implements AutoCloseable {
-  /** Services that make requests of their own in etcd. */
+  /** Services that etcd implements with internal client requests. */
   private static final Set<String> WITHOUT_CODES =
       Set.of(LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME);
 
@@ -43,13 +46,13 @@ public final class Gate implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Makes a gate.
+   * Creates a gate.
    *
-   * @param callsMax how many streams may be open at a time, how many lock waiters, and how many
-   *     other calls
+   * @param callsMax the limit on concurrent streams, and separately on lock waiters and on other
+   *     calls
    * @param absence ends the calls that need a leader
-   * @param counts counts what passes
-   * @param admission refuses what the client may not do
+   * @param counts counts the calls
+   * @param admission rejects unauthorized calls
    */
   public Gate(int callsMax, LeaderAbsence absence, CallCounts counts, Admission admission) {
     this.callsMax = callsMax;
@@ -58,7 +61,7 @@ public final class Gate implements AutoCloseable {
     this.admission = admission;
   }
 
-  /** Carries out a call. If the client goes away, cancel the future that this returns. */
+  /** Executes a call. Cancel the returned future if the client disconnects. */
   public <Q extends Message, A extends Message> CompletableFuture<A> answer(
       Call.Single<Q, A> call, Q request, Caller caller) {
     CallCounts.Running running = counts.begin(call);
@@ -76,7 +79,9 @@ public final class Gate implements AutoCloseable {
     return hasCodes ? answer : Steps.of(answer).mapFailure(Failures::withoutCode);
   }
 
-  /** Does {@code action}, which answers in its own way, for who may make {@code request}. */
+  /**
+   * Runs {@code action}, which has its own response format, if the client may make {@code request}.
+   */
   public <A> CompletableFuture<A> answerLike(
       Message request, Caller caller, Supplier<CompletableFuture<A>> action) {
     return answerLike(request, caller, admitted -> action.get(), failure -> {});
@@ -94,7 +99,7 @@ public final class Gate implements AutoCloseable {
       onOver.accept(e);
       return CompletableFuture.failedFuture(e);
     }
-    // Whoever has the answer may send the next request, which needs the place.
+    // Once it has the response, the client may send its next request, which needs the slot.
     return Outcomes.after(
         admission.pass(request, caller, action),
         (result, failure) -> {
@@ -103,7 +108,7 @@ public final class Gate implements AutoCloseable {
         });
   }
 
-  /** Begins a stream. */
+  /** Opens a stream. */
   public <Q extends Message, A extends Message> Call.Requests<Q> open(
       Call.Streamed<Q, A> call, Answers<A> answers, Caller caller) {
     CallCounts.Running running = counts.begin(call);
@@ -123,9 +128,8 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
-   * Ends all streams with what etcd says when it stops. Clients then go on at another member, or
-   * here when there is a gateway again; a stream that was merely cut off would be the end for them.
-   * Those who still wait for their turn hear the same.
+   * Ends all streams with etcd's shutdown error. Clients then fail over, or reconnect here once a
+   * gateway is back; they would treat an aborted stream as final. Queued calls get the same error.
    */
   @Override
   public void close() {
@@ -133,7 +137,7 @@ public final class Gate implements AutoCloseable {
     open.forEach(answers -> answers.fail(Refusal.STOPPED.exception()));
   }
 
-  /** Takes a place for a unary call; closing the result frees it. */
+  /** Takes a slot for a unary call; closing the result frees it. */
   private Subscription enter(Caller caller, Message request) {
     // The request, and the store's copy of its keys and values.
     long bytes = 2L * request.getSerializedSize();
@@ -142,7 +146,7 @@ public final class Gate implements AutoCloseable {
         : enter(caller, requests, caller.connection().requests(), CALL_BYTES + bytes);
   }
 
-  /** One connection gets half of the places at most, so that a leak does not keep out others. */
+  /** One connection gets at most half of the slots, so that a leak does not lock out others. */
   private Subscription enterForLong(Caller caller, AtomicInteger open, long bytes) {
     AtomicInteger own = caller.connection().streams();
     count(own, Math.max(1, callsMax / 2));

@@ -7,7 +7,7 @@ import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether this member serves, now and whenever that changes. */
+/** Streams this member's serving status, now and on every change. */
 final class HealthStream implements Call.Requests<HealthCheckRequest> {
   private final Answers<HealthCheckResponse> answers;
   private final ReplicatedStore store;

@@ -3,7 +3,7 @@ package io.replistore.gateway.service;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often something took how long, as Prometheus counts it. */
+/** A Prometheus-style latency histogram. */
 public final class Histogram {
   private static final double NANOS = 1e9;
 
@@ -12,16 +12,17 @@ public final class Histogram {
   private final LongAdder nanosTotal = new LongAdder();
 
   /**
-   * One without times.
+   * An empty histogram.
    *
-   * @param bounds the longest time of each bucket in seconds, ascending; one more has the rest
+   * @param bounds the ascending upper bounds of the buckets in seconds; an extra bucket holds the
+   *     rest
    */
   public Histogram(double... bounds) {
     this.bounds = bounds.clone();
     this.counts = new AtomicLongArray(bounds.length + 1);
   }
 
-  /** Adds one time. */
+  /** Records one duration. */
   public void add(long nanos) {
     int bucket = 0;
     while (bucket < bounds.length && nanos > bounds[bucket] * NANOS) {
@@ -31,12 +32,12 @@ public final class Histogram {
     nanosTotal.add(nanos);
   }
 
-  /** The longest time of each bucket but the last, in seconds. */
+  /** The upper bound of each bucket except the last, in seconds. */
   public double[] bounds() {
     return bounds.clone();
   }
 
-  /** How many times each bucket has, the last one those above all bounds. */
+  /** The count of each bucket; the last holds the values above all bounds. */
   public long[] counts() {
     long[] read = new long[counts.length()];
     for (int bucket = 0; bucket < read.length; bucket++) {
@@ -45,7 +46,7 @@ public final class Histogram {
     return read;
   }
 
-  /** All times together, in seconds. */
+  /** The sum of all durations, in seconds. */
   public double seconds() {
     return nanosTotal.sum() / NANOS;
   }

@@ -18,17 +18,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all calls share.
+ * The context that all calls share.
  *
- * @param identity the numbers of the cluster and its members
- * @param blocking runs calls that block; may refuse
- * @param backups runs those that last as long as a client reads; may refuse
- * @param progressInterval after how long a watch without events tells how far it is
- * @param urls where the members are
- * @param notes what the gateways know of the members
- * @param invitations members that are still to come
- * @param guard knows the users
- * @param lastSnapshot when a client has last got a whole snapshot; null before the first one
+ * @param identity the cluster and member IDs
+ * @param blocking runs blocking calls; may reject tasks
+ * @param backups runs calls that last as long as a client reads; may reject tasks
+ * @param progressInterval the idle time after which a watch sends a progress notification
+ * @param urls the members' URLs
+ * @param notes member metadata shared between gateways
+ * @param invitations announced members that have not joined yet
+ * @param guard authenticates users
+ * @param lastSnapshot when a client last downloaded a complete snapshot; null before the first one
  */
 public record Home(
     Identity identity,
@@ -46,26 +46,26 @@ public record Home(
     return identity.header(header);
   }
 
-  /** A header that tells where this member is now. */
+  /** A header with this member's current state. */
   ResponseHeader header(Caller caller) {
     StoreStatus status = caller.store().status();
     return identity.header(status.revision(), status.term());
   }
 
   /**
-   * The same without looking at anything but the revision. It is known at once: a change that the
-   * client asks for next is a later one.
+   * A header that reads only the revision. It is available immediately, so the client's next write
+   * has a later revision.
    */
   CompletableFuture<Header> position(Caller caller) {
     return caller.direct().kv().get(ANY_KEY, o -> o.serializable()).thenApply(GetResult::header);
   }
 
-  /** Completes when somebody leads, or fails in the time that a request may take. */
+  /** Completes when there is a leader, or fails after the request timeout. */
   CompletableFuture<GetResult> led(Caller caller) {
     return caller.async().kv().get(ANY_KEY, caller::limited);
   }
 
-  /** Runs {@code call} where it may block. */
+  /** Runs {@code call} on a thread that may block. */
   <T> CompletableFuture<T> blocking(Supplier<T> call) {
     return on(blocking, call);
   }

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Members that were announced by their address, and have not come yet. Clients of etcd add a member
- * before it is started, and do not know its name; the cluster adds one by its name. So the gateway
- * that was asked waits for an instance that wants to join, and then adds it. Gateways that are
- * opened meanwhile do the same, as the first one may be gone.
+ * Members that were announced by address and have not joined yet. etcd clients add a member before
+ * it starts, without knowing its name, whereas the cluster adds members by name. So the gateway
+ * that received the request waits for an instance to request to join, and then adds it. Gateways
+ * opened meanwhile do the same, because the first one may be gone.
  */
 public final class Invitations {
   private static final Logger log = LoggerFactory.getLogger(Invitations.class);
@@ -30,12 +30,12 @@ public final class Invitations {
   private final SecureRandom random = new SecureRandom();
 
   /**
-   * An invitation. There is one at a time: an instance that has come does not say which address it
-   * was added with.
+   * An announced member. There is one at a time, because a joining instance does not report the
+   * address it was added with.
    *
-   * @param id the number that stands for the member, also when it has come
-   * @param address where the others will reach it
-   * @param isLearner whether it is to stay a learner
+   * @param id the member ID, which it keeps after joining
+   * @param address its peer address
+   * @param isLearner whether it should remain a learner
    */
   record Invitation(long id, String address, boolean isLearner) {
     String text() {
@@ -54,12 +54,12 @@ public final class Invitations {
     this.later = later;
   }
 
-  /** Goes on with what another gateway has begun. */
+  /** Resumes an invitation that another gateway started. */
   public void resume(Cluster cluster) {
     later.in(0, () -> look(cluster));
   }
 
-  /** Announces a member at {@code address}, unless another one is still to come. */
+  /** Announces a member at {@code address}, unless another one is pending. */
   Invitation invite(String address, boolean isLearner, Cluster cluster) {
     requireWhole(cluster);
     requireFree(address, cluster);
@@ -74,7 +74,7 @@ public final class Invitations {
     return made;
   }
 
-  /** Refuses who sees a part of the store, and so cannot speak for the member either. */
+  /** Rejects a client that is restricted to a view, and so cannot act for the member either. */
   private static void requireWhole(Cluster cluster) {
     cluster.setAttribute(ATTRIBUTE, "");
   }
@@ -85,7 +85,7 @@ public final class Invitations {
     }
   }
 
-  /** Expects an invited member at {@code address} instead; false if there is none. */
+  /** Changes an announced member's address; false if there is none. */
   boolean changeAddress(long id, String address, Cluster cluster) {
     requireWhole(cluster);
     Optional<Invitation> made = open(id);
@@ -96,13 +96,13 @@ public final class Invitations {
     return notes.replace(made.get(), new Invitation(id, address, made.get().isLearner()));
   }
 
-  /** Takes an invitation back; false if there is none. */
+  /** Withdraws an invitation; false if there is none. */
   boolean withdraw(long id, Cluster cluster) {
     requireWhole(cluster);
     return open(id).filter(notes::withdraw).isPresent();
   }
 
-  /** Refuses to let a member vote that has not come yet. */
+  /** Rejects the promotion of a member that has not joined yet. */
   void requireNone(long id) {
     open(id)
         .ifPresent(
@@ -115,7 +115,7 @@ public final class Invitations {
     return notes.read(o -> o).invited().filter(made -> made.id() == id);
   }
 
-  /** Looks whether the invited member has come, until nobody is invited any more. */
+  /** Polls for the announced member until no invitation is pending. */
   private void look(Cluster cluster) {
     try {
       Optional<Invitation> open = notes.read(o -> o).invited();
@@ -124,13 +124,13 @@ public final class Invitations {
       }
       welcome(open.get(), cluster);
     } catch (StoreException e) {
-      log.debug("whether a member is invited cannot be known yet", e);
+      log.debug("cannot check for an announced member yet", e);
     }
     later.in(LOOK_MILLIS, () -> look(cluster));
   }
 
   private void welcome(Invitation invitation, Cluster cluster) {
-    // Whether an earlier attempt has added it may not have been known in time.
+    // An earlier attempt may have added it and timed out.
     Optional<MemberId> there =
         cluster.members().stream()
             .filter(member -> member.address().equals(invitation.address()))
@@ -143,11 +143,11 @@ public final class Invitations {
         addOneOf(cluster.membership().arrangement().waiting(), invitation, cluster);
       }
     } catch (StoreException e) {
-      log.info("an invited member cannot be added yet: {}", StoreException.describe(e));
+      log.info("cannot add the announced member yet: {}", StoreException.describe(e));
     }
   }
 
-  /** Adds the one that is where the invited member is to be. Others may be removed ones. */
+  /** Adds the candidate at the announced address. The others may be removed members. */
   private void addOneOf(List<MemberId> waiting, Invitation invitation, Cluster cluster) {
     for (MemberId member : waiting) {
       try {
@@ -155,38 +155,38 @@ public final class Invitations {
         return;
       } catch (MemberExistsException e) {
         if (e.existing().address().equals(invitation.address())) {
-          return; // another gateway was quicker
+          return; // another gateway was faster
         }
-        log.debug("an instance wants to join that is not invited", e);
+        log.debug("ignoring a join request from an instance that was not announced", e);
       }
     }
   }
 
   private void add(MemberId member, boolean isThere, Invitation invitation, Cluster cluster) {
-    // First, so that nobody ever knows the member by another number.
+    // First, so that the member is never seen with another ID.
     notes.putNumber(member, invitation.id());
     if (!isThere) {
       cluster.membership().addLearner(member, invitation.address());
     }
     if (notes.accept(invitation)) {
-      log.info("an invited member has come member={} address={}", member, invitation.address());
+      log.info("announced member joined member={} address={}", member, invitation.address());
       if (!invitation.isLearner()) {
         later.in(LOOK_MILLIS, () -> promote(member, cluster));
       }
     } else if (!isThere && notes.read(o -> o).isWithdrawn(invitation)) {
-      // Whoever took it back was told that there is no such member.
+      // The client that withdrew it has seen the member as removed.
       List<Member> unused = cluster.membership().forget(member);
     }
   }
 
-  /** Has a member vote as soon as it has caught up, whoever leads then. */
+  /** Promotes a member as soon as it has caught up, across leader changes. */
   private void promote(MemberId member, Cluster cluster) {
     try {
       cluster.membership().promote(member);
     } catch (NotLearnerException | MemberNotFoundException e) {
-      log.debug("an invited member was promoted or removed by others", e);
+      log.debug("the announced member was promoted or removed concurrently", e);
     } catch (StoreException e) {
-      log.debug("an invited member cannot vote yet", e);
+      log.debug("cannot promote the announced member yet", e);
       later.in(LOOK_MILLIS, () -> promote(member, cluster));
     }
   }

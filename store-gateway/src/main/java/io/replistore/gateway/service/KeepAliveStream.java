@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews leases side by side: a client sends the renewals of all its leases over one stream, and
- * one that takes long must not let the others end.
+ * Renews leases concurrently: a client sends all its keep-alives over one stream, and a slow
+ * renewal must not make the other leases expire.
  */
 final class KeepAliveStream implements Call.Requests<LeaseKeepAliveRequest> {
   private static final int PENDING_MAX = 256;
@@ -18,7 +18,7 @@ final class KeepAliveStream implements Call.Requests<LeaseKeepAliveRequest> {
   private final Answers<LeaseKeepAliveResponse> answers;
   private final Caller caller;
 
-  /** Renewals that are under way, and the client, as long as it may send more. */
+  /** Counts the renewals in flight, plus one while the client may send more. */
   private final AtomicInteger pending = new AtomicInteger(1);
 
   KeepAliveStream(LeaseCalls leases, Answers<LeaseKeepAliveResponse> answers, Caller caller) {

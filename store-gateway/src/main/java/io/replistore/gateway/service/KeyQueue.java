@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keys below a name, one for each client that wants to hold it. The one that was created first
- * holds it. The keys are those of etcd's own clients, so that these and the callers of the gateway
- * exclude each other.
+ * A queue of keys under a name, one per contending client. The oldest key holds the name. The key
+ * layout is that of etcd's client recipes, so that those clients and callers of the gateway exclude
+ * each other.
  */
 final class KeyQueue {
-  /** Of who comes without a lease. */
+  /** The TTL for a caller that passes no lease. */
   private static final Duration LEASE_TTL = Duration.ofSeconds(60);
 
   private final Bytes name;
@@ -34,20 +34,20 @@ final class KeyQueue {
   }
 
   /**
-   * A place in the queue.
+   * A position in the queue.
    *
-   * @param key exists as long as the place is kept
-   * @param created the revision that created it
-   * @param lease the lease that the key lives on
-   * @param value what is there now
+   * @param key exists as long as the position is held
+   * @param created the key's create revision
+   * @param lease the lease that the key is attached to
+   * @param value the key's current value
    */
   record Place(Bytes key, Revision created, LeaseId lease, Bytes value) {
-    /** Whether the place is still there. */
+    /** Whether the key still exists. */
     Compare isKept() {
       return Compare.createRevision(key).isEqualTo(created);
     }
 
-    /** Gives up the place, if it is still there. */
+    /** Deletes the key, if it still exists. */
     TxnRequest removal() {
       return TxnRequest.when(isKept()).then(Op.delete(key));
     }
@@ -57,7 +57,7 @@ final class KeyQueue {
     return KeyRange.prefix(name.concat(Bytes.utf8("/")));
   }
 
-  /** Joins the queue, or finds the place that the lease has already. */
+  /** Joins the queue, or finds the position that the lease already holds. */
   CompletableFuture<Place> join(LeaseId lease, Bytes value) {
     return lease.isNone()
         ? caller.async().leases().grant(LEASE_TTL).thenCompose(made -> place(made.id(), value))
@@ -103,7 +103,7 @@ final class KeyQueue {
         .range(range(), o -> o.sort(Sort.ascending(Sort.Target.CREATE_REVISION)).limit(1));
   }
 
-  /** Whether the place is still there; empty if it is not. */
+  /** Checks that the position is still held; empty if it is not. */
   CompletableFuture<Optional<Header>> check(Place place) {
     return caller
         .async()
@@ -111,7 +111,7 @@ final class KeyQueue {
         .thenApply(result -> Optional.of(result.header()).filter(header -> result.succeeded()));
   }
 
-  /** Gives up the place on behalf of the gateway, whatever the client may do by now. */
+  /** Leaves the queue on behalf of the gateway, regardless of the client's current permissions. */
   CompletableFuture<TxnResult> leave(Place place) {
     return caller.async().txn(place.removal());
   }

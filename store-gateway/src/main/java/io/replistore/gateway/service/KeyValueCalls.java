@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Reads, changes and transactions. */
+/** The KV service: reads, writes and transactions. */
 final class KeyValueCalls {
   private final Home home;
 
@@ -95,7 +95,7 @@ final class KeyValueCalls {
     AsyncKeyValueStore kv = caller.async().kv();
     CompletableFuture<CompactResult> compacted =
         request.getPhysical()
-            // To remove old versions may take long. To find a leader must not.
+            // Removing old versions may take long. Finding a leader must not.
             ? Steps.of(home.led(caller))
                 .then(led -> kv.compact(revision, o -> o.physically().timeout(caller.patience())))
             : kv.compact(revision, caller::limited);

@@ -6,15 +6,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs tasks that may block, after a delay. If all threads are busy, they wait for one.
+ * Runs blocking tasks after a delay. If all threads are busy, they wait for one.
  *
- * @param timer wakes it
- * @param blocking runs it
+ * @param timer schedules tasks
+ * @param blocking runs them
  */
 public record Later(ScheduledExecutorService timer, Executor blocking) {
   private static final int BUSY_MILLIS = 100;
 
-  /** Runs {@code task} after that time, unless the gateway is closed before. */
+  /** Runs {@code task} after the delay, unless the gateway is closed first. */
   void in(long millis, Runnable task) {
     try {
       var unused = timer.schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);

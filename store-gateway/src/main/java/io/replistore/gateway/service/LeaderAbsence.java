@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the streams that need a leader when there has been none for a while. */
+/** Notifies streams that require a leader when there has been none for a while. */
 public final class LeaderAbsence implements AutoCloseable {
   private final ScheduledExecutorService timer;
   private final Duration patience;
@@ -32,7 +32,7 @@ public final class LeaderAbsence implements AutoCloseable {
 
   /** Calls {@code listener} when there is no leader, until the result is closed. */
   Subscription onAbsence(Runnable listener) {
-    // Two streams may bring the same object.
+    // Two streams may register the same object.
     Runnable own = () -> listener.run();
     listeners.add(own);
     return () -> listeners.remove(own);
@@ -40,7 +40,7 @@ public final class LeaderAbsence implements AutoCloseable {
 
   private synchronized void onLeader(Optional<MemberId> leader) {
     if (leader.isEmpty() && due != null && !due.isDone()) {
-      // Another term without a leader: elections that fail must not put the end off.
+      // Another term without a leader: failed elections must not extend the deadline.
       return;
     }
     if (due != null) {

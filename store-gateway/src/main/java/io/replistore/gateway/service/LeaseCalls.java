@@ -26,9 +26,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Leases, in whole seconds. */
+/** The Lease service; TTLs are whole seconds. */
 final class LeaseCalls {
-  /** The shortest time that etcd grants. */
+  /** The minimum TTL that etcd grants. */
   private static final long SECONDS_MIN = 2;
 
   private final Home home;
@@ -48,7 +48,7 @@ final class LeaseCalls {
         new Call.Single<>(LeaseGrpc.getLeaseLeasesMethod(), this::list));
   }
 
-  /** Whole seconds; at least one for a lease that exists, since clients take 0 for none. */
+  /** Whole seconds; at least 1 for a live lease, since clients treat 0 as expired. */
   private static long seconds(Duration time) {
     return Math.max(1, time.toSeconds());
   }
@@ -71,14 +71,14 @@ final class LeaseCalls {
     return caller
         .async()
         .leases()
-        // Atomic with the revocation, unlike the look at its keys when it was admitted.
+        // Atomic with the revocation, unlike the check of its keys at admission.
         .revoke(LeaseId.of(request.getID()), caller.permit().access().writableSpan())
         .thenApply(
             revoked ->
                 LeaseRevokeResponse.newBuilder().setHeader(home.header(revoked.header())).build());
   }
 
-  /** Renews a lease. One that does not exist is no failure: it has no time left. */
+  /** Renews a lease. An unknown lease is not an error: its TTL is 0. */
   CompletableFuture<LeaseKeepAliveResponse> keepAlive(
       LeaseKeepAliveRequest request, Caller caller) {
     return unlessUnknown(
@@ -154,7 +154,7 @@ final class LeaseCalls {
         });
   }
 
-  /** The answer of {@code call}, or {@code otherwise} if there is no such lease. */
+  /** The result of {@code call}, or {@code otherwise} if there is no such lease. */
   static <T> CompletableFuture<T> unlessUnknown(
       CompletableFuture<T> call, Supplier<CompletableFuture<T>> otherwise) {
     return call.exceptionallyCompose(

@@ -13,7 +13,7 @@ import io.replistore.gateway.translate.Wire;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Locks, for clients without a library of their own for them. */
+/** The Lock service, for clients whose library has no lock recipe. */
 final class LockCalls {
   private final Home home;
 

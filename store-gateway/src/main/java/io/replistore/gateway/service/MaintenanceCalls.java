@@ -35,16 +35,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The care of this member. */
+/** The Maintenance service of this member. */
 final class MaintenanceCalls {
-  /** Clients take 0 for a member that does not know its size. */
+  /** Clients treat 0 as an unknown size. */
   private static final long SIZE_MIN = 4096;
 
   private static final long NEVER = -1;
 
   private final Home home;
 
-  /** The revision at which an alarm for space was shown. */
+  /** The revision at which a NOSPACE alarm was last reported. */
   private final AtomicLong fullAt = new AtomicLong(NEVER);
 
   MaintenanceCalls(Home home) {
@@ -66,13 +66,13 @@ final class MaintenanceCalls {
   }
 
   /**
-   * An alarm ends by itself. But who wants to end one looks for it first, after making room: so one
-   * that was shown remains until something is written.
+   * Alarms clear automatically. But a client that disarms one lists the alarms first, after freeing
+   * space; so a reported alarm stays listed until the next write.
    */
   private CompletableFuture<AlarmResponse> alarm(AlarmRequest request, Caller caller) {
     if (request.getAction() == AlarmAction.ACTIVATE) {
       throw Status.UNIMPLEMENTED
-          .withDescription("alarms are raised and ended by the store itself")
+          .withDescription("alarms are raised and cleared automatically by the store")
           .asRuntimeException();
     }
     AlarmResponse.Builder answer = AlarmResponse.newBuilder().setHeader(home.header(caller));
@@ -124,7 +124,7 @@ final class MaintenanceCalls {
     return errors;
   }
 
-  /** There is nothing to do; many clusters have a job for it. */
+  /** A no-op; many clusters run a job that calls it. */
   private CompletableFuture<DefragmentResponse> defragment(
       DefragmentRequest request, Caller caller) {
     return CompletableFuture.completedFuture(DefragmentResponse.getDefaultInstance());
@@ -174,7 +174,7 @@ final class MaintenanceCalls {
         });
   }
 
-  /** To cancel succeeds in etcd, too, when there is nothing to cancel. */
+  /** As in etcd, cancelling succeeds even if there is nothing to cancel. */
   private CompletableFuture<DowngradeResponse> downgrade(DowngradeRequest request, Caller caller) {
     if (request.getAction() != DowngradeAction.CANCEL) {
       throw Refusal.DOWNGRADE_INVALID.exception();

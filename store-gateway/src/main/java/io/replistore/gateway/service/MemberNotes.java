@@ -29,15 +29,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the gateways of a cluster write down of its members. It is in the store, so all read the
- * same, also of a member that is down, and nobody has to be asked.
+ * Member metadata shared between a cluster's gateways. It is kept in the store, so all gateways
+ * read the same data, also for a member that is down, without querying peers.
  */
 public final class MemberNotes {
   private static final Logger log = LoggerFactory.getLogger(MemberNotes.class);
 
   /**
-   * How long the members must stay the same before it is written where clients find them. Every
-   * write is a revision, and those who try a new cluster count from the first one.
+   * How long membership must be stable before client URLs are written. Every write consumes a
+   * revision, and users who try a new cluster expect revisions to start at the first.
    */
   public static final Duration CALM = Duration.ofMinutes(10);
 
@@ -54,9 +54,9 @@ public final class MemberNotes {
   private final Duration calm;
 
   /**
-   * Those in {@code store}.
+   * The metadata in {@code store}.
    *
-   * @param identity is told the numbers
+   * @param identity receives the member IDs
    * @param calm see {@link #CALM}
    */
   public MemberNotes(ReplicatedStore store, Identity identity, Duration calm) {
@@ -66,17 +66,17 @@ public final class MemberNotes {
   }
 
   /**
-   * What is known at one moment.
+   * A snapshot of the metadata.
    *
-   * @param texts by the ends of their keys
+   * @param texts values by key suffix
    */
   record Known(Map<String, String> texts) {
-    /** Where clients find {@code member}; nothing if no gateway has said it. */
+    /** The client URLs of {@code member}; empty if no gateway has published them. */
     List<String> clientUrls(MemberId member) {
       return MemberUrls.split(texts.get(CLIENT_URLS + member.name()));
     }
 
-    /** The member that is still to come. */
+    /** The announced member that has not joined yet. */
     Optional<Invitation> invited() {
       return Optional.ofNullable(texts.get(INVITED)).map(Invitation::parse);
     }
@@ -95,7 +95,7 @@ public final class MemberNotes {
     }
   }
 
-  /** Reads all, and has the identity know the numbers. */
+  /** Reads all metadata, and passes the member IDs to the identity. */
   Known read(UnaryOperator<RangeOptions> options) {
     Known known =
         new Known(
@@ -114,10 +114,10 @@ public final class MemberNotes {
   }
 
   /**
-   * Learns the numbers of the others whenever the members change, and writes where clients find
-   * this one some time later.
+   * Reloads the member IDs on every membership change, and writes this member's client URLs after a
+   * delay.
    *
-   * @return close it to end that
+   * @return close it to stop
    */
   public Subscription follow(Supplier<List<String>> urls, Later later) {
     return store
@@ -133,9 +133,9 @@ public final class MemberNotes {
     try {
       action.run();
     } catch (NotPermittedException e) {
-      log.debug("a gateway for a part of the store does not speak for its member", e);
+      log.debug("a gateway that serves a view of the store does not publish member metadata", e);
     } catch (StoreException e) {
-      log.debug("gateways cannot tell each other of their members yet", e);
+      log.debug("cannot exchange member metadata between gateways yet", e);
       later.in(RETRY_MILLIS, () -> attempt(action, later));
     }
   }
@@ -152,21 +152,21 @@ public final class MemberNotes {
     }
   }
 
-  /** Gives a member the number that it was announced with. */
+  /** Gives a member the ID that it was announced with. */
   void putNumber(MemberId member, long number) {
     if (identity.id(member) == number) {
       return;
     }
     List<Op> ops = new ArrayList<>();
     ops.add(Op.put(key(NUMBER + member.name()), Bytes.utf8(Long.toString(number))));
-    // Another one was to have it, but could not be added.
+    // The ID was assigned to another instance that could not be added.
     read(o -> o).numbers().entrySet().stream()
         .filter(other -> other.getValue() == number && !other.getKey().equals(member))
         .forEach(other -> ops.add(Op.delete(key(NUMBER + other.getKey().name()))));
     store.txn().then(ops.toArray(Op[]::new)).commit();
   }
 
-  /** Announces a member; false if another one is still to come. */
+  /** Announces a member; false if another one is pending. */
   boolean invite(Invitation invitation) {
     return store
         .txn()
@@ -176,17 +176,17 @@ public final class MemberNotes {
         .succeeded();
   }
 
-  /** Notes that the member has come; false if others have noted that, or have taken it back. */
+  /** Records that the member has joined; false if another gateway has recorded or withdrawn it. */
   boolean accept(Invitation invitation) {
     return end(invitation);
   }
 
-  /** Takes an invitation back; false if the member has come. */
+  /** Withdraws an invitation; false if the member has joined. */
   boolean withdraw(Invitation invitation) {
     try {
       return end(invitation, Op.put(key(WITHDRAWN), Bytes.utf8(invitation.text())));
     } catch (NoSpaceException e) {
-      return end(invitation); // a member that comes in this very moment then stays
+      return end(invitation); // a member that joins at this very moment then stays
     }
   }
 
@@ -194,7 +194,7 @@ public final class MemberNotes {
     return txnWhile(invitation).then(Op.delete(key(INVITED))).then(more).commit().succeeded();
   }
 
-  /** Takes an invitation back, and makes another one; false if the member has come. */
+  /** Replaces an invitation; false if the member has joined. */
   boolean replace(Invitation invitation, Invitation other) {
     return txnWhile(invitation)
         .then(Op.put(key(INVITED), Bytes.utf8(other.text())))
@@ -207,7 +207,7 @@ public final class MemberNotes {
     return store.txn().when(Compare.value(key(INVITED)).isEqualTo(invitation.text()));
   }
 
-  /** Forgets a member that was removed, if it is not this one: that cannot change anything now. */
+  /** Deletes a removed member's metadata, unless it is this member, which can no longer write. */
   void remove(MemberId member) {
     if (member.equals(store.cluster().self())) {
       return;
@@ -218,7 +218,7 @@ public final class MemberNotes {
           .then(Op.delete(key(NUMBER + member.name())), Op.delete(key(CLIENT_URLS + member.name())))
           .commit();
     } catch (StoreException e) {
-      log.debug("notes of a removed member are left", e);
+      log.debug("cannot delete the metadata of a removed member", e);
     }
   }
 }

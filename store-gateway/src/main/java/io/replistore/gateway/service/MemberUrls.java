@@ -11,33 +11,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where clients and members find a member. Each gateway has its member tell the others where
- * clients find it.
+ * The client and peer URLs of members. Each gateway publishes its client URLs through its member.
  *
- * @param advertised where clients find this member
- * @param others what the configuration says of others, which counts more than what they say
- * @param peerScheme how members talk to each other: {@code http} or {@code https}
+ * @param advertised this member's client URLs
+ * @param others configured URLs of other members, which override the published ones
+ * @param peerScheme the scheme of peer URLs: {@code http} or {@code https}
  */
 public record MemberUrls(
     Supplier<List<String>> advertised, Map<MemberId, List<String>> others, String peerScheme) {
   private static final String ATTRIBUTE = "client-urls";
 
-  /** Makes a table; {@code others} is copied if it can change. */
+  /** Copies {@code others} if it is mutable. */
   public MemberUrls {
     others = Map.copyOf(others);
   }
 
-  /** Has the member of this gateway tell the others where its clients come. */
+  /** Publishes this gateway's client URLs to the other members. */
   public void publish(Cluster cluster) {
     try {
       cluster.setAttribute(ATTRIBUTE, String.join(",", advertised.get()));
     } catch (NotPermittedException e) {
-      // The gateway serves a part of the store, and may not speak for the member.
+      // The gateway serves a view, and may not set member attributes.
     }
   }
 
   /**
-   * Where clients find {@code member}. It is only asked while nothing is {@code known}: it may be
+   * The client URLs of {@code member}. It is queried only while none are {@code known}: it may be
    * down.
    */
   List<String> ofClients(MemberId member, Cluster cluster, Known known) {

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who leads an election, and what it proclaims, whenever that changes. Who leads for a moment
- * only may be left out.
+ * Streams an election's leader and its proclaimed value on every change. A short-lived leader may
+ * be skipped.
  */
 final class ObserveStream implements Call.Requests<LeaderRequest> {
   private final Home home;
@@ -28,13 +28,13 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   /** Not 0 while the leader is being read; more than 1 if it has to be read once more. */
   private final AtomicInteger looks = new AtomicInteger();
 
-  /** Whether there is no watcher: not yet, or because changes were compacted before it saw them. */
+  /** Whether there is no watcher: not yet, or because its events were compacted. */
   private volatile boolean isBlind = true;
 
   private volatile @Nullable Permit permit;
   private volatile @Nullable Watcher watcher;
   private volatile boolean isClosed;
-  private Revision told = Revision.ZERO; // of the look that is under way
+  private Revision told = Revision.ZERO; // owned by the read in progress
 
   ObserveStream(Home home, Answers<LeaderResponse> answers, Caller caller) {
     this.home = home;
@@ -92,7 +92,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
         });
   }
 
-  /** Opens a watcher if there is none, so that no change after the look is missed. */
+  /** Opens a watcher if there is none, so that no change after the read is missed. */
   private void watch(KeyQueue queue) {
     if (isBlind) {
       isBlind = false;

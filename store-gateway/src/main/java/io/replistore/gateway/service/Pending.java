@@ -5,23 +5,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer that a client waits for, to cancel it if the client goes away. Forgets it as soon as
- * it is there: a large one would otherwise stay on the heap until the client has read all of it.
+ * A pending response, held so that it can be cancelled if the client disconnects. It is released on
+ * completion: a large response would otherwise stay on the heap until the client has read all of
+ * it.
  */
 public final class Pending {
   private final AtomicReference<@Nullable Future<?>> answer;
 
-  /** Waits for {@code answer}. */
   public Pending(Future<?> answer) {
     this.answer = new AtomicReference<>(answer);
   }
 
-  /** The answer is there. */
+  /** Releases the completed response. */
   public void forget() {
     answer.set(null);
   }
 
-  /** Nobody waits for it any more. */
+  /** Cancels the response, because the client no longer waits. */
   public void cancel() {
     Future<?> open = answer.getAndSet(null);
     if (open != null) {

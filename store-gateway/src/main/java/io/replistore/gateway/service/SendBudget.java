@@ -9,17 +9,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
 /**
- * How many bytes of answers may be on their way. A client that asks for large ranges, or has many
- * streams, and does not read what it gets would otherwise fill the heap.
+ * Limits the bytes of responses in flight. A client that requests large ranges, or has many
+ * streams, and does not read the responses would otherwise fill the heap.
  */
 public final class SendBudget {
-  /** Nobody fills the heap by these, since the number of open calls is limited too. */
+  /** Responses up to this size cannot fill the heap, since open calls are limited too. */
   static final int SMALL = 16 << 10;
 
-  /** How many bytes may wait for a stream, unless they are scarce. */
+  /** How many bytes a stream may queue, unless the budget is scarce. */
   static final int STREAM_MAX = 1 << 20;
 
-  /** Protobuf cannot have 2 GiB in a message, and JSON takes a third more. */
+  /** A protobuf message must be below 2 GiB, and JSON takes a third more. */
   private static final long LARGE_MAX = 1 << 30;
 
   private final long bytesMax;
@@ -29,25 +29,25 @@ public final class SendBudget {
   private final Queue<Turn> turns = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isMakingLarge = new AtomicBoolean();
   private volatile boolean isGivingTurns;
-  private boolean wasAwaited; // of the thread that looks for those who wait in vain
+  private boolean wasAwaited; // owned by the thread that detects stalled waiters
 
   /**
-   * What somebody waits for.
+   * A waiter.
    *
-   * @param begin when there is room
-   * @param giveUp when clients read nothing at all, so that there may never be any
+   * @param begin runs when budget is available
+   * @param giveUp runs when clients read nothing at all, so that none may ever be available
    */
   private record Turn(Runnable begin, Runnable giveUp) {}
 
-  /** A budget of {@code bytesMax}; who waits for a turn has it on {@code executor}. */
+  /** A budget of {@code bytesMax}; waiters are resumed on {@code executor}. */
   public SendBudget(long bytesMax, Executor executor) {
     this.bytesMax = bytesMax;
     this.executor = executor;
   }
 
   /**
-   * Notes that so many bytes more wait for the clients of streams, or less. They take nothing from
-   * calls: who does not read harms nobody else.
+   * Adjusts the bytes queued for streams. They do not count against unary calls, so a client that
+   * does not read harms no other client.
    */
   void addWaiting(long bytes) {
     waiting.addAndGet(bytes);
@@ -57,11 +57,11 @@ public final class SendBudget {
   }
 
   /**
-   * Runs {@code begin} when a stream may have a large answer again. Until it has that, or wants
-   * none any more, {@link #STREAM_MAX} are kept for it; it gives them back with {@link
-   * #addWaiting}. Otherwise all would come at once, and find no room again.
+   * Runs {@code begin} when a stream may send a large response again. {@link #STREAM_MAX} bytes are
+   * reserved for it until it has that response or no longer needs one; it releases them with {@link
+   * #addWaiting}. Otherwise all waiters would resume at once, and exhaust the budget again.
    *
-   * @param giveUp is run instead if there is no room for long
+   * @param giveUp runs instead if no budget is available for a long time
    */
   void await(Runnable begin, Runnable giveUp) {
     turns.add(new Turn(begin, giveUp));
@@ -69,10 +69,9 @@ public final class SendBudget {
   }
 
   /**
-   * Runs {@code action}, which makes and sends an answer whose size nobody knows before, and
-   * returns what that returns. The action is told how many bytes the answer may have. Returns false
-   * if there is no room, or while another such answer is being made: many of them at once would
-   * fill the heap.
+   * Runs {@code action}, which builds and sends a response of unknown size, and returns its result.
+   * The action receives the size limit. Returns false if the budget is exhausted, or while another
+   * such response is being built: many at once would fill the heap.
    */
   boolean makeLarge(LongPredicate action) {
     if (isUsedUp() || !isMakingLarge.compareAndSet(false, true)) {
@@ -87,8 +86,8 @@ public final class SendBudget {
   }
 
   /**
-   * Ends the waiting of all if nobody has got a turn since the last call, though some have waited
-   * since then. To be called from time to time, always by the same thread.
+   * Fails all waiters if some have waited since the last call and none was resumed. Call it
+   * periodically, always from the same thread.
    */
   public void giveUpInVain() {
     boolean isInVain = wasAwaited && !isGivingTurns && !isMakingLarge.get();
@@ -105,7 +104,7 @@ public final class SendBudget {
     while (!turns.isEmpty() && keepRoom()) {
       Turn next = turns.poll();
       if (next == null) {
-        waiting.addAndGet(-STREAM_MAX); // Another thread has given the last one.
+        waiting.addAndGet(-STREAM_MAX); // Another thread has resumed the last waiter.
       } else {
         isGivingTurns = true;
         run(next.begin());
@@ -132,12 +131,12 @@ public final class SendBudget {
     }
   }
 
-  /** Whether so much waits for clients that each stream may have only a little. */
+  /** Whether so much is queued that each stream may queue only a little. */
   boolean isScarce() {
     return waiting.get() > bytesMax / 2;
   }
 
-  /** Whether so much waits for clients that no stream may have a large answer. */
+  /** Whether so much is queued that no stream may send a large response. */
   boolean isUsedUp() {
     return waiting.get() > bytesMax;
   }
@@ -147,14 +146,14 @@ public final class SendBudget {
     return new Share();
   }
 
-  /** What one call has of the budget. */
+  /** One call's share of the budget. */
   public final class Share {
     private long bytes;
     private boolean isReleased;
 
     private Share() {}
 
-    /** Takes {@code wanted} bytes, unless there are too few. The only answer always fits. */
+    /** Reserves {@code wanted} bytes if they are available. A sole response always fits. */
     public synchronized boolean take(long wanted) {
       if (wanted <= SMALL || isReleased) {
         return true;
@@ -168,7 +167,7 @@ public final class SendBudget {
       return true;
     }
 
-    /** The answer has been sent, or nobody wants it any more. */
+    /** Called when the response has been sent or abandoned. */
     public synchronized void release() {
       isReleased = true;
       taken.addAndGet(-bytes);

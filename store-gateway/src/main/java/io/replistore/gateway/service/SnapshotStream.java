@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Sends a backup. It ends as etcd's does: the length is filled up to a multiple of 512, and the
- * SHA-256 of all that follows, by which clients see that nothing is missing.
+ * Streams a backup. As in etcd, it is padded to a multiple of 512 bytes and followed by its
+ * SHA-256, which clients use to detect truncation.
  */
 final class SnapshotStream implements Call.Requests<SnapshotRequest> {
   private static final int BLOCK = 512;
@@ -61,7 +61,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
     room.close();
   }
 
-  /** Lets the thread that makes the backup wait for a client that reads slowly. */
+  /** Blocks the backup thread while the client reads slowly. */
   private static final class Room {
     private boolean isFull;
     private boolean isClosed;
@@ -86,7 +86,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
         throw new InterruptedIOException("interrupted");
       }
       if (isClosed) {
-        throw new IOException("the client has gone away");
+        throw new IOException("the client has disconnected");
       }
     }
   }
@@ -101,7 +101,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
       try {
         this.digest = MessageDigest.getInstance("SHA-256");
       } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java has SHA-256", e);
+        throw new IllegalStateException("every JVM must provide SHA-256", e);
       }
     }
 
@@ -116,7 +116,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
       confirm();
       digest.update(bytes, offset, count);
       length += count;
-      // How much follows is not known, but that something does.
+      // The remaining size is unknown, but it is not zero.
       blob(ByteString.copyFrom(bytes, offset, count), 1);
     }
 

@@ -7,10 +7,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A future that cancels what it waits for when it is cancelled itself. Those of the JDK leave that
- * running.
- */
+/** A future that propagates cancellation to the future it waits for, unlike those of the JDK. */
 final class Steps<T> extends CompletableFuture<T> {
   private Steps() {}
 
@@ -20,7 +17,7 @@ final class Steps<T> extends CompletableFuture<T> {
     return steps;
   }
 
-  /** Does {@code action} with one after the other, as there may be many. To cancel it ends that. */
+  /** Applies {@code action} sequentially, as there may be many items. Cancelling stops it. */
   static <T> Steps<Boolean> each(
       Iterable<T> all, Function<? super T, CompletableFuture<Boolean>> action) {
     Steps<Boolean> whole = new Steps<>();
@@ -46,7 +43,7 @@ final class Steps<T> extends CompletableFuture<T> {
     return whole;
   }
 
-  /** The same answer in another form. */
+  /** Maps the result. */
   <R> Steps<R> map(Function<? super T, R> function) {
     Steps<R> mapped = new Steps<>();
     mapped.cancelWith(this);
@@ -55,8 +52,8 @@ final class Steps<T> extends CompletableFuture<T> {
   }
 
   /**
-   * What {@code next} answers after this. It is also asked if the whole has been cancelled before,
-   * and then cancelled at once, so that it can undo what this has done.
+   * Chains {@code next} after this. If the chain was cancelled earlier, it is still called and then
+   * cancelled immediately, so that it can undo this step.
    */
   <R> Steps<R> then(Function<T, CompletableFuture<R>> next) {
     Steps<R> whole = new Steps<>();
@@ -72,7 +69,7 @@ final class Steps<T> extends CompletableFuture<T> {
     return whole;
   }
 
-  /** The same answer; of a failure, what {@code function} makes of it. */
+  /** Maps a failure with {@code function}; a result passes through. */
   Steps<T> mapFailure(UnaryOperator<Throwable> function) {
     Steps<T> mapped = new Steps<>();
     mapped.cancelWith(this);

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits, without a thread, until a place in a queue is the first one. Each place watches the one
- * before it, so that the end of one wakes one. A client that goes away loses its place.
+ * Waits, without a thread, until a position is first in its queue. Each waiter watches its
+ * predecessor, so a release wakes only one. A client that disconnects loses its position.
  */
 final class Turn extends CompletableFuture<Header> {
   private final KeyQueue queue;
@@ -27,7 +27,7 @@ final class Turn extends CompletableFuture<Header> {
   private final Supplier<StatusRuntimeException> lost;
   private volatile @Nullable Watcher watcher;
 
-  /** Waits for {@code place}; fails with {@code lost} if that has gone meanwhile. */
+  /** Waits for {@code place}; fails with {@code lost} if its key is deleted meanwhile. */
   Turn(KeyQueue queue, Caller caller, Place place, Supplier<StatusRuntimeException> lost) {
     this.queue = queue;
     this.caller = caller;

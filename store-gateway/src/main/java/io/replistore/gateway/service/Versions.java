@@ -1,17 +1,17 @@
 package io.replistore.gateway.service;
 
 /**
- * The versions of etcd whose protocol the gateway speaks. Clients read them to find out what they
- * can ask for; some understand nothing but numbers and dots.
+ * The etcd versions that the gateway reports. Clients use them for feature detection; some parse
+ * only digits and dots.
  */
 public final class Versions {
-  /** Of the server. */
+  /** The server version. */
   public static final String SERVER = "3.6.0";
 
-  /** Of the cluster. */
+  /** The cluster version. */
   public static final String CLUSTER = "3.6.0";
 
-  /** Of the cluster, without the last number. */
+  /** The cluster version without the patch number. */
   public static final String CLUSTER_MINOR = "3.6";
 
   private Versions() {}

@@ -14,11 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The watches of one client connection. Requests are handled one after the other, because clients
- * match the answers by their order. While the client reads too slowly, its watches are suspended.
+ * The watches of one client connection. Requests are handled sequentially, because clients match
+ * responses by order. While the client reads too slowly, its watches are suspended.
  */
 final class WatchStream implements Call.Requests<WatchRequest> {
-  /** In an answer about a watch that does not exist. */
+  /** The ID in a response about a watch that does not exist. */
   private static final long NO_ID = -1;
 
   /** The heap that an idle watch takes here and in the store, without its keys, rounded up. */
@@ -126,7 +126,7 @@ final class WatchStream implements Call.Requests<WatchRequest> {
             () -> isFull,
             permit::confirm,
             ended -> {
-              watches.remove(id, ended); // The number may be that of another one by now.
+              watches.remove(id, ended); // The ID may have been reused by now.
               permit.close();
               memory.close();
             });

@@ -1,6 +1,7 @@
 /**
- * What the calls of etcd's protocol do, whatever carries them. A call is a {@link
- * io.replistore.gateway.service.Call}; {@link io.replistore.gateway.service.Calls} has all of them.
+ * The etcd API calls, independent of the transport. A call is a {@link
+ * io.replistore.gateway.service.Call}; {@link io.replistore.gateway.service.Calls} lists all of
+ * them.
  */
 @NullMarked
 package io.replistore.gateway.service;

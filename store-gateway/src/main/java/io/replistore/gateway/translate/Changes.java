@@ -18,7 +18,7 @@ import io.replistore.gateway.shaded.etcd.KvPb.PutResponse;
 public final class Changes {
   private Changes() {}
 
-  /** Throws if the request could not be carried out whatever is in the store. */
+  /** Throws if the request is invalid regardless of the store's contents. */
   static void check(PutRequest request) {
     if (request.getKey().isEmpty()) {
       throw Refusal.KEY_EMPTY.exception();
@@ -47,7 +47,7 @@ public final class Changes {
         request.getPrevKv() ? DeleteOptions.DEFAULT.withPrevious() : DeleteOptions.DEFAULT);
   }
 
-  /** What a put does with the lease, and whether it returns the entry before it. */
+  /** A put's lease handling, and whether it returns the previous entry. */
   private static PutOptions options(PutRequest request, PutOptions defaults) {
     PutOptions options =
         request.getIgnoreLease()
@@ -56,7 +56,7 @@ public final class Changes {
     return request.getPrevKv() ? options.withPrevious() : options;
   }
 
-  /** The answer to a put. */
+  /** The response to a put. */
   public static PutResponse answer(PutResult result, ResponseHeader header) {
     PutResponse.Builder answer = PutResponse.newBuilder().setHeader(header);
     KeyValue previous = result.previous();
@@ -66,7 +66,7 @@ public final class Changes {
     return answer.build();
   }
 
-  /** The answer to a delete. */
+  /** The response to a delete. */
   public static DeleteRangeResponse answer(DeleteResult result, ResponseHeader header) {
     DeleteRangeResponse.Builder answer =
         DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deleted());

@@ -39,11 +39,11 @@ import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a client is told of a failure of the store. */
+/** Maps the store's exceptions to client errors. */
 public final class Failures {
   private static final Logger log = LoggerFactory.getLogger(Failures.class);
 
-  /** From the special to the general. */
+  /** Most specific first. */
   private static final Map<Class<? extends Throwable>, Refusal> REFUSALS = new LinkedHashMap<>();
 
   static {
@@ -78,16 +78,16 @@ public final class Failures {
 
   private Failures() {}
 
-  /** Code and text for {@code failure}; what nobody expected is logged. */
+  /** The status for {@code failure}; unexpected failures are logged. */
   public static Status status(Throwable failure) {
     Status status = known(failure);
     if (status.equals(Refusal.INTERNAL.status())) {
-      log.error("a request of a client has failed", unwrapped(failure));
+      log.error("client request failed", unwrapped(failure));
     }
     return status;
   }
 
-  /** The same without a word in the log. */
+  /** The status for {@code failure}, without logging. */
   public static Status known(Throwable failure) {
     Throwable cause = unwrapped(failure);
     if (cause instanceof StatusRuntimeException refused) {
@@ -97,8 +97,8 @@ public final class Failures {
   }
 
   /**
-   * The same refusal as etcd tells it where it makes the request itself, for a client: the text
-   * alone. A code stays if it tells the client to try again, perhaps elsewhere or with a new login.
+   * The rejection as etcd reports it from services that make internal requests: only the message.
+   * The code is kept if it makes the client retry, possibly on another member or after a new login.
    */
   public static Throwable withoutCode(Throwable failure) {
     Status status = known(failure);
@@ -109,7 +109,7 @@ public final class Failures {
     };
   }
 
-  /** The failure itself, where futures have wrapped it. */
+  /** The cause, if a future has wrapped the failure. */
   public static Throwable unwrapped(Throwable failure) {
     Throwable cause = failure;
     while ((cause instanceof CompletionException || cause instanceof ExecutionException)

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The names that codes have in Go, which dashboards look for. */
+/** The Go names of status codes, which dashboards query. */
 public final class GrpcCodeNames {
   private GrpcCodeNames() {}
 

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The numbers that stand for the cluster and its members on the wire. They are made of the names,
- * so every gateway of a cluster finds the same ones; but who was added before it had a name keeps
- * the number that it was given then.
+ * The numeric cluster and member IDs on the wire. They are derived from the names, so all gateways
+ * of a cluster agree on them; but a member that was added before it had a name keeps the ID that it
+ * was assigned then.
  */
 public final class Identity {
   private final String cluster;
@@ -25,19 +25,19 @@ public final class Identity {
   private final Map<MemberId, Long> members = new ConcurrentHashMap<>();
   private volatile Map<MemberId, Long> given = Map.of();
 
-  /** Those of the member {@code self} of {@code cluster}. */
+  /** The IDs for the member {@code self} of {@code cluster}. */
   public Identity(String cluster, MemberId self) {
     this.cluster = cluster;
     this.clusterId = hash(cluster);
     this.self = self;
   }
 
-  /** Says which numbers were given to members; those of all others are made of their names. */
+  /** Sets the assigned member IDs; all others are derived from names. */
   public void assign(Map<MemberId, Long> numbers) {
     given = Map.copyOf(numbers);
   }
 
-  /** The number of a member; never 0, which means that there is none. */
+  /** A member's ID; never 0, which means none. */
   public long id(MemberId member) {
     Long number = given.get(member);
     return number != null
@@ -46,17 +46,17 @@ public final class Identity {
         : members.computeIfAbsent(member, name -> hash(cluster + "/" + name.name()));
   }
 
-  /** The number of the member that answers. */
+  /** The ID of the responding member. */
   public long selfId() {
     return id(self);
   }
 
-  /** What an answer begins with. */
+  /** A response header. */
   public ResponseHeader header(Header header) {
     return header(header.revision(), header.term());
   }
 
-  /** The same without the header of a result. */
+  /** A response header, when there is no result header to convert. */
   public ResponseHeader header(Revision revision, Term term) {
     return ResponseHeader.newBuilder()
         .setClusterId(clusterId)
@@ -72,7 +72,7 @@ public final class Identity {
       long number = ByteBuffer.wrap(digest).getLong();
       return number == 0 ? 1 : number;
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("every JVM must provide SHA-256", e);
     }
   }
 }

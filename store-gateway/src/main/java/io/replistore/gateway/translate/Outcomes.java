@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What to do when a future has completed. */
+/** Completion callbacks for futures. */
 public final class Outcomes {
   private static final Logger log = LoggerFactory.getLogger(Outcomes.class);
 
   private Outcomes() {}
 
   /**
-   * The answer of {@code future}, which nobody sees before {@code action} has heard of it. To
-   * cancel it cancels {@code future}.
+   * The result of {@code future}, visible only after {@code action} has run. Cancelling it cancels
+   * {@code future}.
    */
   public static <T> CompletableFuture<T> after(
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
@@ -42,8 +42,8 @@ public final class Outcomes {
   }
 
   /**
-   * Calls {@code action} with the answer of {@code future}, or with its failure. What fails in the
-   * action itself is logged, as nobody else would see it.
+   * Calls {@code action} with the result or failure of {@code future}. An exception from the action
+   * is logged, because it would otherwise be lost.
    */
   public static <T> void of(
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
@@ -53,7 +53,7 @@ public final class Outcomes {
               try {
                 action.accept(answer, failure);
               } catch (RuntimeException | Error e) {
-                log.error("an answer cannot be handled", e);
+                log.error("cannot handle a response", e);
               }
             });
   }

@@ -5,11 +5,11 @@ import io.replistore.api.KeyRange;
 import java.util.Arrays;
 
 /**
- * Keys that the gateways of a cluster keep for themselves. They lie above those of clients, so a
- * range of clients is still one range without them.
+ * Keys reserved for the gateways of a cluster. They sort above client keys, so a client range
+ * remains contiguous without them.
  */
 public final class OwnKeys {
-  /** Clients use such bytes, too, but hardly that many. */
+  /** Client keys use such bytes too, but hardly this many. */
   private static final int HIGHEST_BYTES = 32;
 
   private static final Bytes FIRST = first();
@@ -28,9 +28,9 @@ public final class OwnKeys {
   }
 
   /**
-   * What clients may see of {@code range}.
+   * The part of {@code range} that is visible to clients.
    *
-   * @throws io.replistore.gateway.shaded.grpc.StatusRuntimeException if that is nothing
+   * @throws io.replistore.gateway.shaded.grpc.StatusRuntimeException if that is empty
    */
   static KeyRange without(KeyRange range) {
     Bytes end = range.endExclusive();
@@ -40,7 +40,7 @@ public final class OwnKeys {
     return KeyRange.closedOpen(check(range.start()), FIRST);
   }
 
-  /** Returns {@code key}, or throws if it is not for clients. */
+  /** Returns {@code key}, or throws if it is reserved. */
   static Bytes check(Bytes key) {
     if (key.compareTo(FIRST) >= 0) {
       throw Refusal.NOT_PERMITTED.exception();

@@ -20,11 +20,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Requests for keys, and the answers to them. */
+/** Range requests and their responses. */
 public final class Reads {
   private Reads() {}
 
-  /** Throws if the request could not be carried out whatever is in the store. */
+  /** Throws if the request is invalid regardless of the store's contents. */
   static void check(RangeRequest request) {
     if (request.getKey().isEmpty()) {
       throw Refusal.KEY_EMPTY.exception();
@@ -35,20 +35,20 @@ public final class Reads {
     }
   }
 
-  /** The keys that are asked for. */
+  /** The requested keys. */
   public static KeyRange range(RangeRequest request) {
     check(request);
     return Wire.range(request.getKey(), request.getRangeEnd());
   }
 
-  /** Whether a look at one key answers the request. */
+  /** Whether a single-key lookup satisfies the request. */
   public static boolean isGet(RangeRequest request) {
     return request.getRangeEnd().isEmpty()
         && !request.getCountOnly()
         && filter(request).equals(RevisionFilter.NONE);
   }
 
-  /** At which revision, and how recent. */
+  /** The revision and consistency of the read. */
   public static GetOptions getOptions(RangeRequest request) {
     return new GetOptions(
         request.getSerializable() ? ReadConsistency.SERIALIZABLE : ReadConsistency.LINEARIZABLE,
@@ -86,8 +86,8 @@ public final class Reads {
   }
 
   /**
-   * Whether etcd takes the first entries by key, and sorts only these: that is what it does with a
-   * target that comes without an order.
+   * Whether etcd applies the limit in key order before sorting, as it does for a sort target
+   * without a sort order.
    */
   private static boolean limitsBeforeSorting(RangeRequest request) {
     return request.getSortOrder() == SortOrder.NONE
@@ -117,12 +117,12 @@ public final class Reads {
         bound(request.getMaxCreateRevision()));
   }
 
-  /** Empty for 0. Below that is a bound as well, beyond which there is nothing or everything. */
+  /** Empty for 0. A negative value is a bound too, which matches nothing or everything. */
   private static Optional<Revision> bound(long value) {
     return value == 0 ? Optional.empty() : Optional.of(Revision.of(Math.max(0, value)));
   }
 
-  /** The answer to a look at one key. */
+  /** The response to a single-key lookup. */
   public static RangeResponse answer(
       RangeRequest request, GetResult result, ResponseHeader header) {
     RangeResponse.Builder answer = RangeResponse.newBuilder().setHeader(header);
@@ -134,7 +134,7 @@ public final class Reads {
     return answer.build();
   }
 
-  /** The answer to any other read. */
+  /** The response to any other read. */
   public static RangeResponse answer(
       RangeRequest request, RangeResult result, ResponseHeader header) {
     List<KeyValue> entries = result.keyValues();

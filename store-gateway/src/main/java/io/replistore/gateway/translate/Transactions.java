@@ -23,12 +23,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Transactions, with those inside of them. */
+/** Transactions, including nested ones. */
 public final class Transactions {
   /**
-   * Stands for a revision below zero, which the store cannot be asked for. It refuses this one too,
-   * and only if the branch is taken, so the refusal can be put right; see {@link Failures}. No
-   * client can name it; see {@link Wire#revision}.
+   * Represents a negative revision, which the store does not accept. The store rejects this value
+   * too, but only if the branch is taken, so the error can be translated; see {@link Failures}. No
+   * client can pass it; see {@link Wire#revision}.
    */
   static final Revision BELOW_ALL = Revision.of(Long.MAX_VALUE);
 
@@ -39,7 +39,7 @@ public final class Transactions {
   }
 
   /**
-   * The transaction that is asked for.
+   * The requested transaction.
    *
    * @param isCompacted whether the store has ever been compacted
    */
@@ -49,8 +49,8 @@ public final class Transactions {
   }
 
   /**
-   * Looks for what is wrong whatever is in the store, in the order of etcd, which says only what it
-   * finds first.
+   * Validates what does not depend on the store's contents, in etcd's order, because etcd reports
+   * only the first error.
    */
   private static void check(KvPb.TxnRequest request) {
     for (KvPb.Compare compare : request.getCompareList()) {
@@ -86,7 +86,7 @@ public final class Transactions {
   private static Compare compare(KvPb.Compare compare) {
     KeyRange range = Wire.range(compare.getKey(), compare.getRangeEnd());
     if (compare.getResult() == CompareResult.UNRECOGNIZED) {
-      // To etcd it holds; only a value has to be there.
+      // In etcd this compare holds; only a value has to exist.
       long below = compare.getTarget() == CompareTarget.VALUE ? 0 : -1;
       return number(range, Compare.Target.VERSION, Compare.Operator.GREATER, below);
     }
@@ -97,7 +97,7 @@ public final class Transactions {
           case LESS -> Compare.Operator.LESS;
           case NOT_EQUAL -> Compare.Operator.NOT_EQUAL;
         };
-    // An operand that is missing, or of another kind, is 0 or empty.
+    // An operand that is missing, or of another type, is 0 or empty.
     return switch (compare.getTarget()) {
       case VALUE -> new Compare.OfValue(range, operator, Wire.bytes(compare.getValue()));
       case CREATE ->
@@ -105,7 +105,7 @@ public final class Transactions {
       case MOD -> number(range, Compare.Target.MOD_REVISION, operator, compare.getModRevision());
       case LEASE -> number(range, Compare.Target.LEASE, operator, compare.getLease());
       case VERSION -> number(range, Compare.Target.VERSION, operator, compare.getVersion());
-      // To etcd it is equal, as 0 is to the version of no key.
+      // etcd treats it as equal, like 0 and the version of a missing key.
       case UNRECOGNIZED -> number(KeyRange.none(), Compare.Target.VERSION, operator, 0);
     };
   }
@@ -138,7 +138,7 @@ public final class Transactions {
         Reads.range(request), isCompactedAway ? options.atRevision(BELOW_ALL) : options);
   }
 
-  /** Whether the answer may be stale: there are operations, and all are reads that allow it. */
+  /** Whether the response may be stale: there are operations, and all are serializable reads. */
   public static boolean isSerializable(KvPb.TxnRequest request) {
     List<RequestOp> ops = new ArrayList<>(request.getSuccessList());
     ops.addAll(request.getFailureList());
@@ -147,7 +147,7 @@ public final class Transactions {
             .allMatch(op -> op.hasRequestRange() && op.getRequestRange().getSerializable());
   }
 
-  /** The answer to a transaction. */
+  /** The response to a transaction. */
   public static TxnResponse answer(
       KvPb.TxnRequest request, TxnResult result, ResponseHeader header) {
     TxnResponse.Builder answer =

@@ -11,7 +11,7 @@ import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 
-/** Requests to watch, and events. */
+/** Watch requests and events. */
 public final class WatchMessages {
   private static final ByteString LOWEST_KEY = ByteString.copyFrom(new byte[1]);
 
@@ -23,7 +23,7 @@ public final class WatchMessages {
     return Wire.range(key, request.getRangeEnd());
   }
 
-  /** What to leave out, and whether events have the entry before them. */
+  /** The event filters, and whether events include the previous entry. */
   public static WatchOptions options(WatchCreateRequest request, WatchOptions defaults) {
     WatchOptions options = defaults;
     if (request.getFiltersList().contains(FilterType.NOPUT)) {
@@ -35,7 +35,7 @@ public final class WatchMessages {
     return request.getPrevKv() ? options.withPrevious() : options;
   }
 
-  /** Why there is no watch; clients compare this with what Go makes of an error. */
+  /** The cancel reason; clients compare it with Go's formatting of the error. */
   public static String reason(StatusRuntimeException refusal) {
     Status status = refusal.getStatus();
     return "rpc error: code = "

@@ -28,7 +28,7 @@ public final class Wire {
     return OwnKeys.check(bytes(key));
   }
 
-  /** A revision that a client names. The last one of all has another meaning here. */
+  /** A revision from a client. The largest value is reserved here. */
   public static Revision revision(long value) {
     return Revision.of(Math.min(value, Transactions.BELOW_ALL.value() - 1));
   }
@@ -57,7 +57,7 @@ public final class Wire {
     return KeyRange.none();
   }
 
-  /** Whether it is the one zero byte that stands for "no bound". */
+  /** Whether it is the single zero byte that means "unbounded". */
   static boolean isZero(ByteString bytes) {
     return bytes.size() == 1 && bytes.byteAt(0) == 0;
   }

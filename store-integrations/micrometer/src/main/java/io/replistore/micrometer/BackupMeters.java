@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
-/** How scheduled backups are going. */
+/** Metrics of scheduled backups. */
 final class BackupMeters {
   private final Figures figures;
   private final Tags tags;
@@ -25,7 +25,7 @@ final class BackupMeters {
     Meters.remove(registry, "replistore.backup.age", tags);
     TimeGauge.builder(
             "replistore.backup.age", figures, TimeUnit.SECONDS, f -> f.now(BackupMeters::age))
-        .description("on the leader, since the newest backup was begun")
+        .description("on the leader, time since the newest backup started")
         .tags(tags)
         .register(registry);
     count(registry, "made", BackupStatus::made);
@@ -43,7 +43,7 @@ final class BackupMeters {
         .register(registry);
   }
 
-  /** If there are several schedules, that of the one whose newest backup is the oldest. */
+  /** With several schedules, the age for the one whose newest backup is the oldest. */
   private static double age(Reading reading) {
     return reading.backups().stream()
         .filter(BackupStatus::isInCharge)

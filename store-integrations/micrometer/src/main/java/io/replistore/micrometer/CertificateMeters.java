@@ -36,7 +36,7 @@ final class CertificateMeters {
     Meters.remove(registry, NAME, with);
     TimeGauge.builder(
             NAME, figures, TimeUnit.SECONDS, f -> f.now(r -> remaining(r, use, isAuthority)))
-        .description("until the certificate expires; negative if it has expired")
+        .description("time until the certificate expires; negative if it has expired")
         .tags(with)
         .register(registry);
   }

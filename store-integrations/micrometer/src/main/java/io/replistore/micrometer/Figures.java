@@ -16,8 +16,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of a store as they were a moment ago. A registry reads dozens of meters one after the
- * other, and each would look at the files of the log.
+ * A briefly cached snapshot of a store's statistics. A registry reads dozens of meters in a row,
+ * and each would otherwise access the log's files.
  */
 final class Figures {
   private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
@@ -26,7 +26,7 @@ final class Figures {
   // @GuardedBy("this")
   private @Nullable Reading last;
 
-  /** All that was read at one moment. */
+  /** One snapshot. */
   record Reading(
       StoreStatus status,
       StoreMetrics metrics,
@@ -46,12 +46,12 @@ final class Figures {
     this.store = store;
   }
 
-  /** For a gauge: what it shows now; NaN if the store is closed, or cannot tell any more. */
+  /** For a gauge: the current value; NaN if the store is closed or cannot report it. */
   double now(ToDoubleFunction<Reading> figure) {
     return of(read(), figure);
   }
 
-  /** For a counter: how far it has come, which stays when the store is closed. */
+  /** For a counter: the total, which is kept after the store is closed. */
   synchronized double total(ToDoubleFunction<Reading> figure) {
     Reading present = read();
     return of(present == null ? last : present, figure);

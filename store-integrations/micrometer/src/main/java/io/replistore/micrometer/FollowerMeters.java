@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** How far each other member is behind: a meter for each, as long as it belongs to the cluster. */
+/** Replication lag: one meter for each other member, while it belongs to the cluster. */
 final class FollowerMeters implements MembershipListener {
   private final MemberId self;
   private final Figures figures;
   private final MeterRegistry registry;
   private final Tags tags;
 
-  /** Only used by the one call at a time that the listener gets. */
+  /** Only used by the listener, which is never called concurrently. */
   private final Map<MemberId, Meter> meters = new HashMap<>();
 
   FollowerMeters(MemberId self, Figures figures, MeterRegistry registry, Tags tags) {
@@ -46,7 +46,7 @@ final class FollowerMeters implements MembershipListener {
     Tags all = tags.and("follower", follower.name());
     Meters.remove(registry, "replistore.raft.follower.lag", all);
     return Gauge.builder("replistore.raft.follower.lag", figures, f -> f.now(r -> lag(r, follower)))
-        .description("on the leader, entries of its log that the other member lacks; elsewhere 0")
+        .description("on the leader, the member's replication lag in log entries; 0 on other members")
         .tags(all)
         .register(registry);
   }

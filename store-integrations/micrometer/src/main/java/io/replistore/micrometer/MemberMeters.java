@@ -14,7 +14,7 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.micrometer.Figures.Reading;
 import java.util.function.ToDoubleFunction;
 
-/** The meters that show what a member knows by itself at a moment. */
+/** Meters of a member's local state. */
 final class MemberMeters {
   private final Figures figures;
   private final Tags tags;
@@ -34,7 +34,7 @@ final class MemberMeters {
   }
 
   private void bindRaft(MeterRegistry registry) {
-    gauge(registry, "raft.leader", "1 if this member leads", r -> flag(r.status().isLeader()));
+    gauge(registry, "raft.leader", "1 if this member is the leader", r -> flag(r.status().isLeader()));
     gauge(
         registry,
         "raft.leader.known",
@@ -44,7 +44,7 @@ final class MemberMeters {
     count(
         registry,
         "raft.leader.changes",
-        "how often this member has learned of a new leader",
+        "leader changes seen by this member",
         tags,
         r -> r.metrics().leaderChanges());
     gauge(
@@ -55,7 +55,7 @@ final class MemberMeters {
     count(
         registry,
         "raft.entries.applied",
-        "entries of the log that this member has applied",
+        "log entries applied by this member",
         tags,
         r -> r.metrics().appliedEntries());
     traffic(registry, "sent", PeerTraffic::sentBytes);
@@ -66,7 +66,7 @@ final class MemberMeters {
     gauge(
         registry,
         "failed",
-        "1 if this member has stopped itself",
+        "1 if this member has stopped after a failure",
         r -> flag(r.status().failure().isPresent()));
   }
 
@@ -74,27 +74,27 @@ final class MemberMeters {
     ofLeader(
         registry,
         "voters",
-        "on the leader, members that vote",
+        "on the leader, the number of voters",
         now -> now.members().stream().filter(Member::voter).count());
     ofLeader(
         registry,
         "voters.wanted",
-        "on the leader, members that are to vote; 0 if people arrange them",
+        "on the leader, the target number of voters; 0 if autopilot is off",
         now -> now.votersWanted().orElse(0));
     ofLeader(
         registry,
         "voters.spare",
-        "on the leader, voters that may fail before nothing can be changed",
+        "on the leader, how many voters can fail without quorum loss",
         Arrangement::canLose);
     ofLeader(
         registry,
         "learners",
-        "on the leader, members that do not vote",
+        "on the leader, the number of learners",
         now -> now.members().stream().filter(member -> !member.voter()).count());
     ofLeader(
         registry,
         "members.waiting",
-        "on the leader, instances that want to become members",
+        "on the leader, instances waiting to join",
         now -> now.waiting().size());
   }
 
@@ -133,7 +133,7 @@ final class MemberMeters {
     Meters.remove(registry, name("raft.traffic"), tags.and("direction", direction));
     FunctionCounter.builder(
             name("raft.traffic"), figures, f -> f.total(r -> number.applyAsDouble(r.traffic())))
-        .description("what this member exchanges with the others")
+        .description("peer traffic of this member")
         .baseUnit(BaseUnits.BYTES)
         .tags(tags.and("direction", direction))
         .register(registry);
@@ -150,19 +150,19 @@ final class MemberMeters {
   }
 
   private void bindData(MeterRegistry registry) {
-    gauge(registry, "revision", "the newest revision", r -> r.status().revision().value());
+    gauge(registry, "revision", "the current revision", r -> r.status().revision().value());
     applied(registry, "put", Reading::puts);
     applied(registry, "delete", Reading::deletes);
-    bytes(registry, "data.size", "all data, as the quota counts it", StoreStatus::liveBytes);
+    bytes(registry, "data.size", "data size, as counted against the quota", StoreStatus::liveBytes);
     bytes(registry, "data.quota", "the quota; 0 if there is none", StoreStatus::quotaBytes);
     bytes(
         registry,
         "storage.size",
-        "the data on disk, without the log and snapshots",
+        "data size on disk, excluding the log and snapshots",
         status -> status.storageBytes().orElse(0));
     Meters.remove(registry, name("log.size"), tags);
     Gauge.builder(name("log.size"), figures, f -> f.now(r -> r.metrics().log().bytes()))
-        .description("the log on disk")
+        .description("log size on disk")
         .baseUnit(BaseUnits.BYTES)
         .tags(tags)
         .register(registry);
@@ -194,19 +194,19 @@ final class MemberMeters {
     gauge(
         registry,
         "changes.pending",
-        "changes that wait for their outcome",
+        "pending writes",
         r -> r.metrics().pendingChanges());
     gauge(
         registry,
         "reads.waiting",
-        "reads that wait until they may be answered",
+        "reads waiting for the read barrier",
         r -> r.metrics().waitingReads());
-    gauge(registry, "leases", "leases that exist", Reading::leases);
-    gauge(registry, "watchers", "watchers at this member", r -> r.metrics().watchers());
+    gauge(registry, "leases", "active leases", Reading::leases);
+    gauge(registry, "watchers", "watchers on this member", r -> r.metrics().watchers());
     gauge(
         registry,
         "watchers.behind",
-        "watchers that read what they missed from the history",
+        "watchers that are catching up from the history",
         Reading::watchersBehind);
     gauge(
         registry,
@@ -230,7 +230,7 @@ final class MemberMeters {
     Gauge.builder(name(name), figures, f -> f.now(number))
         .description(description)
         .tags(with)
-        .strongReference(true) // nobody else may have the figures, and all meters need them
+        .strongReference(true) // all meters need the figures, and nothing else may reference them
         .register(registry);
   }
 

@@ -14,8 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * name begins with {@code replistore}. The meters are listed in the documentation on operations,
  * and {@code grafana-dashboard.json} in this jar shows them.
  *
- * <p>No key or value ever becomes a tag. The figures are read at most once a second, however often
- * meters are read.
+ * <p>No key or value ever becomes a tag. The store's statistics are read at most once a second,
+ * however often meters are read.
  *
  * <pre>{@code
  * new ReplistoreMetrics(store, Tags.of("cluster", "orders")).bindTo(registry);
@@ -42,8 +42,8 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
   }
 
   /**
-   * Binds them. They replace the meters of another store with the same tags, as after a member was
-   * closed and opened again; so stores that are open at the same time need tags of their own.
+   * Registers the meters. They replace those of another store with the same tags, such as after a
+   * member is reopened; so stores that are open at the same time need distinct tags.
    */
   @Override
   public void bindTo(MeterRegistry registry) {
@@ -54,7 +54,7 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
     subscriptions.add(store.monitoring().addTimingListener(new TimingMeters(registry, tags)));
   }
 
-  /** Ends the measurement of requests. The meters stay in their registries. */
+  /** Stops measuring requests. The meters stay in their registries. */
   @Override
   public void close() {
     subscriptions.forEach(Subscription::close);

@@ -9,11 +9,11 @@ import io.replistore.api.cluster.TimingListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes each request to a member an {@link Observation}, and so a span in the trace of what the
- * application does. Its name is {@value #NAME}, and it has the same tags as the metric {@code
+ * Records each request to a member as an {@link Observation}, and so as a span in the application's
+ * trace. Its name is {@value #NAME}, and it has the same tags as the metric {@code
  * replistore.requests}. No key or value ever becomes a tag.
  *
- * <p>Leases that sessions renew by themselves begin no traces.
+ * <p>Automatic lease renewals by sessions start no traces.
  *
  * <pre>{@code
  * new ReplistoreObservations(store, observationRegistry);
@@ -35,7 +35,7 @@ public final class ReplistoreObservations implements AutoCloseable {
         registry.isNoop() ? () -> {} : store.monitoring().addTimingListener(new Requests());
   }
 
-  /** Ends the observation of requests. */
+  /** Stops observing requests. */
   @Override
   public void close() {
     subscription.close();
@@ -56,7 +56,7 @@ public final class ReplistoreObservations implements AutoCloseable {
     }
   }
 
-  /** A request that has begun. Its answer may come on any thread. */
+  /** A request in progress. It may complete on any thread. */
   private record Request(Observation observation) implements TimingListener {
     @Override
     public void onRequest(Operation operation, @Nullable Throwable failure, long nanos) {

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histograms of how long requests, and the work on the log, take. A series begins with the first
- * request of its kind.
+ * Latency histograms of requests and log stages. A series starts with the first request of its
+ * kind.
  */
 final class TimingMeters implements TimingListener {
   /** From a quarter of a millisecond to 8 seconds, each bucket twice as wide as the one before. */
@@ -52,7 +52,7 @@ final class TimingMeters implements TimingListener {
 
   private Timer timer(Request request) {
     return Timer.builder("replistore.requests")
-        .description("requests to this member, until their answer")
+        .description("latency of requests to this member")
         .serviceLevelObjectives(BUCKETS)
         .tags(tags.and("operation", lower(request.operation), "outcome", request.outcome))
         .register(registry);
@@ -60,13 +60,13 @@ final class TimingMeters implements TimingListener {
 
   private Timer timer(LogStep step) {
     return Timer.builder("replistore.raft.log")
-        .description("the work on the log: sync to disk, commit by a majority, apply to the data")
+        .description("latency of log stages: disk sync, commit by a majority, apply")
         .serviceLevelObjectives(BUCKETS)
         .tags(tags.and("step", lower(step)))
         .register(registry);
   }
 
-  /** What is true after the request, as the exceptions of the store say it. */
+  /** The outcome of the request, as the store's exceptions classify it. */
   static String outcome(@Nullable Throwable failure) {
     if (failure == null) {
       return "success";

@@ -1,6 +1,6 @@
 /**
- * The metrics of a store in Micrometer, by {@link io.replistore.micrometer.ReplistoreMetrics}, and
- * its requests in traces, by {@link io.replistore.micrometer.ReplistoreObservations}.
+ * Micrometer integration: metrics through {@link io.replistore.micrometer.ReplistoreMetrics}, and
+ * tracing through {@link io.replistore.micrometer.ReplistoreObservations}.
  */
 @NullMarked
 package io.replistore.micrometer;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Carries out a command of somebody who has no etcdctl. */
+/** Runs a command on machines that have no etcdctl. */
 public final class Ctl {
   private static final String HELP =
       """
@@ -22,7 +22,7 @@ public final class Ctl {
       move-leader ID
       snapshot save FILE
 
-      For all of them: --endpoints HOST:PORT,...  --cacert FILE  --cert FILE  --key FILE
+      Global flags: --endpoints HOST:PORT,...  --cacert FILE  --cert FILE  --key FILE
       --command-timeout 5s  --user NAME:PASSWORD
       """;
 
@@ -34,7 +34,7 @@ public final class Ctl {
     this.out = out;
   }
 
-  /** Carries out {@code arguments}; returns the exit code. */
+  /** Runs {@code arguments}; returns the exit code. */
   public static int run(
       List<String> arguments, Map<String, String> environment, PrintStream out, PrintStream err) {
     if (arguments.isEmpty() || arguments.contains("--help")) {
@@ -64,12 +64,12 @@ public final class Ctl {
           atFirst(endpoint -> new KeyCommands(words, out, endpoint).run(command));
       case "member", "alarm", "move-leader", "snapshot" ->
           atFirst(endpoint -> new MemberCommands(words, out).run(command, endpoint));
-      default -> throw new CtlException("there is no command " + command + "; see --help");
+      default -> throw new CtlException("unknown command " + command + "; see --help");
     }
     return 0;
   }
 
-  /** Asks the members in turn, until one can be reached. */
+  /** Tries the endpoints in order until one is reachable. */
   private void atFirst(Consumer<Endpoint> action) {
     List<String> addresses = Endpoint.addresses(words);
     for (int i = 0; i < addresses.size(); i++) {

@@ -1,6 +1,6 @@
 package io.replistore.server.ctl;
 
-/** What is wrong with a command, for whoever typed it. */
+/** A command error that is shown to the user. */
 final class CtlException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

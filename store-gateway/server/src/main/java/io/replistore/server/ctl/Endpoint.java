@@ -14,11 +14,11 @@ import javax.net.ssl.SSLException;
  * A connection to one member.
  *
  * @param address its host and port
- * @param connection closed with this
- * @param words say who calls
+ * @param connection closed with this endpoint
+ * @param words the arguments, which include the credentials
  */
 record Endpoint(String address, ManagedChannel connection, Words words) implements AutoCloseable {
-  /** An answer may be as large as the store allows. */
+  /** A response may be as large as the store allows. */
   private static final int ANSWER_BYTES_MAX = Integer.MAX_VALUE;
 
   static List<String> addresses(Words words) {
@@ -45,7 +45,7 @@ record Endpoint(String address, ManagedChannel connection, Words words) implemen
       }
       return builder.sslContext(context.build());
     } catch (SSLException | IllegalArgumentException e) {
-      throw new CtlException("the certificates cannot be used: " + e.getMessage());
+      throw new CtlException("cannot load the certificates: " + e.getMessage());
     }
   }
 

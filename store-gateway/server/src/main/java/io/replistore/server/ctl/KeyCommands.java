@@ -19,7 +19,7 @@ import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Reads, changes and watches keys. */
+/** Reads, writes and watches keys. */
 final class KeyCommands {
   private final Words words;
   private final PrintStream out;
@@ -61,7 +61,7 @@ final class KeyCommands {
     print(entry.getValue());
   }
 
-  /** As they are: a value need not be a text. */
+  /** Prints raw bytes: a value need not be text. */
   private void print(ByteString bytes) {
     out.writeBytes(bytes.toByteArray());
     out.println();
@@ -90,7 +90,7 @@ final class KeyCommands {
             .getDeleted());
   }
 
-  /** Goes on until the program is ended, or the watch. */
+  /** Runs until the process is stopped or the watch ends. */
   private void watch() {
     ByteString key = words.key(1);
     CompletableFuture<Void> end = new CompletableFuture<>();
@@ -133,7 +133,7 @@ final class KeyCommands {
             new CtlException(
                 answer.getCompactRevision() > 0
                     ? "the revision is compacted; the oldest is " + answer.getCompactRevision()
-                    : "the watch was ended: " + answer.getCancelReason()));
+                    : "the watch was canceled: " + answer.getCancelReason()));
       }
     }
 

@@ -23,7 +23,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Iterator;
 
-/** Looks after the members. */
+/** Membership and maintenance commands. */
 final class MemberCommands {
   private final Words words;
   private final PrintStream out;
@@ -33,11 +33,11 @@ final class MemberCommands {
     this.out = out;
   }
 
-  /** Tells of each endpoint; returns whether all of them answer. */
+  /** Reports on each endpoint; returns whether all of them respond. */
   boolean endpoints() {
     String what = words.word(1, "health or status");
     if (!what.equals("health") && !what.equals("status")) {
-      throw new CtlException("there is no such command for endpoints; see --help");
+      throw new CtlException("unknown endpoint command; see --help");
     }
     boolean isHealthy = true;
     for (String address : Endpoint.addresses(words)) {
@@ -55,7 +55,7 @@ final class MemberCommands {
 
   private static String health(String address, StatusResponse status) {
     return address
-        + (status.getLeader() == 0 ? " is unhealthy: it knows no leader" : " is healthy");
+        + (status.getLeader() == 0 ? " is unhealthy: no leader" : " is healthy");
   }
 
   private static String status(String address, StatusResponse status) {
@@ -88,7 +88,7 @@ final class MemberCommands {
 
   private void alarms(Endpoint endpoint) {
     if (!words.word(1, "list").equals("list")) {
-      throw new CtlException("alarms can only be listed: they end by themselves");
+      throw new CtlException("alarms can only be listed: they clear automatically");
     }
     for (AlarmMember alarm :
         maintenance(endpoint).alarm(AlarmRequest.getDefaultInstance()).getAlarmsList()) {
@@ -104,7 +104,7 @@ final class MemberCommands {
   }
 
   private long id(int index) {
-    return Words.number(words.word(index, "the id of the member"), "the id of the member", 16);
+    return Words.number(words.word(index, "the member ID"), "the member ID", 16);
   }
 
   private void members(Endpoint endpoint) {
@@ -135,7 +135,7 @@ final class MemberCommands {
         cluster.memberRemove(MemberRemoveRequest.newBuilder().setID(id(2)).build());
         out.println("Member " + Long.toHexString(id(2)) + " removed");
       }
-      default -> throw new CtlException("there is no such command for members; see --help");
+      default -> throw new CtlException("unknown member command; see --help");
     }
   }
 
@@ -169,7 +169,7 @@ final class MemberCommands {
             return file;
           });
     } catch (IOException e) {
-      throw new CtlException("the snapshot cannot be written: " + e);
+      throw new CtlException("cannot write the snapshot: " + e);
     }
     out.println("Snapshot saved at " + file);
   }

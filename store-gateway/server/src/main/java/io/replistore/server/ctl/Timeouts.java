@@ -3,7 +3,7 @@ package io.replistore.server.ctl;
 import io.replistore.gateway.shaded.grpc.stub.AbstractStub;
 import java.util.concurrent.TimeUnit;
 
-/** How long a command waits for its answer. */
+/** The command timeout. */
 final class Timeouts {
   private Timeouts() {}
 

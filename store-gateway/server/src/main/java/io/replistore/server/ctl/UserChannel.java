@@ -11,7 +11,7 @@ import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 
-/** Makes the calls of a user. */
+/** A channel that authenticates calls as a user. */
 final class UserChannel extends Channel {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -24,7 +24,7 @@ final class UserChannel extends Channel {
     this.token = token;
   }
 
-  /** Logs in as {@code --user} says, if it does, and if the cluster has users at all. */
+  /** Logs in if {@code --user} is set and the cluster has authentication enabled. */
   static Channel of(Channel channel, Words words) {
     String user = words.text("user", "");
     if (user.isEmpty()) {
@@ -32,7 +32,7 @@ final class UserChannel extends Channel {
     }
     int colon = user.indexOf(':');
     if (colon < 0 && words.text("password", "").isEmpty()) {
-      throw new CtlException("--user must be NAME:PASSWORD, or come with --password");
+      throw new CtlException("--user must be NAME:PASSWORD, or be combined with --password");
     }
     AuthenticateRequest request =
         AuthenticateRequest.newBuilder()

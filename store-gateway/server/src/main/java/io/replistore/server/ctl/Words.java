@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The words of a command, and the flags between them, whose names are those of etcdctl. */
+/** A command's positional arguments and flags. Flag names are those of etcdctl. */
 final class Words {
   private static final Set<String> SWITCHES =
       Set.of("prefix", "from-key", "keys-only", "print-value-only", "prev-kv", "learner");
@@ -41,7 +41,7 @@ final class Words {
     }
   }
 
-  /** Takes the argument at {@code i}; returns how many after it belong to it. */
+  /** Parses the argument at {@code i}; returns how many following arguments it consumed. */
   private int take(List<String> arguments, int i) {
     String argument = arguments.get(i);
     if (!argument.startsWith("--")) {
@@ -55,7 +55,7 @@ final class Words {
       return 0;
     }
     if (!VALUES.contains(name)) {
-      throw new CtlException("there is no flag --" + name);
+      throw new CtlException("unknown flag --" + name);
     }
     if (equals < 0 && i + 1 == arguments.size()) {
       throw new CtlException("--" + name + " needs a value");
@@ -92,7 +92,7 @@ final class Words {
     try {
       return Long.parseUnsignedLong(text, radix);
     } catch (NumberFormatException e) {
-      throw new CtlException(what + " is no number: " + text);
+      throw new CtlException(what + " is not a number: " + text);
     }
   }
 
@@ -103,7 +103,7 @@ final class Words {
     return meansAll ? ByteString.copyFrom(new byte[1]) : ByteString.copyFromUtf8(key);
   }
 
-  /** Where the range that begins at {@code key} ends, on the wire. */
+  /** The wire {@code range_end} of the range that starts at {@code key}. */
   ByteString end(int index, ByteString key) {
     if (isOn("from-key") || (isOn("prefix") && key.size() == 1 && key.byteAt(0) == 0)) {
       return ByteString.copyFrom(new byte[1]);
@@ -111,7 +111,7 @@ final class Words {
     if (isOn("prefix")) {
       return afterPrefix(key);
     }
-    return has(index) ? ByteString.copyFromUtf8(word(index, "the end")) : ByteString.EMPTY;
+    return has(index) ? ByteString.copyFromUtf8(word(index, "the range end")) : ByteString.EMPTY;
   }
 
   private static ByteString afterPrefix(ByteString prefix) {

@@ -1,4 +1,4 @@
-/** A client for a machine that has nothing but a Java runtime, with the words of etcdctl. */
+/** A client with etcdctl's syntax, for machines that have only a Java runtime. */
 @NullMarked
 package io.replistore.server.ctl;
 

@@ -112,9 +112,9 @@ class CtlOperatorTest {
     try (ReplicatedStore store = InMemoryStore.create();
         EtcdGateway gateway = gateway(store)) {
       assertThat(run(gateway, 1, "alarm", "disarm"))
-          .isEqualTo("Error: alarms can only be listed: they end by themselves\n");
+          .isEqualTo("Error: alarms can only be listed: they clear automatically\n");
       assertThat(run(gateway, 1, "endpoint", "hashkv"))
-          .isEqualTo("Error: there is no such command for endpoints; see --help\n");
+          .isEqualTo("Error: unknown endpoint command; see --help\n");
     }
   }
 

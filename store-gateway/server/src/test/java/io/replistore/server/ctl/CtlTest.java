@@ -60,7 +60,7 @@ class CtlTest {
 
   @Test
   void wrongCommand_saysWhatIsWrong() {
-    assertThat(run(1, "gte", "a")).isEqualTo("Error: there is no command gte; see --help\n");
+    assertThat(run(1, "gte", "a")).isEqualTo("Error: unknown command gte; see --help\n");
     assertThat(run(1, "get")).isEqualTo("Error: the key is missing\n");
     assertThat(run(1, "get", "a", "--rev=9"))
         .isEqualTo("Error: etcdserver: mvcc: required revision is a future revision\n");

@@ -1,4 +1,5 @@
-// Requests to this gateway. If it wants to know who asks, they wait until somebody has logged in.
+// Requests to this gateway. If it requires authentication, they wait until the user has
+// logged in.
 
 import { login } from "./login.js";
 
@@ -13,7 +14,7 @@ export class Failure extends Error {
     this.code = code;
   }
 
-  /** Whether it helps to say who one is. */
+  /** Whether logging in can resolve the error. */
   get wantsLogin() {
     return this.code === 16 || this.message === "user name is empty";
   }
@@ -55,11 +56,11 @@ async function send(path, options) {
     return response;
   }
   const answer = await response.json().catch(() => ({}));
-  const problem = answer.error?.message ? answer.error : answer; // that of a stream is inside
+  const problem = answer.error?.message ? answer.error : answer; // a stream's error is nested
   throw new Failure(problem.message ?? `HTTP ${response.status}`, problem.code);
 }
 
-/** Repeats what was refused after somebody has logged in. */
+/** Retries a rejected request after the user has logged in. */
 export async function asUser(action) {
   for (;;) {
     const { token } = session;
@@ -93,10 +94,10 @@ const json = (path, options) =>
 export const call = (path, request = {}) =>
   json(`v3/${path}`, { method: "POST", body: JSON.stringify(request) });
 
-/** How the cluster is. */
+/** The cluster status. */
 export const state = () => json("console/state");
 
-/** Keys and folders below `prefix`, beginning with `from`, and where to go on. */
+/** Keys and folders below `prefix`, starting at `from`, and where the next page starts. */
 export async function keys(prefix, from) {
   const query = new URLSearchParams({ prefix: btoa(prefix), from: btoa(from) });
   const page = await json(`console/keys?${query}`);
@@ -110,7 +111,7 @@ export async function get(key, revision = "0") {
   return entry && { ...entry, value: atob(entry.value ?? "") };
 }
 
-/** The answers of a stream, one after the other, until `signal` ends it. */
+/** Yields the responses of a stream until `signal` aborts it. */
 export async function* stream(path, request, signal) {
   const response = await asUser(headers =>
     send(`v3/${path}`, { method: "POST", body: JSON.stringify(request), headers, signal }),

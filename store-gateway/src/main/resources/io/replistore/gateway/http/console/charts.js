@@ -5,7 +5,7 @@ import { el } from "./text.js";
 const WIDTH = 240;
 const HEIGHT = 56;
 
-/** A member that was opened a moment ago has few samples; they do not fill the width. */
+/** A member that just started has few samples; they do not fill the width. */
 const SAMPLES_MIN = 24;
 
 const TIME = new Intl.DateTimeFormat([], { timeStyle: "medium" });
@@ -18,7 +18,7 @@ function svg(tag, attributes) {
   return element;
 }
 
-/** A chart whose values `format` writes. */
+/** A chart whose values are formatted by `format`. */
 export function chart(title, format) {
   const line = svg("path", { class: "line" });
   const area = svg("path", { class: "area" });
@@ -31,7 +31,7 @@ export function chart(title, format) {
 
   let values = [];
   let seconds = 5;
-  let pointed; // Where the pointer is, as a part of the width.
+  let pointed; // The pointer position, as a fraction of the width.
 
   const span = () => Math.max(SAMPLES_MIN, values.length);
   const x = index => ((index + span() - values.length) / (span() - 1)) * WIDTH;

@@ -1,4 +1,4 @@
-// One key: its value, now or at an older revision, and the versions before.
+// One key: its current or historical value, and its earlier versions.
 
 import { get } from "./api.js";
 import { el, line, link, number, plural, size } from "./text.js";
@@ -36,7 +36,7 @@ function facts(found) {
   );
 }
 
-/** As etcdctl writes it. */
+/** Formatted as in etcdctl. */
 export const leaseId = id => BigInt.asUintN(64, BigInt(id)).toString(16).padStart(16, "0");
 
 /** The versions of a key from `newest` on, which may have been deleted; older ones are read on demand. */

@@ -5,11 +5,11 @@ import { entry } from "./entry.js";
 import { bytesOf, el, line, link, textOf } from "./text.js";
 import { tree } from "./tree.js";
 
-/** The last byte one higher, which is where a range ends that has all keys with that beginning. */
+/** Increments the last byte, which gives the end of the prefix range. */
 const isPrefix = (key, end) =>
   end === key.slice(0, -1) + String.fromCharCode(key.charCodeAt(key.length - 1) + 1);
 
-/** What the roles of the user let it read, as the first rows of its tree. */
+/** The ranges that the user's roles can read, as the root rows of the tree. */
 async function permitted() {
   const { roles = [] } = await call("auth/user/get", { name: session.user });
   const answers = await Promise.all(roles.map(role => call("auth/role/get", { role })));

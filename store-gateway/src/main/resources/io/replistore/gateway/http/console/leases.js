@@ -8,7 +8,7 @@ const AT_ONCE = 50;
 const KEYS_SHOWN = 5;
 const EVERY_MILLIS = 5_000;
 
-/** More leases than that are listed once, and not again and again. */
+/** More leases than this are listed once, without polling. */
 const LISTED_AGAIN_MAX = 1000;
 
 function row({ ID: id, TTL: left = 0, grantedTTL: granted, keys = [] }, isChosen) {
@@ -60,11 +60,11 @@ export function leases() {
       if (!ids || ids.length <= LISTED_AGAIN_MAX) {
         ids = ((await call("lease/leases")).leases ?? []).map(lease => lease.ID);
       }
-      // The one that a link leads to comes first.
+      // The linked lease comes first.
       ids.sort((a, b) => (leaseId(b) === chosen) - (leaseId(a) === chosen));
       const shown = ids.slice(0, limit);
       const details = await Promise.all(shown.map(ID => call("lease/timetolive", { ID, keys: true })));
-      // Some may have ended meanwhile.
+      // Some may have expired meanwhile.
       const alive = details.filter(lease => lease.TTL !== "-1");
       body.replaceChildren(...alive.map(lease => row(lease, leaseId(lease.ID) === chosen)));
       table.hidden = alive.length === 0;

@@ -19,7 +19,7 @@ export function login(authenticate) {
       problem,
       button,
     );
-    // Without a name there is nothing to see, so it does not go away.
+    // Nothing is visible without a login, so the dialog cannot be dismissed.
     const dialog = el("dialog", { class: "login", onclose: () => dialog.isConnected && dialog.showModal() }, form);
 
     async function submit(event) {

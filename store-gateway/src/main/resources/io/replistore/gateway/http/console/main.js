@@ -1,4 +1,5 @@
-// The frame: which view is open, and how the cluster is while one looks.
+// The page frame: routes between views, and polls the cluster status while the page is
+// viewed.
 
 import { session, state } from "./api.js";
 import { keys } from "./keys.js";
@@ -61,7 +62,7 @@ let known = session.user;
 
 function showUser() {
   if (lastSeen && session.user !== known) {
-    // What somebody else might see does not stay on the page.
+    // Data that another user could see does not stay on the page.
     location.reload();
   }
   known = session.user;

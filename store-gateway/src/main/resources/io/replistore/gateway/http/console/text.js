@@ -1,12 +1,12 @@
-// How things are shown. Keys and values are strings with one character for each byte, as from atob;
-// they compare in the order of the store.
+// Display helpers. Keys and values are strings with one character per byte, as from atob;
+// they compare in the store's order.
 
 const DECODER = new TextDecoder("utf-8", { fatal: true });
 
-// Characters that nobody sees, or that turn the direction of what follows.
+// Invisible characters and bidirectional controls.
 const UNSEEN = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u061c\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
 
-/** An element; strings among its children become text, whatever is in them. */
+/** Creates an element; string children always become text nodes. */
 export function el(tag, properties = {}, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(properties)) {
@@ -20,12 +20,12 @@ export function el(tag, properties = {}, ...children) {
   return element;
 }
 
-/** The bytes of what somebody has typed. */
+/** The bytes of user input. */
 export function bytesOf(text) {
   return Array.from(new TextEncoder().encode(text), byte => String.fromCharCode(byte)).join("");
 }
 
-/** The text in UTF-8, or undefined if these bytes are none. */
+/** Decodes UTF-8; undefined if the bytes are not valid UTF-8. */
 export function textOf(bytes) {
   try {
     return DECODER.decode(Uint8Array.from(bytes, char => char.charCodeAt(0)));
@@ -34,7 +34,7 @@ export function textOf(bytes) {
   }
 }
 
-/** Text with escapes for what could not be seen. */
+/** Text with invisible characters escaped. */
 export function visible(text) {
   return text.replace(UNSEEN, char => `\\u{${char.charCodeAt(0).toString(16)}}`);
 }
@@ -42,7 +42,7 @@ export function visible(text) {
 /** A key, or the beginning of a value, on one line. */
 export function line(bytes, lengthMax = Infinity) {
   const cut = bytes.length > lengthMax;
-  // The cut may have gone through a character, which has up to four bytes.
+  // The cut may have split a character, which has up to four bytes.
   const part = cut ? bytes.slice(0, lengthMax) : bytes;
   const text =
     textOf(part) ??
@@ -51,7 +51,7 @@ export function line(bytes, lengthMax = Infinity) {
   return visible(text).replace(/\s+/g, " ") + (cut ? "…" : "");
 }
 
-/** The address of a view; bytes that are no letters are escaped. */
+/** The URL of a view; bytes other than letters are escaped. */
 export function link(view, key = "", revision) {
   const path = key.replace(
     /[^\w.~:@/-]/g,
@@ -60,7 +60,7 @@ export function link(view, key = "", revision) {
   return `#/${view}/${path}${revision ? `?revision=${revision}` : ""}`;
 }
 
-/** The parts of such an address. */
+/** Parses such a URL. */
 export function parseLink(hash) {
   const [, view, path, revision] = /^#\/(?:(\w+)(?:\/([^?]*))?(?:\?revision=(\d+))?)?/.exec(hash) ?? [];
   const key = (path ?? "").replace(/%([0-9a-f]{2})/gi, (all, hex) => String.fromCharCode(parseInt(hex, 16)));
@@ -87,7 +87,7 @@ export function size(bytes) {
   return value === 1 && units[0] === "bytes" ? "1 byte" : `${short(value)} ${units[0]}`;
 }
 
-/** A time in its largest unit, such as "3 min". */
+/** A duration in its largest unit, such as "3 min". */
 export function duration(seconds) {
   for (const [unit, length] of [["days", 86400], ["h", 3600], ["min", 60]]) {
     if (seconds >= 2 * length) {

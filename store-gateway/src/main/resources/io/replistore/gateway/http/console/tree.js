@@ -1,5 +1,5 @@
-// Keys as a tree. Each folder is read in pages when somebody opens it. What was not read yet is a
-// row of its own, which stands for the keys from `from` up to `until`.
+// Keys as a tree. A folder is loaded in pages when it is opened. Each unloaded gap is a row
+// of its own, which represents the keys from `from` up to `until`.
 
 import { keys } from "./api.js";
 import { el, line, link } from "./text.js";
@@ -10,7 +10,7 @@ function nodeOf(key, prefix) {
   return slash < 0 ? key : key.slice(0, slash + 1);
 }
 
-/** What lies below a prefix. */
+/** The children of a prefix. */
 class Branch {
   constructor(prefix, level) {
     this.prefix = prefix;
@@ -53,7 +53,7 @@ class Branch {
     return Object.assign(el("li", { role: "none" }, anchor), { node, isFolder, anchor, level: this.level });
   }
 
-  /** Replaces a gap, from `from` on, by the nodes that are there. */
+  /** Replaces a gap, starting at `from`, with the loaded nodes. */
   async read(gap, from = gap.from) {
     const { nodes, next } = await keys(this.prefix, from);
     const isInGap = key => gap.until === undefined || key < gap.until;
@@ -97,20 +97,20 @@ async function expand(row) {
   return row.branch;
 }
 
-/** What is opened again is read again. */
+/** A reopened folder is reloaded. */
 function collapse(row) {
   row.branch.element.remove();
   row.branch = undefined;
   row.anchor.setAttribute("aria-expanded", "false");
 }
 
-/** A tree that shows failures by `onFailure`. */
+/** A tree that reports failures to `onFailure`. */
 export function tree(onFailure) {
   let root;
   let selected;
   const element = el("div", { class: "tree", role: "tree", "aria-label": "Keys", onclick: click, onkeydown: press });
 
-  /** Reads everything again; `nodes` are those to begin with if not all keys may be read. */
+  /** Reloads everything; `nodes` are the roots if the user cannot read all keys. */
   async function load(nodes) {
     const next = new Branch("", 1);
     if (nodes) {
@@ -152,7 +152,7 @@ export function tree(onFailure) {
     }
   }
 
-  /** Who knows only the beginning of a name sees the names that follow it. */
+  /** A partial name shows the names that follow it. */
   function showFirst(anchor) {
     if (anchor) {
       element.scrollTop += anchor.getBoundingClientRect().top - element.getBoundingClientRect().top;
@@ -168,7 +168,7 @@ export function tree(onFailure) {
 
   function click(event) {
     const row = event.target.closest("[role=treeitem]")?.parentElement;
-    // The address does not change then, so nobody else does anything.
+    // The URL does not change in this case, so no other handler runs.
     if (row?.isFolder && row === selected && !event.ctrlKey && !event.metaKey) {
       toggle(row);
     }

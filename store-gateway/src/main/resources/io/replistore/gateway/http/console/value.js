@@ -1,14 +1,14 @@
-// A value as people can read it: text, JSON with line breaks, or bytes.
+// Renders a value as text, pretty-printed JSON, or hex.
 
 import { el, size, textOf, visible } from "./text.js";
 
-/** More than that is shown when somebody asks for it. */
+/** Anything beyond this is shown on request. */
 const TEXT_MAX = 100_000;
 const BYTES_MAX = 4096;
 
 const TOKENS = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 
-/** The same JSON with line breaks; undefined if it is none. No number or name is written anew. */
+/** Pretty-prints JSON; undefined if it is invalid. Numbers and names are kept verbatim. */
 function laidOut(text) {
   if (!/^\s*[[{]/.test(text) || text.length > TEXT_MAX) {
     return undefined;
@@ -36,7 +36,7 @@ function laidOut(text) {
   return written;
 }
 
-/** Bytes as numbers and letters, 16 on a line. */
+/** A hex dump, 16 bytes per line. */
 function dump(bytes) {
   const lines = [];
   for (let at = 0; at < bytes.length; at += 16) {
@@ -47,7 +47,7 @@ function dump(bytes) {
   return lines.join("\n");
 }
 
-/** What was changed from `older` to `text`: where it begins, and where it ends in `text`. */
+/** The changed span from `older` to `text`: its start, and its end in `text`. */
 function difference(older, text) {
   const shorter = Math.min(older.length, text.length);
   let start = 0;
@@ -58,13 +58,13 @@ function difference(older, text) {
   while (same < shorter - start && older.at(-1 - same) === text.at(-1 - same)) {
     same++;
   }
-  // Some characters have two parts, which belong together.
+  // Do not split a surrogate pair.
   const isSecond = at => /[\udc00-\udfff]/.test(text[at] ?? "");
   const end = text.length - same;
   return [isSecond(start) ? start - 1 : start, isSecond(end) ? end + 1 : end];
 }
 
-/** Shows `bytes`; marks what is new in them if `older`, the version before, is known. */
+/** Shows `bytes`, and highlights the change if `older`, the previous version, is known. */
 export function value(bytes, older) {
   const text = textOf(bytes);
   const isText = text !== undefined && !/[\u0000-\u0008\u000e-\u001f]/.test(text);
@@ -89,7 +89,7 @@ export function value(bytes, older) {
     const shown = isWhole ? now : now.slice(0, TEXT_MAX);
     box.replaceChildren(
       visible(shown.slice(0, start)),
-      // If nothing is as it was, a mark tells nothing.
+      // If everything changed, a highlight is useless.
       end - start < shown.length && end > start ? el("mark", {}, visible(shown.slice(start, end))) : visible(shown.slice(start, end)),
       visible(shown.slice(end)),
     );

@@ -1,9 +1,9 @@
-// Changes as they happen.
+// The watch page: live events.
 
 import { Failure, stream } from "./api.js";
 import { bytesOf, el, line, link, number, textOf } from "./text.js";
 
-/** Older ones are forgotten, so that the page can stay open for days. */
+/** Older events are dropped, so that the page can stay open for days. */
 const EVENTS_MAX = 200;
 const PREVIEW_BYTES = 200;
 const RETRY_MILLIS = 2_000;
@@ -23,7 +23,7 @@ function kind({ type, kv }) {
 function row(event) {
   const key = atob(event.kv.key);
   const value = atob(event.kv.value ?? "");
-  // What was deleted can still be seen as it was before.
+  // Links a deleted key to its last version.
   const revision = event.type === "DELETE" ? String(BigInt(event.kv.mod_revision) - 1n) : event.kv.mod_revision;
   return el(
     "li",
@@ -49,9 +49,9 @@ export function watch() {
   const list = el("ol", { class: "events" });
   const element = el("div", { class: "watch" }, el("form", { class: "bar", onsubmit: go }, path, pause), note, list);
   let prefix = "";
-  let ending; // Ends the present stream.
+  let ending; // Aborts the current stream.
   let count = 0;
-  let waiting = []; // Events that were not drawn yet.
+  let waiting = []; // Events that are not rendered yet.
   let isPaused = false;
   let isDrawing = false;
 
@@ -65,7 +65,7 @@ export function watch() {
     draw();
   }
 
-  /** Draws what came since the last time, however much that was. */
+  /** Renders all events that arrived since the last call. */
   function draw() {
     isDrawing = false;
     pause.textContent = isPaused ? "Resume" : "Pause";
@@ -94,7 +94,7 @@ export function watch() {
     }
   }
 
-  /** Goes on from the last change after the connection was lost. */
+  /** Resumes from the last event after a disconnect. */
   async function follow(signal) {
     let next;
     while (!signal.aborted) {
@@ -107,7 +107,7 @@ export function watch() {
             throw new Failure(isCompacted ? "some changes were compacted and are missing" : answer.cancel_reason);
           }
           const following = String(BigInt(answer.header.revision) + 1n);
-          // What was missed is still to come when the watch has been created again.
+          // Missed events are still delivered after the watch is recreated.
           next = answer.created ? (next ?? following) : following;
           take(answer.events ?? []);
           if (answer.created) {
