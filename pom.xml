@@ -16,7 +16,7 @@
     </license>
   </licenses>
 
-  <!-- What Maven Central asks for. Whoever publishes says where the project is at home then; see
+  <!-- Required by Maven Central. The publisher sets the project's URL at release time; see
        CONTRIBUTING.md. -->
   <url>${release.url}</url>
   <developers>
@@ -51,10 +51,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- Every archive carries this one time, so that two builds of a commit give the same bytes. -->
+    <!-- A fixed timestamp in all archives, for reproducible builds. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- What a consumer gets. -->
+    <!-- Runtime dependencies of consumers. -->
     <slf4j.version>2.0.20</slf4j.version>
     <rocksdb.version>9.11.2</rocksdb.version>
     <caffeine.version>3.2.4</caffeine.version>
@@ -66,8 +66,8 @@
          that works with it. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.13.8</nullaway.version>
-    <!-- Tests pass null on purpose and throw results away: only Error Prone's errors, not its
-         warnings. -Derrorprone.tests= leaves tests to the compiler alone. -->
+    <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply, not
+         its warnings. -Derrorprone.tests= turns it off for tests. -->
     <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>
     <!-- Tests only. -->
     <junit.version>5.14.4</junit.version>
@@ -77,7 +77,7 @@
     <jackson.version>2.22.3</jackson.version>
     <jetcd.version>0.8.7</jetcd.version>
     <lincheck.version>3.7</lincheck.version>
-    <!-- What Lincheck brings, in one version each; AssertJ needs this Byte Buddy. -->
+    <!-- Pins Lincheck's transitive dependencies; AssertJ needs this Byte Buddy. -->
     <bytebuddy.version>1.18.3</bytebuddy.version>
     <kotlin.version>2.2.0</kotlin.version>
     <kotlin-annotations.version>23.0.0</kotlin-annotations.version>
@@ -112,34 +112,33 @@
 
     <release.url>https://example.org/replistore</release.url>
 
-    <!-- What store-server runs with, as a program and in benchmarks. The optimizing compiler then
-         copies only small methods into their callers, and at most eight levels deep.
-         Otherwise it compiles the long chains of calls in Netty and gRPC again for each link, and
-         takes more than twice as long. -->
+    <!-- JVM options of store-server, standalone and in benchmarks. The optimizing JIT inlines
+         only small methods, at most eight levels deep. Otherwise it recompiles the long call
+         chains of Netty and gRPC for each link, and takes more than twice as long. -->
     <server.jvm.args>-XX:FreqInlineSize=70 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</server.jvm.args>
 
-    <!-- `exec:java` on the command line runs on every module of the reactor and wants a main class
-         in each; only store-examples sets skip to false. -->
+    <!-- `exec:java` on the command line runs on every module of the reactor and requires a main
+         class in each; only store-examples sets skip to false. -->
     <exec.skip>true</exec.skip>
-    <!-- `exec:exec`, for store-bench, wants one everywhere too. -->
+    <!-- `exec:exec`, for store-bench, has the same requirement. -->
     <exec.executable>java</exec.executable>
     <exec.mainClass>io.replistore.examples.Demo</exec.mainClass>
-    <!-- A module with a public API keeps that of each release in src/released, and sets api.phase to
-         package, where it is compared or recorded. One that is newer than 0.1.0 also sets
+    <!-- A module with a public API keeps each release's API in src/released, and sets api.phase
+         to package, where it is compared or recorded. A module newer than 0.1.0 also sets
          api.phase.0.1.0 to none. -->
     <api.phase>none</api.phase>
     <api.phase.0.1.0>${api.phase}</api.phase.0.1.0>
-    <!-- The tag of tests that only run with the profile outside. -->
+    <!-- The tag of tests that run only with the profile `outside`. -->
     <test.excluded>slow</test.excluded>
-    <!-- What a module's tests log; -Dtest.log.level=debug to see more. -->
+    <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
     <test.log.level>error</test.log.level>
-    <!-- The transport reports as an error each connection that a stopped member refuses. -->
+    <!-- The transport logs an error for each connection that a stopped member refuses. -->
     <test.transport.log.level>off</test.transport.log.level>
     <!-- RocksDB is native code, and Lincheck loads an agent; newer JDKs warn about both without
          these flags. -->
     <test.jvm.args>--enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading -Xshare:off ${test.jvm.quick}</test.jvm.args>
-    <!-- Most tests are over before the optimizing compiler pays off. -Dtest.jvm.quick= runs them as
-         applications run, and .ci/run does so on its second JDK. -->
+    <!-- Most tests finish before the optimizing JIT pays off. -Dtest.jvm.quick= runs them with
+         the default JIT, as .ci/run does on its second JDK. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.quick>
   </properties>
 
@@ -400,7 +399,7 @@
           <configuration>
             <argLine>${test.jvm.args}</argLine>
             <excludedGroups>${test.excluded}</excludedGroups>
-            <!-- Only for a JVM that does not even end; StuckTestGuard ends tests that are stuck. -->
+            <!-- Only for a JVM that does not exit; StuckTestGuard aborts stuck tests. -->
             <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
             <!-- Tests see packages that store-api's module does not export. -->
             <useModulePath>false</useModulePath>
@@ -419,7 +418,7 @@
           <configuration>
             <argLine>${test.jvm.args}</argLine>
             <excludedGroups>${test.excluded}</excludedGroups>
-            <!-- Only for a JVM that does not even end; StuckTestGuard ends tests that are stuck. -->
+            <!-- Only for a JVM that does not exit; StuckTestGuard aborts stuck tests. -->
             <forkedProcessTimeoutInSeconds>2400</forkedProcessTimeoutInSeconds>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -462,18 +461,19 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>${javadoc-plugin.version}</version>
           <configuration>
-            <!-- The compiler has checked the comments. What is left are links from a public package to
-                 one that is not. -->
+            <!-- The compiler has already checked the comments. Only links from public to
+                 internal packages remain. -->
             <doclint>none</doclint>
             <show>protected</show>
             <failOnError>true</failOnError>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
-            <!-- No links to pages outside: the build neither needs a network nor varies with it. -->
+            <!-- No external links: the build neither needs a network nor depends on remote
+                 content. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectLinks>false</detectLinks>
             <notimestamp>true</notimestamp>
-            <!-- Javadoc is over before the optimizing compiler pays off. -->
+            <!-- Javadoc finishes before the optimizing JIT pays off. -->
             <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
           </configuration>
           <executions>
@@ -510,7 +510,7 @@
                     <excludes>
                       <!-- Not what jraft uses: com.alipay.sofa:hessian is. -->
                       <exclude>com.caucho:hessian</exclude>
-                      <!-- The library logs by slf4j and brings no logging backend. -->
+                      <!-- The library logs through slf4j and includes no logging backend. -->
                       <exclude>commons-logging</exclude>
                       <exclude>log4j</exclude>
                       <exclude>org.apache.logging.log4j</exclude>
@@ -525,14 +525,15 @@
           </executions>
         </plugin>
 
-        <!-- What was written or compiled against a release must compile and run with this version. -->
+        <!-- Source and binary compatibility: code written or compiled against a release must
+             work with this version. -->
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>${japicmp-plugin.version}</version>
           <configuration>
             <parameter>
-              <!-- The public packages, without those below them. -->
+              <!-- The public packages, without their subpackages. -->
               <includeExclusively>true</includeExclusively>
               <includes>
                 <include>io.replistore.api</include>
@@ -626,8 +627,8 @@
           <executions>
             <execution>
               <id>check-format</id>
-              <!-- After the compiler, whose errors are the better message, and before the tests;
-                   `compile` alone stays free of it. -->
+              <!-- Runs after the compiler, whose errors are clearer, and before the tests;
+                   `compile` alone skips it. -->
               <phase>process-classes</phase>
               <goals>
                 <goal>check</goal>
@@ -641,8 +642,8 @@
           <artifactId>flatten-maven-plugin</artifactId>
           <version>${flatten-plugin.version}</version>
           <configuration>
-            <!-- The published pom of a module names no parent and just what its user needs:
-                 resolved versions, no test dependencies, no build. -->
+            <!-- A module's published pom has no parent and only what consumers need: resolved
+                 versions, no test dependencies, no build section. -->
             <flattenMode>ossrh</flattenMode>
             <updatePomFile>true</updatePomFile>
             <outputDirectory>${project.build.directory}</outputDirectory>
@@ -696,7 +697,7 @@
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
-      <!-- The published poms name no parent, so this one stays at home. -->
+      <!-- The published poms have no parent, so this one is not published. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
@@ -709,8 +710,8 @@
   </build>
 
   <profiles>
-    <!-- No google-java-format runs on both JDK 17 and JDK 25, and two versions could disagree: one
-         formats, and the check rests where it cannot run. -->
+    <!-- No google-java-format version runs on both JDK 17 and JDK 25, and two versions could
+         disagree. So one version formats, and the check is skipped where it cannot run. -->
     <profile>
       <id>without-format-check</id>
       <activation>
@@ -721,7 +722,7 @@
       </properties>
     </profile>
 
-    <!-- Everything that CI runs: ./mvnw -B verify -Poutside. Some modules have more to it. -->
+    <!-- Everything that CI runs: ./mvnw -B verify -Poutside. Some modules extend this profile. -->
     <profile>
       <id>outside</id>
       <properties>
@@ -773,8 +774,8 @@
       </build>
     </profile>
 
-    <!-- Makes all that Maven Central demands, and puts it into target/release; uploads nothing. See
-         CONTRIBUTING.md. -->
+    <!-- Builds all artifacts that Maven Central requires into target/release; uploads nothing.
+         See CONTRIBUTING.md. -->
     <profile>
       <id>release</id>
       <properties>
@@ -800,7 +801,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- Beside each jar, what is in it and what it needs. -->
+          <!-- An SBOM beside each jar: its contents and dependencies. -->
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>

@@ -20,7 +20,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <curator.version>5.9.0</curator.version>
     <zookeeper.version>3.9.5</zookeeper.version>
-    <!-- What these bring in several versions each. -->
+    <!-- Pins transitive dependencies that come in several versions. -->
     <grpc.version>1.82.0</grpc.version>
     <netty.version>4.2.15.Final</netty.version>
     <guava.version>33.6.0-jre</guava.version>
@@ -95,7 +95,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- The comparison has it serve the client of etcd. -->
+    <!-- Serves the etcd client in the comparison. -->
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-server</artifactId>
@@ -107,7 +107,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- What the comparison compares with. -->
+    <!-- The systems to compare with. -->
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
@@ -129,7 +129,7 @@
       <artifactId>zookeeper</artifactId>
       <version>${zookeeper.version}</version>
       <exclusions>
-        <!-- It talks by Java's own sockets here. -->
+        <!-- It uses JDK sockets here. -->
         <exclusion>
           <groupId>io.netty</groupId>
           <artifactId>*</artifactId>
@@ -140,7 +140,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Its server needs these, and does not say so. -->
+    <!-- Its server needs these, but does not declare them. -->
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
@@ -183,7 +183,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- JMH makes classes of the annotated ones; those are not up to our lint. -->
+          <!-- JMH generates classes that do not pass our lint. -->
           <proc combine.self="override"/>
           <annotationProcessors>
             <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>

@@ -65,7 +65,8 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Runs short random programs on several threads and looks for an order that explains them. -->
+    <!-- Runs short random programs on several threads and checks that the results are
+         linearizable. -->
     <dependency>
       <groupId>org.jetbrains.lincheck</groupId>
       <artifactId>lincheck</artifactId>
@@ -85,7 +86,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- What applications use. -->
+          <!-- The public API. -->
           <sourceFileIncludes>
             <include>io/replistore/core/*.java</include>
             <include>io/replistore/core/time/*.java</include>
@@ -96,8 +97,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most tests keep one processor busy, and some only wait: one JVM more than the two
-               processors of a small machine. -->
+          <!-- Most tests keep one CPU busy, and some only wait: one JVM more than the two CPUs
+               of a small machine. -->
           <forkCount>3</forkCount>
         </configuration>
       </plugin>
@@ -110,7 +111,7 @@
             <configuration>
               <archive>
                 <manifest>
-                  <!-- Backups tell which version wrote them. -->
+                  <!-- Backups record which version wrote them. -->
                   <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                 </manifest>
                 <manifestEntries>

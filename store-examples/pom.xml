@@ -16,7 +16,7 @@
     <exec.skip>false</exec.skip>
     <!-- A thread that outlives the demo must not hold up or fail the build. -->
     <exec.cleanupDaemonThreads>false</exec.cleanupDaemonThreads>
-    <!-- Of the tests, which wait for their members more than they work. -->
+    <!-- For the tests, which mostly wait for their members. -->
     <forkCount>2</forkCount>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -54,7 +54,8 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- For what JUnit finds in it: tests wait as long as a busy machine needs, and none hangs. -->
+    <!-- For its JUnit extensions: timeouts that suit a busy machine, and a guard against stuck
+         tests. -->
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-core</artifactId>

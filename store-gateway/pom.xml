@@ -13,7 +13,7 @@
 
   <properties>
     <api.phase>package</api.phase>
-    <!-- Which recordings of etcd are replayed: the first ones of each kind, or all. -->
+    <!-- Which etcd recordings are replayed: the first ones of each kind, or all. -->
     <test.recordings>some</test.recordings>
   </properties>
 
@@ -22,7 +22,7 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-api</artifactId>
     </dependency>
-    <!-- gRPC and what it needs, relocated into one jar. -->
+    <!-- gRPC and its dependencies, relocated into one jar. -->
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-gateway-kernel</artifactId>
@@ -50,7 +50,7 @@
       <classifier>testkit</classifier>
       <scope>test</scope>
     </dependency>
-    <!-- What the testkit reads the recordings with. -->
+    <!-- The testkit reads the recordings with it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -85,7 +85,7 @@
 
   <build>
     <testResources>
-      <!-- Its certificates. -->
+      <!-- For its test certificates. -->
       <testResource>
         <directory>${project.basedir}/../store-raft/src/test/resources</directory>
         <includes>
@@ -98,8 +98,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The recordings, whose test is the first, are replayed request by request, for as long as all
-               other tests take. -->
+          <!-- The recordings test runs first. It replays request by request, and takes as long
+               as all other tests together. -->
           <runOrder>alphabetical</runOrder>
           <forkCount>2</forkCount>
           <systemPropertyVariables>
@@ -111,7 +111,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- What applications use. -->
+          <!-- The public API. -->
           <sourceFileIncludes>
             <include>io/replistore/gateway/*.java</include>
           </sourceFileIncludes>

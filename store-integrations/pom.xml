@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What makes Replistore at home in applications. Each module is an artifact of its own, which adds nothing to who
-     does not use it: what an application must have anyway is a provided dependency. -->
+<!-- Framework integrations. Each module is a separate artifact, and costs nothing unless it is
+     used: libraries that the application has anyway are provided dependencies. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -26,10 +26,10 @@
   </modules>
 
   <properties>
-    <!-- Of the jar of each module. -->
+    <!-- For each module's jar. -->
     <module.name>io.replistore.integrations</module.name>
 
-    <!-- The oldest versions that are supported; tests of the starter have the newest. -->
+    <!-- The oldest supported versions; the starter's tests use the newest. -->
     <micrometer.version>1.15.12</micrometer.version>
     <jackson3.version>3.1.8</jackson3.version>
     <shedlock.version>7.10.1</shedlock.version>
@@ -49,7 +49,8 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- For what JUnit finds in it: tests wait as long as a busy machine needs, and none hangs. -->
+    <!-- For its JUnit extensions: timeouts that suit a busy machine, and a guard against stuck
+         tests. -->
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-core</artifactId>

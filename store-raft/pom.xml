@@ -20,7 +20,7 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-core</artifactId>
     </dependency>
-    <!-- jraft and what it needs, relocated into one jar. -->
+    <!-- jraft and its dependencies, relocated into one jar. -->
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-raft-kernel</artifactId>
@@ -38,7 +38,7 @@
       <classifier>testkit</classifier>
       <scope>test</scope>
     </dependency>
-    <!-- What the testkit reads the recordings with. -->
+    <!-- The testkit reads the recordings with it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
@@ -78,12 +78,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <!-- What applications use. -->
+          <!-- The public API. -->
           <sourceFileIncludes>
             <include>io/replistore/raft/*.java</include>
             <include>io/replistore/raft/testing/*.java</include>
           </sourceFileIncludes>
-          <!-- Javadoc takes the sources for a module that requires what its jars do. -->
+          <!-- Javadoc treats the sources as a module with the same requirements as its jars. -->
           <additionalOptions>
             <additionalOption>--add-modules</additionalOption>
             <additionalOption>java.naming</additionalOption>
@@ -96,7 +96,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most tests wait for timers and for each other's members, not for a processor. -->
+          <!-- Most tests wait for timers and cluster members, not for a CPU. -->
           <forkCount>6</forkCount>
         </configuration>
       </plugin>

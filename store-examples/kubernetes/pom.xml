@@ -1,8 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!--
-  An application for Kubernetes, with its manifests and its image. `package` leaves in target/ what the Dockerfile
-  copies. The profile outside also runs the program as the image would.
--->
+<!-- A Kubernetes application, with manifests and an image. `package` puts the files that the
+     Dockerfile copies into target/. The profile `outside` also runs the program as the image
+     would. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>

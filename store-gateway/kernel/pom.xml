@@ -1,9 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!--
-  One jar with grpc-java and all it needs, relocated below io.replistore.gateway.shaded, and with the messages
-  of etcd's protocol, generated from src/main/protobuf. Built like store-raft-kernel, whose README.md says why
-  compile, jar and shade all run before the compile phase ends.
--->
+<!-- One jar with grpc-java and its dependencies, relocated below io.replistore.gateway.shaded,
+     and etcd's protocol messages, generated from src/main/protobuf. Built like
+     store-raft-kernel, whose README.md explains why compile, jar and shade all run before the
+     compile phase ends. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -20,26 +19,27 @@
     <shaded>io.replistore.gateway.shaded</shaded>
 
     <grpc.version>1.85.1</grpc.version>
-    <!-- Of the library and of protoc, which makes the messages. -->
+    <!-- The version of the library and of protoc, which generates the messages. -->
     <protobuf.version>4.36.2</protobuf.version>
 
-    <!-- Foreign and generated code: neither our format nor our rules. -->
+    <!-- Third-party and generated code is exempt from our formatter and checks. -->
     <spotless.check.skip>true</spotless.check.skip>
     <spotless.apply.skip>true</spotless.apply.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- They all go into one jar, in the newest version that one of them asks for. -->
+    <!-- They all go into one jar, in the newest version that any of them requires. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
 
   <dependencies>
-    <!-- Stays outside of the jar. -->
+    <!-- Not bundled. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- Go into the jar. Optional: within one build Maven hands this pom to the modules after this one, not
-         the reduced one, and they shall not see the originals beside the relocated classes. -->
+    <!-- Bundled. Optional, because within one build Maven passes this pom to downstream
+         modules, not the reduced one, and they must not see the originals beside the relocated
+         classes. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
@@ -147,12 +147,12 @@
             <id>default-jar</id>
             <phase>compile</phase>
             <configuration>
-              <!-- Or a second run without clean would shade what is shaded already. -->
+              <!-- Otherwise a second run without clean would shade the already shaded jar. -->
               <forceCreation>true</forceCreation>
             </configuration>
           </execution>
           <execution>
-            <!-- Central wants a javadoc jar; this one says that there is no API. -->
+            <!-- Central requires a javadoc jar; this one states that there is no API. -->
             <id>javadoc-jar</id>
             <phase>package</phase>
             <goals>
@@ -217,7 +217,8 @@
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <!-- What stays, pom.properties, tells which versions are inside, also to scanners. -->
+                    <!-- pom.properties is kept: it lists the bundled versions, also for
+                         scanners. -->
                     <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/proguard/**</exclude>
@@ -231,8 +232,9 @@
                     <exclude>org/jspecify/**</exclude>
                   </excludes>
                 </filter>
-                <!-- An include keeps what it names under minimizeJar, whoever refers to it: the parts of gRPC are
-                     found by name, and the others are what store-gateway is written with. -->
+                <!-- An include keeps its classes under minimizeJar even if they are
+                     unreferenced: gRPC's providers are loaded by name, and store-gateway uses
+                     the others. -->
                 <filter>
                   <artifact>io.grpc:*</artifact>
                   <includes>

@@ -1,9 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!--
-  A member with a gateway as a program. There are two jars: the ordinary one names what it needs, for tools that fetch
-  that themselves; the one with the classifier `runnable` has everything in it, for java -jar. A script
-  and that jar together are the program target/store-server.
--->
+<!-- A standalone member with a gateway. The plain jar declares its dependencies, for tools that
+     resolve them; the jar with the classifier `runnable` bundles them, for java -jar. The
+     executable target/store-server is a launcher script followed by that jar. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -17,7 +15,7 @@
   <description>A store as a program of its own, started and used as etcd is.</description>
 
   <properties>
-    <!-- Where npm has installed one of them. -->
+    <!-- Where npm has installed one of the clients. -->
     <test.node.modules/>
     <api.phase>package</api.phase>
     <api.phase.0.1.0>none</api.phase.0.1.0>
@@ -58,7 +56,7 @@
       <classifier>testkit</classifier>
       <scope>test</scope>
     </dependency>
-    <!-- One of the clients that are tried. -->
+    <!-- One of the tested clients. -->
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
@@ -151,7 +149,7 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <!-- It would bear the year of the build. -->
+                  <!-- It would contain the build year. -->
                   <addHeader>false</addHeader>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

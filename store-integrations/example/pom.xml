@@ -1,8 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!--
-  An application as somebody would write it with Spring Boot. The profile outside packs it in each way that there is, and
-  starts, kills and updates three processes of it: ./mvnw -B verify -Poutside
--->
+<!-- A typical Spring Boot application. The profile `outside` packages it in every supported
+     way, and starts, kills and upgrades three of its processes: ./mvnw -B verify -Poutside -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
@@ -26,7 +24,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- Those of Spring Boot need not converge, and it brings a logging backend. -->
+    <!-- Spring Boot's dependencies need not converge, and it includes a logging backend. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
 
@@ -56,7 +54,7 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
-    <!-- The parent only compiles with it, but Spring needs it when it runs. -->
+    <!-- Compile-only in the parent, but Spring needs it at run time. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -94,7 +92,8 @@
               </execution>
             </executions>
           </plugin>
-          <!-- For an application whose parent is spring-boot-starter-parent, that is configured already. -->
+          <!-- Applications whose parent is spring-boot-starter-parent have this configured
+               already. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-shade-plugin</artifactId>

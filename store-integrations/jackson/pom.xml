@@ -20,7 +20,7 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-api</artifactId>
     </dependency>
-    <!-- Either of the two; the version is that of the application. -->
+    <!-- Either of the two; the application provides the version. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

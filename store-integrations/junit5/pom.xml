@@ -26,7 +26,7 @@
       <artifactId>store-raft</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The version is that of the application. -->
+    <!-- The application provides the version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -12,7 +12,7 @@
 
   <properties>
     <module.name>io.replistore</module.name>
-    <!-- It needs the jars of the others, which the profile outside has made by then. -->
+    <!-- It needs the other modules' jars, which the profile `outside` has built by then. -->
     <skipITs>true</skipITs>
     <!-- There is no class to document. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -49,7 +49,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- Maven Central wants one with documentation all the same. -->
+          <!-- Maven Central requires a javadoc jar regardless. -->
           <execution>
             <id>javadoc</id>
             <goals>

@@ -20,7 +20,7 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-api</artifactId>
     </dependency>
-    <!-- The version is that of the application. -->
+    <!-- The application provides the version. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
@@ -33,7 +33,7 @@
       <artifactId>store-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The tests that each provider of ShedLock has to pass; 7 has not published them. -->
+    <!-- ShedLock's provider test suite; version 7 has not published it. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-test-support</artifactId>

@@ -20,7 +20,7 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-api</artifactId>
     </dependency>
-    <!-- The version is that of the application. -->
+    <!-- The application provides the version. -->
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>

@@ -1,13 +1,13 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Replistore as others use it: stand-alone projects that see the installed artifacts and nothing of this build.
+  Consumer tests: standalone projects that see the installed artifacts and nothing of this build.
 
-  Before the tests, our artifacts are installed into a repository below target/, and Maven resolves and compiles
-  the projects of src/it with it. That repository has the user's own one as its tail: what comes from outside is
-  taken from there, nothing of ours gets into it, and offline builds work. So whatever the projects need from
-  outside must be there already, which is why it is named here as well.
+  Before the tests, our artifacts are installed into a repository below target/, against which Maven resolves and
+  compiles the projects in src/it. The user's local repository is chained as its tail: third-party artifacts come
+  from there, none of ours are written to it, and offline builds work. So the projects' third-party dependencies
+  must be there already, which is why they are declared here as well.
 
-  That takes a while, so an ordinary build only compiles the tests. The profile outside runs them, and so does
+  That is slow, so an ordinary build only compiles the tests. The profile `outside` runs them, and so does
   .ci/run: ./mvnw -B verify -Poutside
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -25,12 +25,12 @@
 
   <properties>
     <invoker-plugin.version>3.9.1</invoker-plugin.version>
-    <!-- What an embedded Nacos or a SOFA application has on its class path. -->
+    <!-- The class path of an embedded Nacos or a SOFA application. -->
     <stock-jraft.version>1.3.15.bugfix</stock-jraft.version>
     <stock-netty.version>4.1.42.Final</stock-netty.version>
     <it.repository>${project.build.directory}/repository</it.repository>
     <it.projects>${project.build.directory}/outside/it</it.projects>
-    <!-- Tags of tests: `reproducible` builds everything a second time, see the profile. -->
+    <!-- Test tags: `reproducible` builds everything a second time; see the profile. -->
     <it.excluded>reproducible</it.excluded>
     <it.skip>true</it.skip>
     <invoker.skip>${it.skip}</invoker.skip>
@@ -41,7 +41,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <!-- The dependencies of others need not converge. -->
+    <!-- Third-party dependencies need not converge. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
 
@@ -83,7 +83,8 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- What Maven gives an application that names jraft first; older than those that we manage. -->
+    <!-- The versions that Maven resolves for an application that declares jraft first; older
+         than our managed ones. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
@@ -143,7 +144,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Not for what it does here, but to have it where the projects look for it. -->
+        <!-- Unused here; declared so that the projects find it in the repository. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -17,16 +17,16 @@
   <description>sofa-jraft and its dependencies, relocated: an internal part of Replistore, without an API of its own.</description>
 
   <properties>
-    <!-- Part of what users set, see README.md. It must never change. -->
+    <!-- Part of user-visible property names; see README.md. It must never change. -->
     <shaded>io.replistore.raft.shaded</shaded>
 
     <jraft.version>1.4.1</jraft.version>
     <jsr305.version>3.0.2</jsr305.version>
     <netty.version>4.1.140.Final</netty.version>
-    <!-- Of the library and of protoc, which generates jraft's messages. -->
+    <!-- The version of the library and of protoc, which generates jraft's messages. -->
     <protobuf.version>4.36.2</protobuf.version>
 
-    <!-- Foreign and generated code: neither our format nor our rules. -->
+    <!-- Third-party and generated code is exempt from our formatter and checks. -->
     <spotless.check.skip>true</spotless.check.skip>
     <spotless.apply.skip>true</spotless.apply.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -48,7 +48,7 @@
   </repositories>
 
   <dependencies>
-    <!-- Stay outside of the jar. -->
+    <!-- Not bundled. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
@@ -65,8 +65,9 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- Go into the jar. Optional: within one build Maven hands this pom to the modules after this one, not
-         the reduced one, and they shall not see the originals beside the relocated classes. -->
+    <!-- Bundled. Optional, because within one build Maven passes this pom to downstream
+         modules, not the reduced one, and they must not see the originals beside the relocated
+         classes. -->
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
@@ -219,12 +220,12 @@
             <id>default-jar</id>
             <phase>compile</phase>
             <configuration>
-              <!-- Or a second run without clean would shade what is shaded already. -->
+              <!-- Otherwise a second run without clean would shade the already shaded jar. -->
               <forceCreation>true</forceCreation>
             </configuration>
           </execution>
           <execution>
-            <!-- Central wants a javadoc jar; this one says that there is no API. -->
+            <!-- Central requires a javadoc jar; this one states that there is no API. -->
             <id>javadoc-jar</id>
             <phase>package</phase>
             <goals>
@@ -248,8 +249,9 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <!-- Written beside this one: Maven reads it from there on, and what it names relative to itself,
-                   its parent and the sources, must still be found when a second phase follows in one call. -->
+              <!-- Written beside this pom: Maven uses it from then on, and its relative paths
+                   (parent and sources) must still resolve when a second phase follows in the
+                   same invocation. -->
               <createDependencyReducedPom>true</createDependencyReducedPom>
               <minimizeJar>true</minimizeJar>
               <artifactSet>
@@ -291,17 +293,19 @@
                   <pattern>org.jctools</pattern>
                   <shadedPattern>${shaded}.jctools</shadedPattern>
                 </relocation>
-                <!-- Not a package but one class: the libraries log to ours, which makes details of all they say. -->
+                <!-- Relocates one class, not a package: the libraries use our logger, which
+                     lowers all their output to debug. -->
                 <relocation>
                   <pattern>org.slf4j.LoggerFactory</pattern>
                   <shadedPattern>${shaded}.log.LoggerFactory</shadedPattern>
                 </relocation>
-                <!-- Not a package but one class: ours leaves nothing at the threads of the application. -->
+                <!-- Relocates one class, not a package: ours leaves no state on the
+                     application's threads. -->
                 <relocation>
                   <pattern>java.lang.ThreadLocal</pattern>
                   <shadedPattern>${shaded}.lang.ThreadLocal</shadedPattern>
                 </relocation>
-                <!-- Not a package but system properties: the host may run another jraft. -->
+                <!-- Relocates system properties, not a package: the host may run another jraft. -->
                 <relocation>
                   <pattern>jraft.</pattern>
                   <shadedPattern>${shaded}.jraft.</shadedPattern>
@@ -320,7 +324,8 @@
                     <exclude>META-INF/NOTICE</exclude>
                     <exclude>META-INF/NOTICE.txt</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <!-- What stays, pom.properties, tells which versions are inside, also to scanners. -->
+                    <!-- pom.properties is kept: it lists the bundled versions, also for
+                         scanners. -->
                     <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/reactor.blockhound.integration.BlockHoundIntegration</exclude>
@@ -328,7 +333,8 @@
                     <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
-                <!-- An include keeps what it names under minimizeJar, whoever refers to it. -->
+                <!-- An include keeps its classes under minimizeJar even if they are
+                     unreferenced. -->
                 <filter>
                   <artifact>com.alipay.sofa:jraft-core</artifact>
                   <includes>
@@ -355,7 +361,7 @@
                     <exclude>com/alipay/sofa/jraft/core/Replicator.class</exclude>
                     <exclude>com/alipay/sofa/jraft/core/Replicator$*</exclude>
                     <exclude>com/alipay/sofa/jraft/storage/impl/LogManagerImpl*</exclude>
-                    <!-- The transport over bolt, which is not here, and what serves it. -->
+                    <!-- The bolt transport, which is not bundled, and its support classes. -->
                     <exclude>META-INF/services/com.alipay.sofa.jraft.rpc.RaftRpcFactory</exclude>
                     <exclude>com/alipay/sofa/jraft/RaftGroupService*</exclude>
                     <exclude>com/alipay/sofa/jraft/RaftServiceFactory*</exclude>
@@ -365,7 +371,7 @@
                     <exclude>com/alipay/sofa/jraft/rpc/impl/Bolt*</exclude>
                     <exclude>com/alipay/sofa/jraft/rpc/impl/PingRequestProcessor*</exclude>
                     <exclude>com/alipay/sofa/jraft/rpc/impl/core/*Processor*</exclude>
-                    <!-- The command line: nobody but a member itself may change its cluster. -->
+                    <!-- The CLI service: only a member may change its cluster's membership. -->
                     <exclude>com/alipay/sofa/jraft/CliService*</exclude>
                     <exclude>com/alipay/sofa/jraft/RouteTable*</exclude>
                     <exclude>com/alipay/sofa/jraft/core/CliServiceImpl*</exclude>
@@ -406,7 +412,7 @@
                   <excludes>
                     <!-- Replaced by src/main/java. -->
                     <exclude>io/netty/util/concurrent/GlobalEventExecutor*</exclude>
-                    <!-- Codecs nobody here uses; they bring licences, or read objects. -->
+                    <!-- Unused codecs; they add licences, or deserialize objects. -->
                     <exclude>io/netty/handler/codec/compression/**</exclude>
                     <exclude>io/netty/handler/codec/json/**</exclude>
                     <exclude>io/netty/handler/codec/marshalling/**</exclude>
