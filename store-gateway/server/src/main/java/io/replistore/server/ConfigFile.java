@@ -131,7 +131,9 @@ final class ConfigFile {
     String value = parts.group("value") == null ? "" : parts.group("value").strip();
     if (!isIndented && GROUPS.containsKey(name)) {
       if (!value.isEmpty() && !EMPTY.contains(value.toLowerCase(Locale.ROOT))) {
-        throw wrong(number, "gives a section a value; write the section's settings below it, indented, one per line");
+        throw wrong(
+            number,
+            "gives a section a value; write the section's settings below it, indented, one per line");
       }
       inGroup = true;
       prefix = GROUPS.getOrDefault(name, "");

@@ -109,7 +109,8 @@ final class MemberOptions {
     if (Files.exists(directory.resolve("member/snap"))
         || Files.exists(directory.resolve("member/wal"))) {
       throw new UsageException(
-          directory + " contains etcd data, which store-server cannot read; use another --data-dir, and copy the keys with etcdctl make-mirror");
+          directory
+              + " contains etcd data, which store-server cannot read; use another --data-dir, and copy the keys with etcdctl make-mirror");
     }
     return directory;
   }
@@ -229,7 +230,8 @@ final class MemberOptions {
       return;
     }
     if (flags.isOn("peer-auto-tls") && !flags.has("peer-cert-file")) {
-      log.warn("peer traffic is encrypted but not authenticated; any host that reaches the peer port is accepted as a member");
+      log.warn(
+          "peer traffic is encrypted but not authenticated; any host that reaches the peer port is accepted as a member");
       SSLContext context =
           OwnCertificate.forMembers(List.of(own), flags.number("self-signed-cert-validity", 1));
       builder.tls(TlsConfig.contexts(() -> context));

@@ -55,7 +55,9 @@ final class OwnCertificate {
   }
 
   private static UsageException failed(Exception cause) {
-    return new UsageException("cannot generate a self-signed certificate; configure certificate files instead: " + cause.getMessage());
+    return new UsageException(
+        "cannot generate a self-signed certificate; configure certificate files instead: "
+            + cause.getMessage());
   }
 
   private static SSLContext context(KeyStore keys, TrustManager[] trust)

@@ -31,7 +31,8 @@ final class StoreServer implements AutoCloseable {
   static StoreServer open(Flags flags) {
     KnownFlags.ignored(flags).forEach(name -> log.info("--{} has no effect here", name));
     if (System.getenv("NOTIFY_SOCKET") != null) {
-      log.warn("systemd readiness notification is not supported; set Type=exec in the service file");
+      log.warn(
+          "systemd readiness notification is not supported; set Type=exec in the service file");
     }
     TlsVersions.restrict(flags);
     MemberOptions member = new MemberOptions(flags);

@@ -190,8 +190,7 @@ class FlagsTest {
     Flags flags = file("client-transport-security:\n  key-file: no.key\n  cert-file: no.pem\n");
 
     assertThatThrownBy(() -> flags.use(new GatewayOptions(flags)::config))
-        .hasMessageEndingWith(
-            "line 3: --cert-file must be a readable file, but is \"no.pem\"");
+        .hasMessageEndingWith("line 3: --cert-file must be a readable file, but is \"no.pem\"");
   }
 
   @Test

@@ -136,7 +136,9 @@ public final class Guard implements AutoCloseable {
 
     private static void onKept(Header header, @Nullable Throwable failure) {
       if (failure != null) {
-        log.error("cannot restore the auth state; gateways opened from now on will accept all clients", failure);
+        log.error(
+            "cannot restore the auth state; gateways opened from now on will accept all clients",
+            failure);
       }
     }
 

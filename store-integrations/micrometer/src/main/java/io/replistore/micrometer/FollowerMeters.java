@@ -46,7 +46,8 @@ final class FollowerMeters implements MembershipListener {
     Tags all = tags.and("follower", follower.name());
     Meters.remove(registry, "replistore.raft.follower.lag", all);
     return Gauge.builder("replistore.raft.follower.lag", figures, f -> f.now(r -> lag(r, follower)))
-        .description("on the leader, the member's replication lag in log entries; 0 on other members")
+        .description(
+            "on the leader, the member's replication lag in log entries; 0 on other members")
         .tags(all)
         .register(registry);
   }

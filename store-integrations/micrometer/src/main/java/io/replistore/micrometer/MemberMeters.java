@@ -34,7 +34,11 @@ final class MemberMeters {
   }
 
   private void bindRaft(MeterRegistry registry) {
-    gauge(registry, "raft.leader", "1 if this member is the leader", r -> flag(r.status().isLeader()));
+    gauge(
+        registry,
+        "raft.leader",
+        "1 if this member is the leader",
+        r -> flag(r.status().isLeader()));
     gauge(
         registry,
         "raft.leader.known",
@@ -191,11 +195,7 @@ final class MemberMeters {
   }
 
   private void bindClients(MeterRegistry registry) {
-    gauge(
-        registry,
-        "changes.pending",
-        "pending writes",
-        r -> r.metrics().pendingChanges());
+    gauge(registry, "changes.pending", "pending writes", r -> r.metrics().pendingChanges());
     gauge(
         registry,
         "reads.waiting",

@@ -54,8 +54,7 @@ final class MemberCommands {
   }
 
   private static String health(String address, StatusResponse status) {
-    return address
-        + (status.getLeader() == 0 ? " is unhealthy: no leader" : " is healthy");
+    return address + (status.getLeader() == 0 ? " is unhealthy: no leader" : " is healthy");
   }
 
   private static String status(String address, StatusResponse status) {
