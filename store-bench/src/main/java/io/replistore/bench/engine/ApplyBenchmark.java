@@ -56,7 +56,6 @@ public class ApplyBenchmark {
     private ScratchDirectory directory;
     private LocalState state;
 
-    /** Opens it. */
     @Setup(Level.Trial)
     public void setUp() {
       directory = new ScratchDirectory();
@@ -77,7 +76,6 @@ public class ApplyBenchmark {
       return new LogEntry(index, 1, new Command.Put(put, QUOTA), true);
     }
 
-    /** Gives it back. */
     @TearDown(Level.Trial)
     public void tearDown() {
       state.close();
@@ -94,7 +92,6 @@ public class ApplyBenchmark {
     private BareRocksDb db;
     private long number;
 
-    /** Opens it. */
     @Setup(Level.Trial)
     public void setUp() throws RocksDBException {
       for (int i = 0; i < Dataset.KEYS; i++) {
@@ -103,7 +100,6 @@ public class ApplyBenchmark {
       db = new BareRocksDb();
     }
 
-    /** Gives it back. */
     @TearDown(Level.Trial)
     public void tearDown() {
       batch.close();

@@ -36,7 +36,7 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Backups of a million versions with values of 256 bytes, which compress to half. Target: each is
- * as quick as {@code etcdctl snapshot save}, {@code status} and {@code restore} with the same data.
+ * as fast as {@code etcdctl snapshot save}, {@code status} and {@code restore} with the same data.
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -88,7 +88,6 @@ public class BackupBenchmark {
         Bytes.of(value.getBytes(StandardCharsets.US_ASCII)));
   }
 
-  /** Gives it back. */
   @TearDown(Level.Trial)
   public void tearDown() {
     store.close();

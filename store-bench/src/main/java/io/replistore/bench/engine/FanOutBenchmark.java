@@ -51,14 +51,13 @@ public class FanOutBenchmark {
     delivered.add(signal.events().size());
   }
 
-  /** Gives it back. */
   @TearDown(Level.Trial)
   public void tearDown() {
     store.close();
     directory.close();
   }
 
-  /** Puts one after the other, until every watcher has heard of all of them. */
+  /** Puts sequentially, and waits until every watcher has received all events. */
   @Benchmark
   @OperationsPerInvocation(WATCHERS * PUTS)
   public long deliver() {

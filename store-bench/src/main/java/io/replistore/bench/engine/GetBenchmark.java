@@ -38,7 +38,7 @@ public class GetBenchmark {
     private ScratchDirectory directory;
     private ReplicatedStore store;
 
-    /** Loads it, and opens it again: everything lies on disk, and nothing in the cache. */
+    /** Loads and reopens the store, so that all data is on disk and the cache is empty. */
     @Setup(Level.Trial)
     public void setUp() {
       directory = new ScratchDirectory();
@@ -52,7 +52,6 @@ public class GetBenchmark {
       return store.kv().get(keys[number], o -> o.serializable());
     }
 
-    /** Gives it back. */
     @TearDown(Level.Trial)
     public void tearDown() {
       store.close();
@@ -66,7 +65,6 @@ public class GetBenchmark {
     private final byte[][] keys = new byte[Dataset.KEYS][];
     private BareRocksDb db;
 
-    /** Loads it. */
     @Setup(Level.Trial)
     public void setUp() throws RocksDBException {
       for (int i = 0; i < Dataset.KEYS; i++) {
@@ -76,7 +74,6 @@ public class GetBenchmark {
       db.load();
     }
 
-    /** Gives it back. */
     @TearDown(Level.Trial)
     public void tearDown() {
       db.close();
@@ -88,8 +85,7 @@ public class GetBenchmark {
   public static class Chance {
     private final SplittableRandom random = new SplittableRandom(1);
 
-    // Any step that shares no factor with the number of keys: each key is met once in a round, so
-    // that none of them is in the cache any more.
+    // Any step coprime to the key count: each key is read once per round, so none is still cached.
     private static final int STEP = 61_803;
     private int last;
 

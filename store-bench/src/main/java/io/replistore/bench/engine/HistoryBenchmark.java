@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What the past of a key costs those who read the present. Target: with 100,000 versions at most
- * 1.5 times as much as with one.
+ * How a key's history slows reads of its latest version. Target: with 100,000 versions at most 1.5
+ * times as much as with one.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -54,7 +54,6 @@ public class HistoryBenchmark {
     store = Stores.open(directory);
   }
 
-  /** Gives it back. */
   @TearDown(Level.Trial)
   public void tearDown() {
     store.close();

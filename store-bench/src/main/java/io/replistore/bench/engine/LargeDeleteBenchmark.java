@@ -55,7 +55,6 @@ public class LargeDeleteBenchmark {
     }
   }
 
-  /** Gives it back. */
   @TearDown(Level.Iteration)
   public void tearDown() {
     store.close();

@@ -47,7 +47,7 @@ public class LeaseExpiryBenchmark {
     store = Stores.open(directory);
   }
 
-  /** Grants the leases; they end a few seconds into the iteration. */
+  /** Grants the leases; they expire a few seconds into the iteration. */
   @Setup(Level.Iteration)
   public void grant() {
     for (int i = 0; i < leases; i++) {
@@ -56,7 +56,6 @@ public class LeaseExpiryBenchmark {
     }
   }
 
-  /** Gives it back. */
   @TearDown(Level.Trial)
   public void tearDown() {
     store.close();

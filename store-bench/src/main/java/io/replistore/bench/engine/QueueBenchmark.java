@@ -20,8 +20,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * A queue of an application's own: a key is put at its end, and the first one is looked for and
- * deleted. Target: the time does not grow with the keys that were deleted before.
+ * An application-level queue: puts a key at the tail, then finds and deletes the head. Target: the
+ * time does not grow with the number of keys deleted earlier.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -52,14 +52,13 @@ public class QueueBenchmark {
     store.kv().put(item, Bytes.utf8("item"));
   }
 
-  /** Gives it back. */
   @TearDown(Level.Trial)
   public void tearDown() {
     store.close();
     directory.close();
   }
 
-  /** One item comes, and one goes. */
+  /** Enqueues one item and dequeues one. */
   @Benchmark
   public DeleteResult addAndTake() {
     add();

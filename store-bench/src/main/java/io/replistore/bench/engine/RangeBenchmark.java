@@ -54,7 +54,6 @@ public class RangeBenchmark {
       store = Stores.open(directory);
     }
 
-    /** Gives it back. */
     @TearDown(Level.Trial)
     public void tearDown() {
       store.close();
@@ -68,7 +67,6 @@ public class RangeBenchmark {
     private final byte[][] keys = new byte[Dataset.KEYS][];
     private BareRocksDb db;
 
-    /** Loads it. */
     @Setup(Level.Trial)
     public void setUp() throws RocksDBException {
       for (int i = 0; i < Dataset.KEYS; i++) {
@@ -78,7 +76,6 @@ public class RangeBenchmark {
       db.load();
     }
 
-    /** Gives it back. */
     @TearDown(Level.Trial)
     public void tearDown() {
       db.close();

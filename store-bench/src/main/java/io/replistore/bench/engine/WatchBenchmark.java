@@ -47,14 +47,13 @@ public class WatchBenchmark {
     }
   }
 
-  /** Gives it back. */
   @TearDown(Level.Trial)
   public void tearDown() {
     store.close();
     directory.close();
   }
 
-  /** A put of a key that nobody watches. */
+  /** A put of an unwatched key. */
   @Benchmark
   public PutResult put() {
     next = (next + 1) % Dataset.KEYS;
