@@ -3,6 +3,7 @@ package io.replistore.spring;
 import io.replistore.api.error.InvalidConfigException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.convert.ConversionException;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -35,6 +37,9 @@ final class PropertyFormats {
   /** The same for the durations that people think of in minutes or hours. */
   private static final Map<String, Long> PERIOD_MILLIS_MIN =
       Map.of(BACKUP_EVERY, 10_000L, "replistore.history", 10_000L);
+
+  /** The file that marks a data directory. */
+  private static final String IDENTITY = "IDENTITY";
 
   private static final long BYTES_MIN = 10_000;
   private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
@@ -99,10 +104,26 @@ final class PropertyFormats {
 
   /** A relative path is relative to the working directory. Explicit URLs are left to Spring. */
   static Object directory(String name, String text) {
+    if (text.startsWith("file:") || text.startsWith("classpath:")) {
+      return text;
+    }
     try {
-      return text.startsWith("file:") || text.startsWith("classpath:") ? text : Path.of(text);
+      Path directory = Path.of(text);
+      checkNoDataOnClassPath(name, text, directory);
+      return directory;
     } catch (InvalidPathException e) {
       throw new InvalidConfigException(name, text, "is not a valid path");
+    }
+  }
+
+  /** 0.2.0 preferred a class path folder of that name; starting empty would hide its data. */
+  private static void checkNoDataOnClassPath(String name, String text, Path directory) {
+    ClassPathResource identity = new ClassPathResource(text + "/" + IDENTITY);
+    if (identity.exists() && !Files.exists(directory.resolve(IDENTITY))) {
+      throw new InvalidConfigException(
+          name,
+          text,
+          "is a class path folder with a member's data; move it to " + directory.toAbsolutePath());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.replistore.api.cluster.MemberId;
@@ -195,6 +196,13 @@ class PropertiesTest {
     set("data-directory", "io");
 
     assertThat(config().dataDirectory()).isEqualTo(Path.of("io"));
+  }
+
+  @Test
+  void dataDirectory_dataIsInAClassPathFolder_isRejected() {
+    set("data-directory", "data-of-0.2.0");
+
+    assertThatThrownBy(this::config).hasStackTraceContaining("class path folder with a member's data");
   }
 
   @Test
