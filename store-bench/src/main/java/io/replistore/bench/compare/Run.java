@@ -17,6 +17,6 @@ record Run(Workload workload, int callers, Shape shape) {
 
   /** Describes the client count and any non-default shape. */
   String size() {
-    return (callers == 1 ? "1 caller" : callers + " callers") + shape.unusual();
+    return (callers == 1 ? "1 client" : callers + " clients") + shape.unusual();
   }
 }

@@ -7,12 +7,12 @@ enum Target {
   THREE("Replistore, 3 in 1 JVM", place -> Replistore.inOneProcess(place, 3)),
   FIVE("Replistore, 5 in 1 JVM", place -> Replistore.inOneProcess(place, 5)),
   LEADER(
-      "Replistore, 3 JVMs, at the leader", place -> Replistore.inThreeProcesses(place, 0, false)),
+      "Replistore, 3 JVMs, on the leader", place -> Replistore.inThreeProcesses(place, 0, false)),
   LEASED(
-      "Replistore, 3 JVMs, at the leader, by lease",
+      "Replistore, 3 JVMs, on the leader, lease reads",
       place -> Replistore.inThreeProcesses(place, 0, true)),
   FOLLOWER(
-      "Replistore, 3 JVMs, at a follower", place -> Replistore.inThreeProcesses(place, 1, false)),
+      "Replistore, 3 JVMs, on a follower", place -> Replistore.inThreeProcesses(place, 1, false)),
   ETCD("etcd + jetcd", place -> new EtcdClient(EtcdServers.etcd(place, 3))),
   ETCD_ONE("etcd + jetcd, 1 member", place -> new EtcdClient(EtcdServers.etcd(place, 1))),
   GATEWAY(

@@ -10,12 +10,13 @@ import java.util.concurrent.CompletableFuture;
 enum Workload {
   PUT("put", (on, caller) -> () -> on.client().put(on.anyKey(), on.value())),
   GET("get, linearizable", (on, caller) -> () -> on.client().get(on.anyKey(), LINEARIZABLE)),
-  LOCAL_GET("get, local", (on, caller) -> () -> on.client().get(on.anyKey(), SERIALIZABLE)),
+  LOCAL_GET("get, serializable", (on, caller) -> () -> on.client().get(on.anyKey(), SERIALIZABLE)),
   RANGE(
       "range of 100, linearizable",
       (on, caller) -> () -> on.client().range(on.anyKey(), LINEARIZABLE)),
   LOCAL_RANGE(
-      "range of 100, local", (on, caller) -> () -> on.client().range(on.anyKey(), SERIALIZABLE)),
+      "range of 100, serializable",
+      (on, caller) -> () -> on.client().range(on.anyKey(), SERIALIZABLE)),
   SWAP("compare-and-swap", Workload::swap),
   TXN("txn of 10 puts", (on, caller) -> () -> on.client().putAll(on.neighbours(10), on.value())),
   GRANT("lease grant + revoke", (on, caller) -> () -> on.client().revoke(on.client().grant())),
@@ -25,7 +26,7 @@ enum Workload {
   FAIL_OVER("put, while the leader is killed", PUT.preparation),
   /** From opening a target to its first write; measured by {@link Restarts}. */
   RESTART("open again, and put", PUT.preparation),
-  FAN_OUT("put until all watchers know", (on, caller) -> on::tellWatchers),
+  FAN_OUT("put delivered to all watchers", (on, caller) -> on::tellWatchers),
   ASYNC_PUT(
       "put, async", (on, caller) -> async(() -> on.client().putAsync(on.anyKey(), on.value()))),
   ASYNC_GET(

@@ -27,12 +27,12 @@ class MediansTest {
     assertThat(medians.columns()).containsExactly(Target.ETCD.title(), Target.THREE.title());
     assertThat(medians.rows())
         .isEqualTo(
-            Map.of("put, 1 caller", Map.of(Target.ETCD.title(), 20.0, Target.THREE.title(), 60.0)));
+            Map.of("put, 1 client", Map.of(Target.ETCD.title(), 20.0, Target.THREE.title(), 60.0)));
   }
 
   @Test
   void of_oneTarget_hasAColumnForEachWorkload() {
     Medians medians = Medians.of(List.of(measured(Target.ONE, 5)), Figure.RATE);
-    assertThat(medians.rows()).isEqualTo(Map.of("1 caller", Map.of("put", 5.0)));
+    assertThat(medians.rows()).isEqualTo(Map.of("1 client", Map.of("put", 5.0)));
   }
 }

@@ -202,7 +202,8 @@ class PropertiesTest {
   void dataDirectory_dataIsInAClassPathFolder_isRejected() {
     set("data-directory", "data-of-0.2.0");
 
-    assertThatThrownBy(this::config).hasStackTraceContaining("class path folder with a member's data");
+    assertThatThrownBy(this::config)
+        .hasStackTraceContaining("class path folder with a member's data");
   }
 
   @Test
