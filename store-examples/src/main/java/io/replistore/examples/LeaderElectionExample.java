@@ -23,7 +23,7 @@ public final class LeaderElectionExample {
           .observe(
               leader ->
                   System.out.println(
-                      "leader: " + leader.map(l -> l.value().utf8()).orElse("nobody")));
+                      "leader: " + leader.map(l -> l.value().utf8()).orElse("none")));
       Node a = new Node("node-a", store);
       Node b = new Node("node-b", store);
       a.bill("/invoices/1");

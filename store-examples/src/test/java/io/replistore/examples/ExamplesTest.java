@@ -119,7 +119,7 @@ class ExamplesTest {
   void leaderElectionExample_main_failsOver() {
     assertThat(CapturedOutput.ofMain(LeaderElectionExample::main))
         .containsExactly(
-            "leader: nobody",
+            "leader: none",
             "leader: node-a",
             "node-a takes over",
             "node-a bills /invoices/1: true",
@@ -129,7 +129,7 @@ class ExamplesTest {
             "node-b bills /invoices/2: true",
             "node-a wakes up, may bill: false",
             "node-b lost leadership: STORE_CLOSED",
-            "leader: nobody");
+            "leader: none");
   }
 
   @Test

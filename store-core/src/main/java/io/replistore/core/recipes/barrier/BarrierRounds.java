@@ -29,7 +29,7 @@ import java.util.Optional;
  * The transactions of a double barrier.
  *
  * <pre>
- *   .../ready exists during a round: nobody else can enter
+ *   .../ready exists during a round: no further participant can enter
  *   .../waiting/LEASE-NUMBER   one for each participant, on the lease of its session
  * </pre>
  *

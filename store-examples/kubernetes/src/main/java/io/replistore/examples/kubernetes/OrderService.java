@@ -35,7 +35,7 @@ public final class OrderService implements AutoCloseable {
     http.start();
   }
 
-  /** Serves until the process is told to end. */
+  /** Serves until the process is terminated. */
   public static void main(String[] args) throws IOException {
     Pod pod = Pod.of(System.getenv());
     OrderService service =

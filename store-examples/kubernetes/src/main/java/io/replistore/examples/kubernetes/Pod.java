@@ -26,7 +26,7 @@ record Pod(UnaryOperator<String> environment) {
             .bindHost(ip()) // the own name may not be in the DNS yet
             .voters(VOTERS)
             .patience(Duration.parse(text("STORE_PATIENCE", "PT15M")))
-            .electionTimeout(Duration.ofSeconds(1)) // containers may get little processor time
+            .electionTimeout(Duration.ofSeconds(1)) // containers may get little CPU time
             .autoCompaction(AutoCompaction.keepFor(Duration.ofHours(1)))
             .dataDirectory(Path.of(text("STORE_DATA", "/data/store")))
             .tls(tls(Path.of(text("STORE_CERTIFICATES", CERTIFICATES))));

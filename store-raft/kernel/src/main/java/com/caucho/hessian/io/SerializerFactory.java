@@ -21,6 +21,6 @@ public class SerializerFactory {
 
   public Serializer getSerializer(Class<?> type) throws HessianProtocolException {
     throw new HessianProtocolException(
-        "Only scalar values are supported, refused to write: " + type.getName());
+        "only scalar values are supported; cannot write " + type.getName());
   }
 }
