@@ -6,13 +6,15 @@ import io.replistore.core.codec.StoreSize;
 /**
  * Whether a member reports its store as full. The state machine clears its alarm on every admitted
  * write, also on one that uses the reserve and frees nothing. So the member keeps an alarm that it
- * has seen until the store is down to the low-water mark.
+ * has seen until space may have been freed, which takes a compaction.
  */
 final class QuotaAlarm {
+  private static final long NEVER = Long.MIN_VALUE;
+
   private final long quotaBytes;
 
-  /** Guarded by this. */
-  private boolean isLatched;
+  /** The compact revision at which the alarm was last seen. Guarded by this. */
+  private long raisedAt = NEVER;
 
   QuotaAlarm(Quota quota) {
     this.quotaBytes = quota.bytes();
@@ -21,10 +23,11 @@ final class QuotaAlarm {
   /** Updates the alarm from {@code meta}, and returns whether it is raised. */
   synchronized boolean update(StoreMeta meta) {
     long used = meta.size().liveBytes();
-    isLatched =
-        quotaBytes != 0
-            && used > StoreSize.lowWater(quotaBytes)
-            && (isLatched || meta.alarmQuotaBytes() == quotaBytes || used > quotaBytes);
-    return isLatched || meta.alarmQuotaBytes() != 0;
+    if (quotaBytes == 0 || used <= StoreSize.lowWater(quotaBytes)) {
+      raisedAt = NEVER;
+    } else if (meta.alarmQuotaBytes() == quotaBytes || used > quotaBytes) {
+      raisedAt = meta.compactRevision();
+    }
+    return meta.alarmQuotaBytes() != 0 || raisedAt == meta.compactRevision();
   }
 }
