@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -26,6 +25,9 @@ import org.slf4j.Logger;
 final class MemberLog {
   /** How long a leader or member must be missing before a warning is logged. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** The same for an empty peer, which has no leader until the leader has found and added it. */
+  static final Duration ADMISSION_PATIENCE = Duration.ofSeconds(30);
 
   private static final String OF_MEMBER = " store={} member={} other={} address={} role={}";
   private static final String ADDED = "member added" + OF_MEMBER;
@@ -44,7 +46,7 @@ final class MemberLog {
   private boolean isReasonTold;
   private final Map<MemberId, Long> silentSince = new HashMap<>();
   private final Set<MemberId> silent = new HashSet<>();
-  private @Nullable Map<MemberId, Member> members;
+  private Map<MemberId, Member> members = Map.of();
   private boolean isFull;
   private long compacted;
   private long snapshotsTaken;
@@ -55,7 +57,8 @@ final class MemberLog {
    *
    * @param health the leader, and which members are reachable
    * @param reason why there is no leader, if known
-   * @param members the cluster's members
+   * @param members the replicated member table; empty until this member has it
+   * @param awaitsAdmission whether this is an empty peer that an existing cluster has yet to admit
    * @param isFull whether the quota is reached
    * @param compactRevision the start of the readable history
    * @param snapshots how many were taken and received
@@ -64,6 +67,7 @@ final class MemberLog {
       ClusterHealth health,
       Optional<String> reason,
       List<Member> members,
+      boolean awaitsAdmission,
       boolean isFull,
       long compactRevision,
       StoreMetrics.Snapshots snapshots) {}
@@ -102,13 +106,13 @@ final class MemberLog {
 
   /** Logs what has changed since the last observation. */
   synchronized void look(Sight now) {
-    lookAtLeader(now.health(), now.reason());
+    lookAtLeader(now.health(), now.reason(), now.awaitsAdmission() ? ADMISSION_PATIENCE : PATIENCE);
     lookAtSilence(now.health());
     lookAtMembers(now.members());
     lookAtData(now);
   }
 
-  private void lookAtLeader(ClusterHealth health, Optional<String> reason) {
+  private void lookAtLeader(ClusterHealth health, Optional<String> reason, Duration patience) {
     if (health.leader().isPresent()) {
       long newTerm = health.term().value();
       if (isLossTold) {
@@ -132,7 +136,7 @@ final class MemberLog {
       leaderlessSince = ticker.nanos();
       isLossTold = false;
       isReasonTold = false;
-    } else if (isOver(leaderlessSince)) {
+    } else if (isOver(leaderlessSince, patience)) {
       if (reason.isPresent() && isReasonNeeded(health)) {
         tellReason(reason.get());
       } else if (!isLossTold) {
@@ -205,7 +209,7 @@ final class MemberLog {
         if (silent.remove(id)) {
           log.info("member is reachable again store={} member={} other={}", store, self, id);
         }
-      } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos())) && silent.add(id)) {
+      } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos()), PATIENCE) && silent.add(id)) {
         log.warn(
             "member is unreachable: start it, or replace it if it is permanently lost store={} member={} other={} reason={}",
             store,
@@ -216,8 +220,8 @@ final class MemberLog {
     }
   }
 
-  private boolean isOver(long sinceNanos) {
-    return ticker.nanos() - sinceNanos >= PATIENCE.toNanos();
+  private boolean isOver(long sinceNanos, Duration patience) {
+    return ticker.nanos() - sinceNanos >= patience.toNanos();
   }
 
   private void lookAtMembers(List<Member> now) {
@@ -225,8 +229,8 @@ final class MemberLog {
     Map<MemberId, Member> present = new HashMap<>();
     now.forEach(member -> present.put(member.id(), member));
     members = present;
-    if (before == null || before.equals(present)) {
-      return;
+    if (before.isEmpty() || before.equals(present)) {
+      return; // The first table is the baseline, not a change.
     }
     for (Member member : now) {
       Member old = before.remove(member.id());

@@ -51,7 +51,8 @@ final class MemberObserver {
     return new MemberLog.Sight(
         health.local(),
         context.leadership().reasonOfAbsence(),
-        context.members().all(),
+        context.members().replicated(),
+        context.members().isConfiguredAsPeer() && context.members().awaitsAdmission(),
         state.isFull(),
         state.store().meta().compactRevision(),
         snapshots.read());

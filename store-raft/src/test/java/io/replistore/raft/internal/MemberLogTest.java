@@ -10,9 +10,15 @@ import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -31,6 +37,7 @@ class MemberLogTest {
   private long term = 1;
   private Condition conditionOfOther = Condition.HEALTHY;
   private List<Member> members = List.of(member(SELF, true), member(OTHER, true));
+  private boolean awaitsAdmission;
   private boolean isFull;
   private long compactRevision;
   private StoreMetrics.Snapshots snapshots = StoreMetrics.Snapshots.NONE;
@@ -56,7 +63,7 @@ class MemberLogTest {
             new Term(term),
             leader.isPresent() ? Optional.empty() : Optional.of(absence),
             List.of(other));
-    return new MemberLog.Sight(health, reason, members, isFull, compactRevision, snapshots);
+    return new MemberLog.Sight(health, reason, members, awaitsAdmission, isFull, compactRevision, snapshots);
   }
 
   private List<String> look() {
@@ -159,6 +166,33 @@ class MemberLogTest {
     members = List.of(member(SELF, true), member(added, true));
     assertThat(look())
         .containsExactly("INFO member updated store=s member=a other=c address=c:1 role=voter");
+  }
+
+  @Test
+  void look_firstTableLacksConfiguredPeers_logsNoRemoval() {
+    Members peers = new Members("s", SELF, Map.of(SELF, "a:1", OTHER, "b:1"));
+    members = peers.replicated();
+    look();
+
+    MemberChange alone = new MemberChange.Found(List.of(new MemberEntry(OTHER, "b:1", true)));
+    peers.follow(new MemberBook(MemberTable.EMPTY.begin(1, alone)));
+    members = peers.replicated();
+    assertThat(members).containsExactly(member(OTHER, true));
+    assertThat(look()).isEmpty();
+
+    members = List.of(member(SELF, false), member(OTHER, true));
+    assertThat(look())
+        .containsExactly("INFO member added store=s member=a other=a address=a:1 role=learner");
+  }
+
+  @Test
+  void look_emptyPeerAwaitsAdmission_warnsOnlyIfThatPersists() {
+    leader = Optional.empty();
+    awaitsAdmission = true;
+    reason = Optional.of("not admitted");
+
+    assertThat(lookAfter(MemberLog.ADMISSION_PATIENCE.minus(MOMENT))).isEmpty();
+    assertThat(lookAfter(MOMENT)).containsExactly("WARN no leader: not admitted store=s member=a");
   }
 
   @Test

@@ -265,6 +265,16 @@ public final class Members {
             .toList());
   }
 
+  /** As {@link #all}, but empty until this member has the replicated table. */
+  public List<Member> replicated() {
+    return table().isEmpty() ? List.of() : all();
+  }
+
+  /** Whether this member started empty, found an existing cluster, and has no table yet. */
+  public boolean awaitsAdmission() {
+    return table().isEmpty() && incarnation > Incarnation.FIRST;
+  }
+
   /** All members in order of their names. */
   public List<Member> all() {
     List<Member> all = current().toMembers();

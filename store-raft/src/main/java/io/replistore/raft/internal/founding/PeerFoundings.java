@@ -227,9 +227,14 @@ public final class PeerFoundings {
 
   /** Why there is no leader, if too few members with data are reachable; empty otherwise. */
   public Optional<String> lostMajority() {
-    if (members.table().isEmpty() && own().incarnation() > Incarnation.FIRST) {
+    if (members.awaitsAdmission()) {
+      // Only a member with the table can distinguish a growing cluster from one that lost its data.
+      List<MemberId> informed = members.others().stream().filter(this::mayHaveData).toList();
       return Optional.of(
-          "this member has no data and is waiting for a leader to admit it; if a majority has lost its data, see RaftRecovery");
+          "this member has no data and is waiting for a leader to admit it; "
+              + (informed.isEmpty()
+                  ? "start the members that have data, or see RaftRecovery if they are lost"
+                  : "if this persists, check the log of a member that has data: " + informed));
     }
     List<MemberId> voters = members.voters();
     Set<MemberId> lost = withoutData();

@@ -28,9 +28,11 @@ class PeerFoundingsTest {
 
   private final ManualTicker ticker = new ManualTicker();
 
+  private final Members members = new Members("orders", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
+
   private final PeerFoundings others =
       new PeerFoundings(
-          new Members("orders", A, Map.of(A, "h:1", B, "h:2", C, "h:3")),
+          members,
           new FoundingGuard(new MemoryDisk(Path.of("unused"))),
           ticker);
 
@@ -78,5 +80,16 @@ class PeerFoundingsTest {
     others.onOlderRelease(B);
 
     assertThat(others.withData()).containsExactly(B);
+  }
+
+  @Test
+  void lostMajority_emptyMember_suggestsRecoveryOnlyIfNoReachableMemberHasData() {
+    members.begin(Incarnation.FIRST + 1);
+
+    others.onHeader(B, UPGRADED);
+    assertThat(others.lostMajority().orElseThrow()).endsWith("[b]").doesNotContain("RaftRecovery");
+
+    others.onSilence(B);
+    assertThat(others.lostMajority().orElseThrow()).contains("RaftRecovery");
   }
 }
