@@ -181,7 +181,7 @@ final class JoinedElection implements CandidateListener {
     drained.complete(null);
   }
 
-  /** Interrupts all runs except the caller's own, because the store is about to close. */
+  /** Interrupts all runs except the caller's own, because the shutdown cannot wait longer. */
   synchronized void interruptRuns() {
     LeaderRun own = LeaderRun.current(this).orElse(null);
     runs.stream().filter(run -> run != own).forEach(run -> interrupt(run, "shutdown"));

@@ -50,6 +50,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private static final Duration UNDECIDED_WAIT_MAX = Duration.ofSeconds(30);
 
   private final ReplicatedStore store;
+  private final CandidateName self;
   private final ApplicationEventPublisher events;
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
@@ -69,6 +70,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   public LeaderElections(
       ReplicatedStore store, ApplicationEventPublisher events, Collection<String> names) {
     this.store = store;
+    this.self = new CandidateName(store);
     this.events = events;
     this.names.addAll(names);
   }
@@ -80,7 +82,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
       JoinedElection next =
           new JoinedElection(
               store.coordination().election(election),
-              store.cluster().self().name(),
+              self.value(),
               events,
               UNDECIDED_WAIT_MAX);
       // Before joining: a listener may be called, and ask for the guard, before that returns.
@@ -157,14 +159,20 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /**
-   * Interrupts the jobs that outlasted the shutdown phase, because closing the store releases their
+   * Interrupts the remaining jobs and waits up to 10 s for them, because closing the store releases their
    * leaderships. A context that fails late in its startup also calls this, without a stop.
    */
   @Override
   public void destroy() {
     CompletableFuture<?> unused = leave(takeActive());
-    joined.values().forEach(JoinedElection::interruptRuns);
+    interruptRuns();
     await(leave(joined.values()), DESTROY_TIMEOUT);
+    self.release();
+  }
+
+  /** Interrupts the running jobs. Each leadership is still held until its jobs have returned. */
+  void interruptRuns() {
+    joined.values().forEach(JoinedElection::interruptRuns);
   }
 
   /** Only one caller gets them: listeners that stop this at once do not wait for each other. */

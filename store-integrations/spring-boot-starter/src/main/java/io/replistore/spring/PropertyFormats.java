@@ -137,7 +137,8 @@ final class PropertyFormats {
     }
   }
 
-  private static String expected(Class<?> type) {
+  /** The valid values of {@code type}, to follow "must be". */
+  static String expected(Class<?> type) {
     if (type.isEnum()) {
       return "one of " + Arrays.toString(type.getEnumConstants()).toLowerCase(Locale.ROOT);
     }

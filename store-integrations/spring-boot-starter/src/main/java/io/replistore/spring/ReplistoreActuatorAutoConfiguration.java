@@ -76,8 +76,17 @@ public class ReplistoreActuatorAutoConfiguration {
     @Bean
     @Conditional(PropertyConditions.MembershipAccess.class)
     @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
-    MembershipOperations replistoreMembershipOperations(ReplicatedStore store) {
-      return new MembershipOperations(store.cluster());
+    MembershipOperations replistoreMembershipOperations(
+        ReplistoreEndpoint endpoint, ReplicatedStore store) {
+      return new MembershipOperations(endpoint, store.cluster());
+    }
+
+    /** Must be declared after the membership operations, which include these. */
+    @Bean
+    @Conditional(WebOperations.NoOtherExtension.class)
+    @ConditionalOnAvailableEndpoint(endpoint = ReplistoreEndpoint.class)
+    WebOperations replistoreWebOperations(ReplistoreEndpoint endpoint) {
+      return new WebOperations(endpoint);
     }
   }
 

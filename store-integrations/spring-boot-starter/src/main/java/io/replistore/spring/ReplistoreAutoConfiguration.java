@@ -97,6 +97,12 @@ public class ReplistoreAutoConfiguration {
     }
 
     @Bean
+    OverdueRunInterrupter replistoreOverdueRunInterrupter(
+        ObjectProvider<LeaderElections> elections) {
+      return new OverdueRunInterrupter(elections);
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     LiveConfigurations replistoreConfigurations(Coordination coordination) {
       return new LiveConfigurations(coordination);

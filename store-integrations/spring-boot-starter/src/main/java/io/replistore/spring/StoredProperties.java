@@ -13,6 +13,7 @@ import org.springframework.boot.context.properties.bind.validation.BindValidatio
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.util.StringUtils;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
@@ -67,9 +68,21 @@ final class StoredProperties {
     String subject =
         descriptions.getOrDefault(
             property == null ? failure.getName() : property.getName(), allValues());
+    return new IllegalArgumentException(subject + ": " + reason(failure, cause), failure);
+  }
+
+  /** Lists the constants of an enum, unless the application's converter gave its own reason. */
+  private static String reason(BindException failure, Throwable root) {
+    if (String.valueOf(root.getMessage()).startsWith("No enum constant")) {
+      for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        if (cause instanceof ConversionFailedException conversion
+            && conversion.getTargetType().getType().isEnum()) {
+          return "must be " + PropertyFormats.expected(conversion.getTargetType().getType());
+        }
+      }
+    }
     String type = failure.getTarget().getType().toClass().getSimpleName();
-    return new IllegalArgumentException(
-        subject + ": cannot bind to " + type + ": " + StoreException.describe(cause), failure);
+    return "cannot bind to " + type + ": " + StoreException.describe(root);
   }
 
   private String explain(ConfigurationPropertyName parent, ObjectError error) {

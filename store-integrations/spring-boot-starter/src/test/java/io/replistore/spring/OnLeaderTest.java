@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** Runs of {@link OnLeader} methods at startup, at shutdown, and when the leadership is lost. */
 class OnLeaderTest {
@@ -152,6 +154,73 @@ class OnLeaderTest {
           assertThat(stillLed).isTrue();
           assertThat(leader()).isEmpty();
         });
+  }
+
+  private static void setPhaseTimeout(ConfigurableApplicationContext context, Duration timeout) {
+    context.getBean(DefaultLifecycleProcessor.class).setTimeoutPerShutdownPhase(timeout.toMillis());
+  }
+
+  @Test
+  void shutdown_jobOutlastsOnePhase_isInterruptedBeforeTheSchedulerStopsAndKeepsTheLeadership() {
+    run(
+        (job, elections, context) -> {
+          setPhaseTimeout(context, Duration.ofMillis(10));
+          AtomicBoolean interrupted = new AtomicBoolean();
+          var run =
+              startInterruptible(
+                  job,
+                  j -> {
+                    interrupted.set(true);
+                    mayReturn.join();
+                  });
+
+          context.stop(); // runs the shutdown phases, but destroys no bean
+
+          await().untilTrue(interrupted);
+          assertThat(context.getBean(OverdueRunInterrupter.class).getPhase())
+              .isGreaterThan(new ThreadPoolTaskScheduler().getPhase());
+          assertThat(leader()).isPresent();
+          mayReturn.complete(null);
+          run.join();
+          await().until(() -> leader().isEmpty());
+        });
+  }
+
+  @Test
+  void shutdown_jobReturnsWithinThePhase_isNotInterrupted() {
+    run(
+        (job, elections, context) -> {
+          setPhaseTimeout(context, Duration.ofDays(1));
+          AtomicBoolean interrupted = new AtomicBoolean(true);
+          var run = startStubborn(job, () -> interrupted.set(Thread.interrupted()));
+
+          var stop = OwnThread.run(context::stop);
+          await().until(() -> !elections.isRunning());
+          mayReturn.complete(null);
+
+          run.join();
+          stop.join();
+          assertThat(interrupted).isFalse();
+        });
+  }
+
+  @Test
+  void run_otherContextOnTheSameStoreLeads_isSkippedWithoutWaiting() {
+    run(
+        (first, firstElections, firstContext) -> {
+          await().until(() -> firstElections.isLeader("eu-billing"));
+          run(
+              (second, secondElections, secondContext) -> {
+                Thread due = new Thread(() -> second.run(runs::incrementAndGet));
+                due.start();
+                await().until(() -> !due.isAlive() || due.getState() == Thread.State.TIMED_WAITING);
+                assertThat(due.isAlive()).isFalse();
+                assertThat(runs).hasValue(0);
+              });
+        });
+    run(
+        (job, elections, context) ->
+            assertThat(leader().orElseThrow().value().utf8()).as("reused name").isEqualTo("local"));
   }
 
   @Test

@@ -15,13 +15,25 @@ import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.invoke.convert.ConversionServiceParameterValueMapper;
+import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
+import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpointDiscoverer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
 
 class ReplistoreEndpointTest {
   private static final String EXPOSED = "management.endpoints.web.exposure.include=replistore";
+  private static final String UNRESTRICTED = "management.endpoint.replistore.access=UNRESTRICTED";
   private static final ApplicationContextRunner ENDPOINT = MEMORY.withPropertyValues(EXPOSED);
 
   @TempDir Path directory;
@@ -73,6 +85,82 @@ class ReplistoreEndpointTest {
         });
   }
 
+  /** The HTTP operations, as Spring Boot discovers them. */
+  private static List<WebOperation> routes(ApplicationContext context) {
+    return new WebEndpointDiscoverer(
+            context,
+            new ConversionServiceParameterValueMapper(),
+            EndpointMediaTypes.DEFAULT,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of())
+        .getEndpoints().stream().flatMap(endpoint -> endpoint.getOperations().stream()).toList();
+  }
+
+  private static WebEndpointResponse<?> post(
+      ApplicationContext context, String path, Map<String, Object> arguments) {
+    List<WebOperation> matching =
+        routes(context).stream()
+            .filter(route -> route.getType() == OperationType.WRITE)
+            .filter(route -> route.getRequestPredicate().getPath().equals(path))
+            .toList();
+    assertThat(matching).hasSize(1);
+    return (WebEndpointResponse<?>)
+        matching.get(0).invoke(new InvocationContext(SecurityContext.NONE, arguments));
+  }
+
+  private static void assertBadRequest(WebEndpointResponse<?> response, String reason) {
+    assertThat(response.getStatus()).isEqualTo(400);
+    assertThat((Object) response.getBody())
+        .asInstanceOf(MAP)
+        .containsOnlyKeys("error")
+        .extractingByKey("error")
+        .asString()
+        .contains(reason);
+  }
+
+  @Test
+  void post_invalidTransfer_returnsTheReason() {
+    for (ApplicationContextRunner runner :
+        List.of(ENDPOINT, ENDPOINT.withPropertyValues(UNRESTRICTED))) {
+      runner.run(
+          context -> {
+            assertBadRequest(post(context, "replistore", Map.of("leader", "nope")), "nope");
+            assertBadRequest(post(context, "replistore", Map.of()), "\"leader\"");
+
+            var done = post(context, "replistore", Map.of("leader", "local"));
+            assertThat(done.getStatus()).isEqualTo(200);
+            assertThat((Object) done.getBody()).asInstanceOf(MAP).containsEntry("leader", "local");
+          });
+    }
+  }
+
+  @Test
+  void post_memberWithoutAddress_returnsTheReason() {
+    ENDPOINT
+        .withPropertyValues(UNRESTRICTED)
+        .run(
+            context ->
+                assertBadRequest(
+                    post(context, "replistore/{member}", Map.of("member", "b")), "\"address\""));
+  }
+
+  @EndpointWebExtension(endpoint = ReplistoreEndpoint.class)
+  static class OwnExtension {}
+
+  @Test
+  void webOperations_applicationHasItsOwnExtension_backOff() {
+    ENDPOINT
+        .withBean(OwnExtension.class)
+        .run(
+            context -> {
+              assertThat(context).doesNotHaveBean(WebOperations.class);
+              assertThat(routes(context)).hasSize(2);
+            });
+  }
+
   @Test
   void membership_accessNotGranted_hasNoRoutes() {
     ENDPOINT.run(
@@ -95,7 +183,7 @@ class ReplistoreEndpointTest {
     RUNNER
         .withPropertyValues(
             EXPOSED,
-            "management.endpoint.replistore.access=UNRESTRICTED",
+            UNRESTRICTED,
             "replistore.member=a",
             "replistore.peers.a=" + at.get(0),
             "replistore.request-timeout=1m",
