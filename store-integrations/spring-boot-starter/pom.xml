@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  One jar for Spring Boot 3.5 and 4. It is compiled against 3.5; what has another name in 4 is taken from the modules of
-  4 that 3.5 lacks. Its tests run with both.
+  One jar for Spring Boot 3.5 and 4. It is compiled against 3.5, plus the Boot 4 modules that contain relocated classes.
+  The tests run on both versions.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -17,7 +17,7 @@
   <properties>
     <api.phase>package</api.phase>
     <module.name>io.replistore.spring</module.name>
-    <!-- Endpoints find their parameters by name. -->
+    <!-- Actuator endpoints bind their parameters by name. -->
     <maven.compiler.parameters>true</maven.compiler.parameters>
   </properties>
 
@@ -45,7 +45,7 @@
       <scope>provided</scope>
     </dependency>
 
-    <!-- The versions are those of the application, which may lack all but the first. -->
+    <!-- The application supplies these in its own versions. Only the first is required. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
@@ -139,10 +139,10 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- Writes what IDEs know of the properties, from their comments. -->
+              <!-- Generates the configuration metadata for IDEs from the properties' Javadoc. -->
               <proc combine.self="override"/>
               <compilerArgs combine.children="append">
-                <!-- The processor leaves most annotations to others. -->
+                <!-- Suppresses the warning about annotations that no processor claims. -->
                 <arg>-Xlint:-processing</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.children="append">

@@ -1,4 +1,4 @@
-# What differs between the instances comes from the command line or the environment:
+# Per-instance properties come from the command line or the environment:
 # replistore.member, replistore.address, replistore.peers, replistore.data-directory, server.port
 spring:
   application.name: settings

@@ -35,10 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the locks of ShedLock in the store. A lock is the key {@code /shedlock/NAME}, whose value
- * is the name of the member that has taken it. It lives on a lease that nobody renews: so it ends
- * when {@code lockAtMostFor} is over by the clock of the store, whatever the clocks of the
- * instances show.
+ * Keeps ShedLock's locks in the store. A lock is the key {@code /shedlock/NAME}, whose value is the
+ * name of the member that has taken it. It is attached to a lease that is never renewed, so it
+ * expires after {@code lockAtMostFor} by the store's clock, regardless of the instances' clocks.
  *
  * <p>{@code lockAtMostFor} is raised to the minimum TTL of a lease, 1.5 s by default. While the
  * store is unreachable, {@link #lock} throws and the job does not run. Unlocking does not throw: a

@@ -1,4 +1,4 @@
-/** Locks of ShedLock in the store: {@link io.replistore.shedlock.ReplistoreLockProvider}. */
+/** A ShedLock provider: {@link io.replistore.shedlock.ReplistoreLockProvider}. */
 @NullMarked
 package io.replistore.shedlock;
 

@@ -3,7 +3,7 @@ package io.replistore.spring;
 import io.replistore.api.error.StoreException;
 
 /**
- * Is published when the store rejects this instance as a candidate, so that it cannot become the
+ * Published when the store rejects this instance as a candidate, so that it cannot become the
  * leader. It is published once for a series of equal rejections, and not while the store is merely
  * unreachable.
  *

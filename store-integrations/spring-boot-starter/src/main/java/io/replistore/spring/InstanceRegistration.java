@@ -18,14 +18,14 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 
 /**
- * Registers this instance when its web server listens, and removes it before that stops. Waits for
- * a leader on a thread of its own, so that the application starts without one.
+ * Registers this instance once its web server is listening, and deregisters it before the server
+ * stops. Registers on a background thread, so that the application can start without a leader.
  */
 final class InstanceRegistration implements SmartLifecycle, DisposableBean {
   private static final Logger log = LoggerFactory.getLogger(InstanceRegistration.class);
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
-  /** With these a web server listens on all addresses of its host, but nobody can be sent there. */
+  /** Wildcard bind addresses, which cannot be advertised to clients. */
   private static final Set<String> EVERY_ADDRESS = Set.of("", "0.0.0.0", "::");
 
   private final MemberId self;
@@ -53,7 +53,7 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
     ReplistoreProperties.Registration registration = properties.registration();
     boolean isTest = properties.mode() == ReplistoreProperties.Mode.MEMORY;
     if (isTest && registration.address() == null && port() == null) {
-      log.info("not registered, as there is no web server service={}", registration.service());
+      log.info("not registering because there is no web server service={}", registration.service());
       return;
     }
     attempts = new Attempts(instance(registration));
@@ -67,7 +67,7 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
         .id(self.name());
   }
 
-  /** The web server sets it when it listens. */
+  /** Set by the web server once it is listening. */
   private @Nullable String port() {
     return environment.getProperty("local.server.port");
   }
@@ -76,7 +76,7 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
     String port = port();
     if (port == null) {
       throw new InvalidConfigException(
-          "replistore.registration.address", "", "must be set, as no web server tells its port");
+          "replistore.registration.address", "", "must be set because no web server port is known");
     }
     String host = environment.getProperty("server.address", "");
     if (EVERY_ADDRESS.contains(host)) {

@@ -24,19 +24,19 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * The elections in which this instance takes part: those of {@link OnLeader}, those in the property
- * {@code replistore.elections}, and those that were {@link #join}ed. Publishes {@link
+ * The elections in which this instance is a candidate: those of {@link OnLeader}, those in the
+ * property {@code replistore.elections}, and those that were {@link #join}ed. Publishes {@link
  * LeadershipGranted}, {@link LeadershipRevoked} and {@link ElectionJoinRejected}.
  *
- * <p>Takes part from the start of the application until its web server has stopped and its {@link
+ * <p>Participates from the start of the application until its web server has stopped and its {@link
  * OnLeader} methods have returned. Thread-safe.
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private static final Logger log = LoggerFactory.getLogger(LeaderElections.class);
 
   /**
-   * Below the web server's, which Spring Boot keeps within the last 2,048: what has a lower phase
-   * stops later.
+   * Below the web server's, which Spring Boot keeps within the last 2,048: a lower phase stops
+   * later.
    */
   static final int PHASE = DEFAULT_PHASE - 4096;
 
@@ -63,9 +63,9 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private volatile boolean running;
 
   /**
-   * Makes it, for an application that wants a bean of its own.
+   * For an application that declares its own bean.
    *
-   * @param names elections in which this instance takes part from the start
+   * @param names the elections to join at startup
    */
   public LeaderElections(
       ReplicatedStore store, ApplicationEventPublisher events, Collection<String> names) {
@@ -75,16 +75,13 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
     this.names.addAll(names);
   }
 
-  /** Takes part in {@code election} too. Does not block; does nothing if it already does. */
+  /** Joins {@code election}, unless already joined. Does not block. */
   public synchronized void join(String election) {
     names.add(election);
     if (running && !active.containsKey(election)) {
       JoinedElection next =
           new JoinedElection(
-              store.coordination().election(election),
-              self.value(),
-              events,
-              UNDECIDED_WAIT_MAX);
+              store.coordination().election(election), self.value(), events, UNDECIDED_WAIT_MAX);
       // Before joining: a listener may be called, and ask for the guard, before that returns.
       active.put(election, next);
       joined.put(election, next);
@@ -159,8 +156,8 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /**
-   * Interrupts the remaining jobs and waits up to 10 s for them, because closing the store releases their
-   * leaderships. A context that fails late in its startup also calls this, without a stop.
+   * Interrupts the remaining jobs and waits up to 10 s for them, because closing the store releases
+   * their leaderships. A context that fails late in its startup also calls this, without a stop.
    */
   @Override
   public void destroy() {

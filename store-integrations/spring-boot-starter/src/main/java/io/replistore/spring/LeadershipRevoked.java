@@ -3,10 +3,10 @@ package io.replistore.spring;
 import io.replistore.api.coordination.LossReason;
 
 /**
- * Is published when this instance no longer leads an election, once for each {@link
+ * Published when this instance no longer leads an election, once for each {@link
  * LeadershipGranted}.
  *
- * @param election its name
- * @param reason why
+ * @param election the name of the election
+ * @param reason why the leadership ended
  */
 public record LeadershipRevoked(String election, LossReason reason) {}

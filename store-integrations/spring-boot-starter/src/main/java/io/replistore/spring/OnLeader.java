@@ -7,10 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Has a method run only on the instance that leads an election; on all others a call does nothing.
- * All instances take part in it as soon as the bean exists. The method must return {@code void},
- * and must not be private, static or final. Only calls by others are held back, and not those that
- * the object makes itself.
+ * Runs a method only on the instance that leads an election; on all others a call does nothing.
+ * Each instance joins the election as soon as the bean exists. The method must return {@code void},
+ * and must not be private, static or final. A call from within the same object is not intercepted.
  *
  * <pre>{@code
  * @Scheduled(fixedDelay = 10_000)
@@ -28,12 +27,12 @@ import java.lang.annotation.Target;
  *       returns false for the rest of the run.
  * </ul>
  *
- * <p>An instance that was paused may go on for a moment although another one leads already. So make
- * what must not happen twice in a transaction with {@link LeaderElections#guard}, or send {@link
- * io.replistore.api.coordination.Leadership#token} along.
+ * <p>A paused instance may briefly continue after another one has been elected. Fence writes that
+ * must not happen twice with {@link LeaderElections#guard} in a transaction, or pass {@link
+ * io.replistore.api.coordination.Leadership#token} to the external system.
  *
- * <p>Without a store nobody leads: with {@code replistore.enabled=false} the method runs nowhere.
- * For tests and development set {@code replistore.mode=memory}, and it runs.
+ * <p>With {@code replistore.enabled=false} there is no leader, so the method never runs. For tests
+ * and development set {@code replistore.mode=memory}, and it runs.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -23,8 +23,8 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
- * Lets methods with {@link OnLeader} run on the leader only, and joins their elections. As for
- * {@code @Async}, that needs no other library than Spring itself.
+ * Restricts {@link OnLeader} methods to the leader, and joins their elections. Like {@code @Async},
+ * it uses Spring's own proxies and needs no AspectJ.
  */
 final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
     implements SmartInitializingSingleton, EmbeddedValueResolverAware {
@@ -43,11 +43,11 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
     this.elections = elections;
     this.advisor =
         new DefaultPointcutAdvisor(
-            // Also if only the method that it implements or overrides has the annotation.
+            // Also matches an annotation on an implemented or overridden method.
             new AnnotationMatchingPointcut(null, OnLeader.class, true), new OnlyOnLeader());
     setProxyTargetClass(true);
     setBeforeExistingAdvisors(true);
-    // Before scheduled methods are looked for, which must be those of the proxy.
+    // Before @Scheduled is processed, so that the scheduler calls the proxy.
     setOrder(Ordered.LOWEST_PRECEDENCE - 1);
   }
 
@@ -60,7 +60,7 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
   public Object postProcessAfterInitialization(Object bean, String name) {
     Class<?> type = AopUtils.getTargetClass(bean);
     if (!AnnotationUtils.isCandidateClass(type, OnLeader.class)) {
-      return bean; // spares the search in the classes of the JDK and of Spring
+      return bean; // skips scanning JDK and Spring classes
     }
     Map<Method, OnLeader> methods =
         MethodIntrospector.selectMethods(
@@ -114,10 +114,10 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
         || method.getDeclaringClass().getPackageName().equals(type.getPackageName());
   }
 
-  /** Only now: a class with such a method may also have a bean that the store needs. */
+  /** Joins this late because a class with such a method may declare a bean that the store needs. */
   @Override
   public void afterSingletonsInstantiated() {
-    elections.getIfUnique(); // may make lazy beans with such methods, which cannot ask for it too
+    elections.getIfUnique(); // may create lazy beans with jobs, whose lookup would be circular
     canJoin = true;
     if (!names.isEmpty()) {
       join();
@@ -128,7 +128,7 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
     LeaderElections all = elections.getIfAvailable();
     if (all == null) {
       log.warn(
-          "methods with @OnLeader do not run, as replistore.enabled is false names={}",
+          "@OnLeader methods do not run because replistore.enabled is false names={}",
           names.values());
     } else {
       names.values().forEach(all::join);

@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** Metrics, traces, health and an endpoint, as far as the application has what they need. */
+/** Configures metrics, tracing, health and the endpoint, each if its dependencies are present. */
 @AutoConfiguration(
     after = ReplistoreAutoConfiguration.class,
     afterName = {
@@ -25,7 +25,7 @@ import org.springframework.context.annotation.Configuration;
     })
 @ConditionalOnBean({ReplicatedStore.class, StoreFactory.class})
 public class ReplistoreActuatorAutoConfiguration {
-  /** Makes it. */
+  /** Called by Spring Boot. */
   public ReplistoreActuatorAutoConfiguration() {}
 
   @Configuration(proxyBeanMethods = false)
@@ -49,7 +49,7 @@ public class ReplistoreActuatorAutoConfiguration {
       return new ReplistoreObservations(store, registry);
     }
 
-    /** Spring Boot measures all observations, but the metrics have these requests already. */
+    /** Spring Boot creates a timer for each observation, which would duplicate our metrics. */
     @Bean
     static MeterFilter replistoreObservationsMeterFilter() {
       return MeterFilter.deny(

@@ -20,19 +20,18 @@ import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
 
 /**
- * The store and what is built on it, as beans. Each of them gives way to one of the application.
+ * Declares the store and the beans built on it. Each backs off if the application declares its own.
  *
- * <p><b>The order at the end.</b> First this instance leaves the registry, so that nobody sends it
- * new requests. Then the web server finishes those that it has. Then leaderships are given up. Then
- * the beans are destroyed, and the store after all that depend on it; with it end the locks that
- * are still held.
+ * <p><b>Shutdown order.</b> The instance deregisters, so that it receives no new requests. The web
+ * server finishes its in-flight requests. The instance resigns its leaderships. Finally the store
+ * closes, after all beans that depend on it, which releases the locks that are still held.
  */
 @AutoConfiguration
 public class ReplistoreAutoConfiguration {
-  /** Makes it. */
+  /** Called by Spring Boot. */
   public ReplistoreAutoConfiguration() {}
 
-  /** Also without a store: otherwise these methods would run on every instance. */
+  /** Needed even without a store, or {@link OnLeader} methods would run on every instance. */
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static OnLeaderPostProcessor replistoreOnLeaderPostProcessor(

@@ -18,8 +18,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
  * The members, their health and their leader, and the application's elections, locks and rejected
- * configurations, at {@code /actuator/replistore}. Like other endpoints it is reached by HTTP only
- * if the application exposes it.
+ * configurations, at {@code /actuator/replistore}. Like other endpoints it is available over HTTP
+ * only if the application exposes it.
  */
 @Endpoint(id = "replistore")
 public final class ReplistoreEndpoint {
@@ -36,19 +36,19 @@ public final class ReplistoreEndpoint {
     this.application = application;
   }
 
-  /** What the leader knows of all members; or what this one knows, if there is none. */
+  /** The leader's view of all members, or this member's view if there is no leader. */
   @ReadOperation
   public Map<String, Object> health() {
     ClusterHealth health = cluster.health();
-    Map<String, Object> answer = new LinkedHashMap<>();
-    answer.put("healthy", health.isHealthy());
-    answer.put("self", cluster.self().name());
-    answer.put("leader", health.leader().map(MemberId::name).orElse(""));
-    answer.put("term", health.term().value());
-    health.leaderAbsence().ifPresent(why -> answer.put("leaderAbsence", why.toString()));
-    answer.put("members", health.members().stream().map(ReplistoreEndpoint::describe).toList());
-    answer.putAll(application.get());
-    return answer;
+    Map<String, Object> response = new LinkedHashMap<>();
+    response.put("healthy", health.isHealthy());
+    response.put("self", cluster.self().name());
+    response.put("leader", health.leader().map(MemberId::name).orElse(""));
+    response.put("term", health.term().value());
+    health.leaderAbsence().ifPresent(why -> response.put("leaderAbsence", why.toString()));
+    response.put("members", health.members().stream().map(ReplistoreEndpoint::describe).toList());
+    response.putAll(application.get());
+    return response;
   }
 
   static Map<String, Object> describe(Member member) {
@@ -69,9 +69,9 @@ public final class ReplistoreEndpoint {
   }
 
   /**
-   * Has the leader hand over to another member, for example before its machine is stopped.
+   * Transfers the Raft leadership to another member, for example before its machine is stopped.
    *
-   * @param leader the name of the member that is to lead
+   * @param leader the name of the new leader
    */
   @WriteOperation
   public Map<String, Object> transfer(String leader) {

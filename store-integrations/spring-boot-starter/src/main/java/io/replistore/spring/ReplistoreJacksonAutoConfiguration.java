@@ -13,8 +13,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Has the application's Jackson write answers of the store, and keep values in it. Spring Boot 4
- * has Jackson 3, and 3.5 has Jackson 2.
+ * Configures the application's Jackson mapper to serialize the store's results and to encode stored
+ * values. Spring Boot 4 uses Jackson 3, and 3.5 uses Jackson 2.
  */
 @AutoConfiguration(
     afterName = {
@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Configuration;
       "org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration"
     })
 public class ReplistoreJacksonAutoConfiguration {
-  /** Makes it. */
+  /** Called by Spring Boot. */
   public ReplistoreJacksonAutoConfiguration() {}
 
   @Configuration(proxyBeanMethods = false)

@@ -18,34 +18,33 @@ import org.springframework.util.unit.DataSize;
  *     application.
  * @param member Name of this instance in the cluster. It must stay the same for its directory. With
  *     discover, by default the host name.
- * @param address Where the other instances reach the store of this one, as host:port. By default
- *     its entry in peers; with discover, the address of this host.
- * @param peers All founding members including this one, each as name=host:port, or a map of names
- *     to addresses. By default this instance alone.
+ * @param address Advertised address of this member, as host:port. By default its entry in peers;
+ *     with discover, the address of this host.
+ * @param peers All initial members including this one, each as name=host:port, or a map of names to
+ *     addresses. By default this instance alone.
  * @param join Members of an existing cluster that this instance joins, each as name=host:port.
  *     Instead of peers.
- * @param discover DNS name that leads to all instances, as host:port; the port is that of their
- *     stores. Without peers this instance joins whom it finds.
- * @param voters How many instances vote, 1, 3, 5 or 7; the others follow, and take the place of one
- *     that is gone. By default members are only added and removed by calls.
- * @param founders Names of the instances that found the cluster, if discover leads to them. By
- *     default those whose names end in 0, 1 and so on, as many as vote.
+ * @param discover DNS name that resolves to all instances, with the store's port, as host:port.
+ *     Without peers, this instance joins the cluster that it discovers.
+ * @param voters Number of voters: 1, 3, 5 or 7. Other instances are learners, and replace a lost
+ *     voter. By default the membership changes only through explicit calls.
+ * @param founders Names of the instances that bootstrap the cluster when discover is used. By
+ *     default the names that end in 0, 1 and so on, one for each voter.
  * @param dataDirectory Directory for the data of this instance.
- * @param bindHost Host name or address to listen on, if others reach this instance by another one.
- * @param bindPort Port to listen on, if others reach this instance by another one.
- * @param plaintextAllowed Whether to listen beyond loopback without TLS. Whoever reaches the port
- *     can then read and change everything.
- * @param requestTimeout How long requests may take.
- * @param electionTimeout How long the leader may be silent before another one is elected.
+ * @param bindHost Host name or address to listen on, if it differs from the advertised one.
+ * @param bindPort Port to listen on, if it differs from the advertised one.
+ * @param plaintextAllowed Whether to listen beyond loopback without TLS. Anyone who reaches the
+ *     port can then read and write all data.
+ * @param requestTimeout Timeout for requests to the store.
+ * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param history How long old revisions are retained, even if they fill the quota. Zero retains
  *     them forever. By default one hour, or less when the store gets close to its quota.
  * @param quota How much data the store may hold, history included.
- * @param elections Elections in which this instance takes part, besides those of methods with
- *     OnLeader.
+ * @param elections Elections that this instance joins, besides those of methods with OnLeader.
  * @param gateway The etcd API and the web console, if store-gateway is on the class path.
  * @param tls Encryption between the members.
  * @param registration Registration of this instance as a service.
- * @param backup Backups on a schedule.
+ * @param backup Scheduled backups.
  * @param config Application configuration that is read from the store.
  */
 @ConfigurationProperties("replistore")
@@ -75,11 +74,11 @@ record ReplistoreProperties(
     @DefaultValue Backup backup,
     @DefaultValue Config config) {
 
-  /** Where the data is. */
+  /** The storage mode. */
   enum Mode {
     /** Replicated, and on disk. */
     RAFT,
-    /** In this process alone, and gone when it ends. */
+    /** In this process's memory only; lost when it exits. */
     MEMORY
   }
 
@@ -105,27 +104,27 @@ record ReplistoreProperties(
   /**
    * Files in PEM format; they may be renewed while the store runs.
    *
-   * @param certificate Certificate of this member, and those between it and the authority.
+   * @param certificate Certificate of this member, followed by any intermediate certificates.
    * @param privateKey Its private key.
-   * @param authorities Authorities whose certificates the members accept from each other.
+   * @param authorities Certificates of the trusted CAs.
    */
   record Tls(@Nullable Path certificate, @Nullable Path privateKey, @Nullable Path authorities) {}
 
   /**
-   * How others find this instance.
+   * Service registration of this instance.
    *
    * @param service Name of the service that this instance offers. It is not registered without one.
-   * @param address Where others reach the service. By default the host by which they reach the
-   *     store, and the port of the web server.
+   * @param address Advertised address of the service. By default the store's advertised host and
+   *     the web server's port.
    */
   record Registration(@Nullable String service, @Nullable String address) {}
 
   /**
-   * Backups that the leader makes.
+   * Scheduled backups, taken by the leader.
    *
-   * @param directory Directory for backups, best one that all instances share. None are made
-   *     without it.
-   * @param every The time from one backup to the next.
+   * @param directory Directory for backups, preferably shared by all instances. Without it, no
+   *     backups are taken.
+   * @param every Interval between backups.
    */
   record Backup(@Nullable Path directory, @DefaultValue("1h") Duration every) {}
 

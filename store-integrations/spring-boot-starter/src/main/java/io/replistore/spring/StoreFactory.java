@@ -66,7 +66,7 @@ final class StoreFactory {
             .maintenance()
             .scheduleBackups(new BackupFolder(backup.directory()), o -> o.every(backup.every()));
       } catch (RuntimeException e) {
-        store.close(); // nobody else knows it
+        store.close(); // the caller never gets a reference
         throw e;
       }
     }
@@ -152,17 +152,14 @@ final class StoreFactory {
     return entry.map(peer -> peer.substring(own.length())).orElse(null);
   }
 
-  /**
-   * The host by which others reach the store, and so this instance. That of the machine, if there
-   * is another store than the one of the properties.
-   */
+  /** The store's advertised host, or the machine's if the application declares its own store. */
   String host() {
     RaftStoreConfig config = opened;
     try {
       String address = (config == null ? ofMachine() : config).selfAddress();
       return address.substring(0, address.lastIndexOf(':'));
     } catch (InvalidConfigException e) {
-      return "localhost"; // The name of the machine leads nowhere, as without a network.
+      return "localhost"; // The host name does not resolve, for example without a network.
     }
   }
 
@@ -181,7 +178,7 @@ final class StoreFactory {
     String discover = properties.discover();
     String member = properties.member();
     String address = address();
-    // Who finds the others by discovery may be known by the name and the address of its machine.
+    // With discovery, the member name and address default to those of the host.
     if (discover == null || member != null) {
       config.self(required("replistore.member", member));
     }

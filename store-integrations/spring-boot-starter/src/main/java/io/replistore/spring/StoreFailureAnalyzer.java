@@ -11,7 +11,7 @@ import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says why an application did not start because of its store, without a stack trace. */
+/** Reports a startup failure that the store caused, without a stack trace. */
 final class StoreFailureAnalyzer extends AbstractFailureAnalyzer<StoreException> {
   private static final String STORE_BEAN = "replistore";
 
@@ -23,7 +23,7 @@ final class StoreFailureAnalyzer extends AbstractFailureAnalyzer<StoreException>
             || cause instanceof DataDirectoryInUseException
             || isOfStoreBean(rootFailure);
     if (!isOfOpening) {
-      return null; // The application has used the store, and its stack trace tells where.
+      return null; // The application's own request failed, so the stack trace is useful.
     }
     return new FailureAnalysis(
         "The store could not be opened: " + describe(cause), actionFor(cause), cause);
@@ -45,11 +45,11 @@ final class StoreFailureAnalyzer extends AbstractFailureAnalyzer<StoreException>
 
   private static String actionFor(StoreException cause) {
     if (cause instanceof InvalidConfigException) {
-      return "Correct the configuration. For a test or a first try, set"
+      return "Correct the configuration. For tests and development, set"
           + " replistore.mode=memory.";
     }
     if (cause instanceof AddressInUseException || cause instanceof DataDirectoryInUseException) {
-      return "Stop the other process, or give this instance an address and a directory of its own:"
+      return "Stop the other process, or give this instance its own address and data directory:"
           + " replistore.address, replistore.data-directory.";
     }
     return "See the documentation of " + cause.getClass().getSimpleName() + ".";

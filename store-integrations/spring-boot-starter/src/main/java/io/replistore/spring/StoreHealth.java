@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The health of this member, for both versions of Spring Boot. It asks no other member, so it never
- * blocks.
+ * The health of this member, for both versions of Spring Boot. It contacts no other member, so it
+ * never blocks.
  *
- * @param status as Spring Boot names it
- * @param details for people
+ * @param status the Spring Boot status code
+ * @param details the human-readable details
  */
 record StoreHealth(String status, Map<String, Object> details) {
   /** Whether a restart would help: down only if the member has stopped itself. */
@@ -24,14 +24,14 @@ record StoreHealth(String status, Map<String, Object> details) {
     return of(store, health -> "UP");
   }
 
-  /** Whether it serves; {@link io.replistore.api.cluster.Cluster#isReady} says what that means. */
+  /** Readiness, as defined by {@link io.replistore.api.cluster.Cluster#isReady}. */
   static StoreHealth readiness(ReplicatedStore store) {
     return of(store, health -> health.ready() ? "UP" : "OUT_OF_SERVICE");
   }
 
   /**
-   * Whether it needs attention. Spring Boot leaves a status that it does not know out of the
-   * application's, so a full store does not take all instances out of service at once.
+   * Whether the member needs attention. Spring Boot excludes an unknown status from the aggregate,
+   * so a full store does not take all instances out of service at once.
    */
   static StoreHealth overall(ReplicatedStore store) {
     return of(store, health -> health.healthy() ? "UP" : "DEGRADED");

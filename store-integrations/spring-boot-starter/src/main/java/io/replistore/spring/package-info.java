@@ -1,6 +1,6 @@
 /**
- * A member of a replicated store in each instance of a Spring Boot application. Its beans appear by
- * themselves; applications use {@link io.replistore.spring.OnLeader}, {@link
+ * A member of a replicated store in each instance of a Spring Boot application. Its beans are
+ * auto-configured; applications use {@link io.replistore.spring.OnLeader}, {@link
  * io.replistore.spring.LeaderElections} and {@link io.replistore.spring.LiveConfigurations}.
  */
 @NullMarked

@@ -189,7 +189,8 @@ class StorePropertySourceTest {
           put(context, "shop/rate", "0");
           assertThat(rejection()).contains("\"/app/shop/rate\"", "\"0\"");
           put(context, "logging/level/root", "loud");
-          assertThat(rejection()).contains("\"/app/logging/level/root\"", "\"loud\"")
+          assertThat(rejection())
+              .contains("\"/app/logging/level/root\"", "\"loud\"")
               .endsWith("must be one of [trace, debug, info, warn, error, fatal, off]");
           put(context, "replistore/quota", "1GB");
           assertThat(rejection()).contains("replistore.*");

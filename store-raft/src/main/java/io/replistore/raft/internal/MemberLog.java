@@ -209,7 +209,8 @@ final class MemberLog {
         if (silent.remove(id)) {
           log.info("member is reachable again store={} member={} other={}", store, self, id);
         }
-      } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos()), PATIENCE) && silent.add(id)) {
+      } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos()), PATIENCE)
+          && silent.add(id)) {
         log.warn(
             "member is unreachable: start it, or replace it if it is permanently lost store={} member={} other={} reason={}",
             store,

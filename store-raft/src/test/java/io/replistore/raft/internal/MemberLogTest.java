@@ -63,7 +63,8 @@ class MemberLogTest {
             new Term(term),
             leader.isPresent() ? Optional.empty() : Optional.of(absence),
             List.of(other));
-    return new MemberLog.Sight(health, reason, members, awaitsAdmission, isFull, compactRevision, snapshots);
+    return new MemberLog.Sight(
+        health, reason, members, awaitsAdmission, isFull, compactRevision, snapshots);
   }
 
   private List<String> look() {

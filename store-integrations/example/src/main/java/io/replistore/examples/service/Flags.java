@@ -2,9 +2,9 @@ package io.replistore.examples.service;
 
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/** What can be changed while the service runs. */
+/** Configuration that can be changed at runtime. */
 interface Flags {
-  /** Whether nobody may change settings. */
+  /** Whether writes to the settings are rejected. */
   boolean frozen();
 
   /** The flags as they are in the store. */

@@ -6,7 +6,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
-/** Asks an instance, patiently: processes start, and members look for a leader. */
+/** An HTTP client that retries while processes start and members elect a leader. */
 final class ServiceClient {
   private static final int UNAVAILABLE = 503;
   private static final int ATTEMPTS_MAX = 6_000;
@@ -14,17 +14,17 @@ final class ServiceClient {
 
   private final HttpClient client = HttpClient.newHttpClient();
 
-  /** Puts a setting by the instance at {@code port}, and tells the status. */
+  /** Puts a setting through the instance at {@code port}, and returns the HTTP status. */
   int put(int port, String name, String value) throws IOException, InterruptedException {
-    return ask(port, "PUT", "/settings/" + name, value).statusCode();
+    return send(port, "PUT", "/settings/" + name, value).statusCode();
   }
 
-  /** What the instance at {@code port} answers to a GET. */
+  /** The response body of a GET to the instance at {@code port}. */
   String get(int port, String path) throws IOException, InterruptedException {
-    return ask(port, "GET", path, "").body();
+    return send(port, "GET", path, "").body();
   }
 
-  private HttpResponse<String> ask(int port, String method, String path, String body)
+  private HttpResponse<String> send(int port, String method, String path, String body)
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))

@@ -61,7 +61,7 @@ public final class ServiceCluster implements AutoCloseable {
   /** Runs on the ports 7401 to 7403, and 8081 to 8083 for HTTP. */
   public static void main(String[] args) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("settings-service");
-    System.out.println("logs, unless all goes well: " + directory);
+    System.out.println("logs (kept on failure): " + directory);
     ServiceClient client = new ServiceClient();
     try (ServiceCluster cluster =
         new ServiceCluster(directory, List.of(7401, 7402, 7403, 8081, 8082, 8083))) {

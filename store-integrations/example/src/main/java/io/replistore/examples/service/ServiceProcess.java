@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** One instance of {@link SettingsService}, which can be started again after its end. */
+/** One instance of {@link SettingsService}, which can be restarted after it exits. */
 final class ServiceProcess {
   private final Path log;
   private final List<String> command = new ArrayList<>();
@@ -19,7 +19,7 @@ final class ServiceProcess {
    * Starts one with the JDK and the classes of this process, or from the jar that the property
    * {@code service.jar} names.
    *
-   * @param log where it writes what it has to say
+   * @param log the file for its output
    */
   ServiceProcess(Path log, List<String> arguments) throws IOException {
     this.log = log;
@@ -35,7 +35,7 @@ final class ServiceProcess {
     process = begin();
   }
 
-  /** What this process was started with, by Maven or by hand. */
+  /** The class path of this process, whether Maven or a shell started it. */
   private static String classPath() {
     return ServiceProcess.class.getClassLoader() instanceof URLClassLoader loader
         ? Arrays.stream(loader.getURLs())
@@ -51,17 +51,17 @@ final class ServiceProcess {
         .start();
   }
 
-  /** Starts it again, with the data that it has. */
+  /** Restarts the process with its existing data. */
   void restart() throws IOException {
     process = begin();
   }
 
-  /** Ends it at once, as a failure would. */
+  /** Kills the process to simulate a crash. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
-  /** Asks it to end, and waits until it has. */
+  /** Stops the process gracefully, and waits for it to exit. */
   void stop() throws InterruptedException {
     process.destroy();
     process.waitFor();

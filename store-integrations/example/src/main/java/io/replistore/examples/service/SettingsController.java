@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The settings by HTTP, and who answers for them. */
+/** The HTTP API for the settings and the cluster's status. */
 @RestController
 class SettingsController {
   private final KeySpace<String, String> settings;
@@ -49,7 +49,7 @@ class SettingsController {
     return registry.discover("settings");
   }
 
-  /** The leader was lost, or there is none. Even if the change was made, it can be tried again. */
+  /** The leader failed, or there is none. The write is safe to retry even if it was applied. */
   @ExceptionHandler({UnavailableException.class, IndeterminateException.class})
   ResponseEntity<String> unavailable(StoreException e) {
     return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE).body(e.getMessage());

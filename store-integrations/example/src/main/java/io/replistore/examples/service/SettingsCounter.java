@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Counts the settings, on one instance for all. */
+/** Counts the settings, on the leader only. */
 @Component
 class SettingsCounter {
   private static final Logger log = LoggerFactory.getLogger(SettingsCounter.class);
@@ -33,7 +33,7 @@ class SettingsCounter {
       String text = count + " counted by " + store.cluster().self();
       store.txn().when(elections.guard(ELECTION)).then(Op.put("/count", text)).commit();
     } catch (StoreException e) {
-      log.info("not counted this time: {}", e.getMessage());
+      log.info("skipping this count: {}", e.getMessage());
     }
   }
 }

@@ -9,11 +9,11 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Keeps settings for others. Any instance answers, and all of them have the same data. */
+/** A settings service. Every instance serves requests, and all have the same data. */
 @SpringBootApplication
 @EnableScheduling
 public class SettingsService {
-  /** Starts one instance; see {@code application.yaml} for what it needs to know. */
+  /** Starts one instance; see {@code application.yaml} for the required properties. */
   public static void main(String[] args) {
     SpringApplication.run(SettingsService.class, args);
   }

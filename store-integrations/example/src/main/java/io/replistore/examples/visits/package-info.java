@@ -1,4 +1,4 @@
-/** A small application with Spring Boot, as a whole in one file. */
+/** A complete Spring Boot application in one file. */
 @NullMarked
 package io.replistore.examples.visits;
 

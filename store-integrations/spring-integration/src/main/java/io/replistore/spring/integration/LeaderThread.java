@@ -11,8 +11,8 @@ import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.event.LeaderEventPublisher;
 
 /**
- * Makes all calls to the application for one leadership, and resigns after the last one. It has a
- * thread of its own because {@link Candidate#onGranted} may block until it is interrupted.
+ * Makes all calls to the application for one leadership, and resigns after the last one. It uses a
+ * dedicated thread because {@link Candidate#onGranted} may block until it is interrupted.
  */
 final class LeaderThread {
   private static final LogAccessor log = new LogAccessor(ReplistoreLeaderInitiator.class);
@@ -46,7 +46,7 @@ final class LeaderThread {
     thread.start();
   }
 
-  /** Interrupts {@code onGranted} and has the revocation follow. Does not block. */
+  /** Interrupts {@code onGranted} and triggers the revocation. Does not block. */
   synchronized void end() {
     boolean interrupts = inOnGranted && !isEnding();
     ending.countDown();

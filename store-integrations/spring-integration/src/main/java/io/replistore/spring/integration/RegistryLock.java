@@ -18,9 +18,9 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A lock of the store with the manners of {@link java.util.concurrent.locks.ReentrantLock}. */
+/** A lock of the store with the semantics of {@link java.util.concurrent.locks.ReentrantLock}. */
 final class RegistryLock implements Lock {
-  /** After that it is asked for again, which costs the place in the queue. */
+  /** After this time the acquisition is retried, which loses the position in the queue. */
   private static final Duration PATIENCE = Duration.ofDays(1);
 
   private final SessionRecipes recipes;
@@ -42,7 +42,7 @@ final class RegistryLock implements Lock {
           lockInterruptibly();
           return;
         } catch (InterruptedException e) {
-          interrupted = true; // and go on
+          interrupted = true; // keep waiting
         }
       }
     } finally {
@@ -55,7 +55,7 @@ final class RegistryLock implements Lock {
   @Override
   public void lockInterruptibly() throws InterruptedException {
     while (!tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-      // Others hold it for ever, or there is no leader.
+      // The lock is still held elsewhere, or there is no leader.
     }
   }
 
@@ -105,7 +105,7 @@ final class RegistryLock implements Lock {
     return held != null;
   }
 
-  /** Null if the time was over before; it may be longer than the store lets anybody wait. */
+  /** Returns null on timeout. The timeout may exceed the store's maximum wait. */
   private @Nullable HeldLock waitUntil(long deadline) throws InterruptedException {
     HeldLock held;
     do {
@@ -114,7 +114,7 @@ final class RegistryLock implements Lock {
     return held;
   }
 
-  /** Null if the time, or the patience, was over before. */
+  /** Returns null if the timeout or the maximum wait of one attempt expires. */
   private @Nullable HeldLock waitPatiently(long deadline) throws InterruptedException {
     try {
       HeldLock held = ask(() -> request(deadline - System.nanoTime()));
@@ -140,8 +140,8 @@ final class RegistryLock implements Lock {
   }
 
   /**
-   * Asks again if the session is lost meanwhile: the store opens another one, but nobody replaces
-   * one of the application's own.
+   * Retries if the session is lost while waiting. The store replaces its default session, but not
+   * one that the application opened.
    */
   private @Nullable HeldLock ask(Supplier<@Nullable HeldLock> request) {
     while (true) {
@@ -203,7 +203,7 @@ final class RegistryLock implements Lock {
     }
   }
 
-  /** There is nothing in the store that could wake the threads of all instances. */
+  /** Unsupported: the store has no distributed condition variable. */
   @Override
   public Condition newCondition() {
     throw new UnsupportedOperationException("a shared lock has no conditions");

@@ -23,11 +23,11 @@ import org.springframework.integration.leader.event.DefaultLeaderEventPublisher;
 import org.springframework.integration.leader.event.LeaderEventPublisher;
 
 /**
- * Takes part in an election, and publishes the leader events of Spring Integration, so that
- * endpoints with a role start and stop with them. The name of the election is the role of the
- * candidate. It takes the place of {@code LockRegistryLeaderInitiator}, but does not poll.
+ * Joins an election, and publishes the leader events of Spring Integration, so that endpoints with
+ * a role start and stop with them. The name of the election is the role of the candidate. It
+ * replaces {@code LockRegistryLeaderInitiator}, but does not poll.
  *
- * <p>{@link Candidate#onGranted} may do the leader's work: it has a thread of its own, which is
+ * <p>{@link Candidate#onGranted} may do the leader's work: it runs on a dedicated thread, which is
  * interrupted when the leadership ends. If it throws, the instance resigns and joins again. On
  * {@link Context#yield} and {@link #stop}, the leadership is released only after {@code onGranted},
  * {@code onRevoked} and the listeners of {@code OnRevokedEvent} have returned. If the store rejects
@@ -59,7 +59,7 @@ public final class ReplistoreLeaderInitiator
   /**
    * Creates an initiator, which joins the election when it is started.
    *
-   * @param recipes the coordination of the store, or a session with another time to live
+   * @param recipes the coordination of the store, or a session with a different TTL
    * @param candidate is called like the listeners of the events
    */
   public ReplistoreLeaderInitiator(SessionRecipes recipes, Candidate candidate) {
@@ -135,7 +135,7 @@ public final class ReplistoreLeaderInitiator
       this.thread = thread;
     }
 
-    /** The leadership, with the guard and the token by which others recognize former leaders. */
+    /** The leadership, which provides the guard and the fencing token. */
     public Leadership leadership() {
       return leadership;
     }

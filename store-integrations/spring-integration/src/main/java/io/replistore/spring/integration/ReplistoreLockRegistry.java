@@ -8,13 +8,13 @@ import org.springframework.integration.support.locks.LockRegistry;
 
 /**
  * Locks for Spring Integration, which all instances of the application share. As with its other
- * registries, a lock belongs to a thread, which may take it again.
+ * registries, a lock is owned by a thread and is reentrant.
  *
- * <p>A lock can be lost, if this process is paused or cut off for longer than its session lives.
- * {@link Lock#unlock} then throws {@link io.replistore.api.error.HoldLostException}: somebody else
- * may have worked on the same thing. So does locking it again before that, which leaves the hold
- * count unchanged. A call that still waits goes on with the next session, at the end of the queue;
- * only with a session of your own it throws, as that is not replaced.
+ * <p>A lock is lost if this process is paused or partitioned for longer than its session's TTL.
+ * {@link Lock#unlock} then throws {@link io.replistore.api.error.HoldLostException}: another
+ * instance may have held the lock meanwhile. So does locking it again before that, which leaves the
+ * hold count unchanged. A waiting call continues with the next session, at the end of the queue.
+ * With your own session it throws, because that session is not replaced.
  *
  * <pre>{@code
  * @Bean
@@ -28,22 +28,22 @@ import org.springframework.integration.support.locks.LockRegistry;
 public final class ReplistoreLockRegistry implements LockRegistry {
   private final SessionRecipes recipes;
 
-  /** The locks that threads hold or wait for; nothing is kept of others. */
+  /** The locks that threads hold or wait for; unused locks are removed. */
   private final ConcurrentMap<String, ThreadLock> used = new ConcurrentHashMap<>();
 
   /**
-   * Makes a registry.
+   * Creates a registry.
    *
-   * @param recipes the coordination of the store, or a session with another time to live
+   * @param recipes the coordination of the store, or a session with a different TTL
    */
   public ReplistoreLockRegistry(SessionRecipes recipes) {
     this.recipes = recipes;
   }
 
   /**
-   * The lock for {@code key}, which is known to all instances by its text.
+   * The lock for {@code key}, identified across instances by the key's string form.
    *
-   * @throws io.replistore.api.error.InvalidArgumentException if that is empty
+   * @throws io.replistore.api.error.InvalidArgumentException if that string is empty
    */
   @Override
   public Lock obtain(Object key) {

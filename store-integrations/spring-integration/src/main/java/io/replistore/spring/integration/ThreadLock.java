@@ -4,14 +4,14 @@ import io.replistore.api.coordination.HeldLock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A lock of the store as the threads of this process share it. */
+/** The state of one distributed lock, shared by the threads of this process. */
 final class ThreadLock {
-  /** Only the thread that has this one asks the store, or has the lock of the store. */
+  /** A thread must hold this local lock to acquire or hold the distributed one. */
   final ReentrantLock local = new ReentrantLock(true);
 
   /** Guarded by local. */
   @Nullable HeldLock held;
 
-  /** How many calls hold it or wait for it; guarded by the map that it is in. */
+  /** How many calls hold it or wait for it; guarded by the registry's map. */
   int users;
 }

@@ -31,10 +31,7 @@ class PeerFoundingsTest {
   private final Members members = new Members("orders", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
 
   private final PeerFoundings others =
-      new PeerFoundings(
-          members,
-          new FoundingGuard(new MemoryDisk(Path.of("unused"))),
-          ticker);
+      new PeerFoundings(members, new FoundingGuard(new MemoryDisk(Path.of("unused"))), ticker);
 
   /** The table of a cluster that an older release has founded. */
   private final MemberTable table =
