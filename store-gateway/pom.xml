@@ -85,6 +85,9 @@
 
   <build>
     <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
       <!-- For its test certificates. -->
       <testResource>
         <directory>${project.basedir}/../store-raft/src/test/resources</directory>
