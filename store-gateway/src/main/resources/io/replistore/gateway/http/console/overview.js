@@ -32,7 +32,7 @@ export function problems(state) {
   }
   for (const member of state.members) {
     if (member.condition !== "healthy") {
-      found.push(`${member.name} ${predicate(member)}`);
+      found.push(`${member.name} ${predicate(member, state)}`);
     }
   }
   return [...found, ...[...alarms(state)].map(alarm => describe(alarm, state))];
@@ -45,7 +45,7 @@ function describe(alarm, state) {
   return alarm.startsWith("CERTIFICATE") ? `${text} (${names.join(", ")})` : text;
 }
 
-function predicate(member) {
+function predicate(member, state) {
   switch (member.condition) {
     case "unreachable":
       if (member.name === state.self) {
