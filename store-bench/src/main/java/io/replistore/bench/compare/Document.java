@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Each table lies between a comment with its name and an {@code end} comment.
  */
 final class Document {
-  private static final List<Table> IN_CHART =
-      List.of(Table.WRITES, Table.READS, Table.COORDINATION);
+  private static final List<Table> IN_CHART = List.of(Table.WRITES, Table.READS);
 
   private Document() {}
 
