@@ -10,6 +10,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -101,6 +102,32 @@ class ConfiguredPeersTest {
 
     await().until(() -> voters(third) == 3);
     awaitData(second, "n0");
+  }
+
+  @Test
+  @Tag("slow")
+  void peersAdded_originalStartsLongAfterTheOthers_growsWithTheData() {
+    startAlone(0).close();
+    ReplicatedStore second = start(1, this::withPeers);
+    ReplicatedStore third = start(2, this::withPeers);
+    await().during(Duration.ofSeconds(6)).until(() -> second.cluster().leader().isEmpty());
+
+    start(0, this::withPeers);
+
+    await().until(() -> voters(third) == 3);
+    awaitData(second, "n0");
+  }
+
+  @Test
+  @Tag("slow")
+  void twoOfThreePeers_writeOnOneOfThem_bootstrapsForIt() {
+    ReplicatedStore second = start(1, this::withPeers);
+    ReplicatedStore third = start(2, this::withPeers);
+
+    // Shorter than the wait of a majority without requests, with slack for a loaded machine.
+    second.kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(14)));
+
+    awaitData(third, "n1");
   }
 
   @Test

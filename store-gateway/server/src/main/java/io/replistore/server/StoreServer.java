@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.raft.RaftStore;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +65,8 @@ final class StoreServer implements AutoCloseable {
   void awaitReady() {
     while (true) {
       try {
-        store.kv().get(ANY_KEY, o -> o);
+        // A short timeout would make a majority bootstrap without waiting for the other members.
+        store.kv().get(ANY_KEY, o -> o.timeout(Duration.ofMinutes(1)));
         if (!usesTls) {
           FirstCall.make(gateway);
         }

@@ -122,7 +122,7 @@ final class ClusterParts {
             () -> onRound(watchdog, addresses, lookup, renewals));
     health = new HealthView(context, monitor, reports, readiness);
     changes = new MemberChangeRequests(context, leader, state.serving()::failure);
-    membership = new MembershipView(context, changes, requests.barrier(), arranged);
+    membership = new MembershipView(context, changes, requests, arranged);
     Runnable unused = context.leadership().addListener(this::onLeadership);
     Runnable unusedToo = context.members().addListener(this::onTable);
   }

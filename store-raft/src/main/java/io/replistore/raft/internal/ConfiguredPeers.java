@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles configured {@code peers} that are not in the stored member table. They are always logged.
- * If the stored cluster also has too few voters to survive a failure, it was probably bootstrapped
- * before the list was written, so:
+ * Handles configured {@code peers} that are not in the stored member table. They are logged if that
+ * lasts. If the stored cluster also has too few voters to survive a failure, it was probably
+ * bootstrapped before the list was written, so:
  *
  * <ul>
  *   <li>the member raises an alarm;
@@ -48,6 +48,9 @@ final class ConfiguredPeers {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
+  /** Peers are briefly missing while they are being added, and while a member replays its log. */
+  private static final Duration WARN_AFTER = Duration.ofSeconds(10);
+
   private final MemberContext context;
   private final RaftStoreConfig config;
   private final Members members;
@@ -62,6 +65,8 @@ final class ConfiguredPeers {
   private final Set<MemberId> seen = new HashSet<>();
 
   private List<MemberId> logged = List.of();
+  private List<MemberId> lastMissing = List.of();
+  private long missingSinceNanos;
 
   /** Stays set beyond three voters, until all configured peers vote. */
   private boolean isGrowing;
@@ -95,6 +100,7 @@ final class ConfiguredPeers {
   void onRound() {
     MemberTable table = members.table();
     List<MemberId> missing = compare(table);
+    warnIfLasting(missing, table);
     if (!context.leadership().view().isLeading() || table.founding() == 0 || !isGrowing()) {
       return;
     }
@@ -132,7 +138,16 @@ final class ConfiguredPeers {
         (isSmall || (isGrowing && config.voters().isEmpty()))
             && !(missing.isEmpty() && learners(table).isEmpty());
     isAlarming = isGrowing && !missing.isEmpty();
-    if (!missing.isEmpty() && !logged.containsAll(missing)) {
+    return missing;
+  }
+
+  private synchronized void warnIfLasting(List<MemberId> missing, MemberTable table) {
+    long now = context.ticker().nanos();
+    if (!missing.equals(lastMissing)) {
+      lastMissing = missing;
+      missingSinceNanos = now;
+    }
+    if (now - missingSinceNanos >= WARN_AFTER.toNanos() && !logged.containsAll(missing)) {
       logged = missing;
       log.warn(
           "configured peers are not members of the stored cluster; {} store={} member={} missing={} members={}",
@@ -144,7 +159,6 @@ final class ConfiguredPeers {
           missing,
           table.members().stream().map(MemberEntry::id).toList());
     }
-    return missing;
   }
 
   /** The configured peers that do not vote, except those that {@code Renewals} promotes. */

@@ -25,6 +25,7 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.context.Timing;
 import io.replistore.raft.internal.founding.Bootstrap;
+import io.replistore.raft.internal.founding.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.PeerFoundings;
 import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
@@ -252,9 +253,11 @@ final class MemberParts implements AutoCloseable {
    * member has no peers to query, but members that joined before it lost its disk will contact it.
    */
   private void askHowToBegin(NodeStart nodeStart) {
+    Bootstrap.Settings settings =
+        new Bootstrap.Settings(bootstrapRule(), disk.base(), listeningPeriod());
     Bootstrap bootstrap =
         new Bootstrap(
-            members, ruleOfFounding(), disk.base(), incarnation -> begin(incarnation, nodeStart));
+            members, context.timing(), settings, incarnation -> begin(incarnation, nodeStart));
     undecided = bootstrap;
     others.tell(bootstrap);
     leadership.explainBy(
@@ -265,18 +268,13 @@ final class MemberParts implements AutoCloseable {
                 .or(bootstrap::reason)
                 .or(others::strangers)
                 .or(others::lostMajority));
-    if (isLoneFounder()) {
-      Duration unasked = config.electionTimeout().multipliedBy(TIMEOUTS_UNASKED);
-      threads
-          .ticker()
-          .schedule(
-              Collections.max(List.of(unasked, UNASKED_MIN)),
-              () -> context.timing().retries().soon(bootstrap::beginAlone));
-    } else {
-      threads
-          .ticker()
-          .schedule(UNASKED_MIN, () -> context.timing().retries().soon(bootstrap::endGracePeriod));
-    }
+    leadership.onRequestWithoutLeader(bootstrap::onRequest);
+    bootstrap.start();
+  }
+
+  private Duration listeningPeriod() {
+    Duration unasked = config.electionTimeout().multipliedBy(TIMEOUTS_UNASKED);
+    return isLoneFounder() ? Collections.max(List.of(unasked, UNASKED_MIN)) : UNASKED_MIN;
   }
 
   private void begin(int incarnation, NodeStart nodeStart) {
@@ -310,16 +308,17 @@ final class MemberParts implements AutoCloseable {
     }
   }
 
-  private Bootstrap.Rule ruleOfFounding() {
+  private Rule bootstrapRule() {
+    if (members.founders().isEmpty()) {
+      return Rule.JOIN;
+    }
     if (!mayFound()) {
-      return Bootstrap.Rule.NEVER;
+      return Rule.NEVER;
     }
     if (members.isAlone()) {
-      return Bootstrap.Rule.ALONE;
+      return Rule.ALONE;
     }
-    return config.discovery().isPresent() || config.voters().isPresent()
-        ? Bootstrap.Rule.ALL
-        : Bootstrap.Rule.MAJORITY;
+    return config.discovery().isPresent() || config.voters().isPresent() ? Rule.ALL : Rule.MAJORITY;
   }
 
   private void connect(MemberConnections connections, JRaftNode started) {

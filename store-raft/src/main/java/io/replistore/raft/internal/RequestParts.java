@@ -45,6 +45,7 @@ import java.util.concurrent.Executor;
  */
 final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
   private final Members members;
+  private final LeaderTracker leadership;
   private final JRaftPort port;
   private final RaftProposer proposer;
   private final LeaderLease readLease;
@@ -69,7 +70,7 @@ final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
       Executor completer,
       Executor patient) {
     RaftStoreConfig config = context.config();
-    LeaderTracker leadership = context.leadership();
+    leadership = context.leadership();
     Timing timing = context.timing();
     members = context.members();
     port = new JRaftPort(completer, patient, JRaftOptions.WAITING_BYTES_MAX);
@@ -135,22 +136,27 @@ final class RequestParts implements Proposer, ReadBarrier, LeaseAuthority {
 
   @Override
   public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
-    return members.isServing() ? proposer.propose(command, timeout) : refused();
+    return accepts(timeout) ? proposer.propose(command, timeout) : refused();
   }
 
   @Override
   public CompletableFuture<Void> await(Duration timeout) {
-    return members.isServing() ? barrier.await(timeout) : refused();
+    return accepts(timeout) ? barrier.await(timeout) : refused();
   }
 
   @Override
   public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
-    return members.isServing() ? leases.keepAlive(id, timeout) : refused();
+    return accepts(timeout) ? leases.keepAlive(id, timeout) : refused();
   }
 
   @Override
   public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return members.isServing() ? leases.timeToLive(id, timeout) : refused();
+    return accepts(timeout) ? leases.timeToLive(id, timeout) : refused();
+  }
+
+  private boolean accepts(Duration timeout) {
+    leadership.needLeaderWithin(timeout);
+    return members.isServing();
   }
 
   private <T> CompletableFuture<T> refused() {

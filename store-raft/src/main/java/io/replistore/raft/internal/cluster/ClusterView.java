@@ -232,6 +232,7 @@ public final class ClusterView implements ClusterState {
   @Override
   public void awaitReady(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");
+    leadership.needLeaderWithin(timeout);
     health.readiness().await(timeout);
   }
 

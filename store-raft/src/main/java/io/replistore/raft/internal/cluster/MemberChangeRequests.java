@@ -73,6 +73,7 @@ public final class MemberChangeRequests {
   /** Requests {@code change}; completes with the members right after it. */
   CompletableFuture<List<Member>> request(MemberChange change, long deadlineNanos) {
     checkServing();
+    context.leadership().needLeaderWithin(context.timing().deadlines().left(deadlineNanos));
     Inquiry inquiry =
         new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadlineNanos);
     open.add(inquiry);

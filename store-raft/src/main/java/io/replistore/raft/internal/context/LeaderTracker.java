@@ -2,6 +2,7 @@ package io.replistore.raft.internal.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoLeaderException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class LeaderTracker {
   private final AtomicLong numbers = new AtomicLong();
 
   private volatile Supplier<Optional<String>> reason = Optional::empty;
+  private volatile Consumer<Duration> onRequest = timeout -> {};
 
   public LeaderTracker(MemberId self) {
     this.self = self;
@@ -45,6 +47,18 @@ public final class LeaderTracker {
   /** Sets the source of a detailed explanation for a missing leader. */
   public void explainBy(Supplier<Optional<String>> reasonOfAbsence) {
     reason = reasonOfAbsence;
+  }
+
+  /** Sets the listener for the timeouts of requests that arrive before the first leader. */
+  public void onRequestWithoutLeader(Consumer<Duration> listener) {
+    onRequest = listener;
+  }
+
+  /** Called for each application request that needs a leader within {@code timeout}. */
+  public void needLeaderWithin(Duration timeout) {
+    if (view.term() == 0) {
+      onRequest.accept(timeout);
+    }
   }
 
   /** Why there is no leader, if a specific reason is known. */

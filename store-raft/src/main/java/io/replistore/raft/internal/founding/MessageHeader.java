@@ -10,7 +10,8 @@ import java.util.Arrays;
  *
  * <pre>
  * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it reads extended
- * health reports; cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
+ * health reports, 8 it is configured as a peer, 16 it needs a leader;
+ * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
  * <p>Older releases neither send nor understand it.
@@ -21,6 +22,7 @@ import java.util.Arrays;
  * @param base identifies the backup that its cluster was restored from; 0 if it started empty
  * @param readsExtendedHealth false for 0.2.0, which ignores this flag and rejects longer reports
  * @param isConfiguredAsPeer whether it is configured as one of several initial members
+ * @param needsLeader whether it has no data and cannot wait any longer for unreachable members
  */
 public record MessageHeader(
     Founding founding,
@@ -28,7 +30,8 @@ public record MessageHeader(
     int incarnation,
     long base,
     boolean readsExtendedHealth,
-    boolean isConfiguredAsPeer) {
+    boolean isConfiguredAsPeer,
+    boolean needsLeader) {
   public static final int LENGTH = 22;
 
   private static final byte VERSION = 1;
@@ -36,10 +39,11 @@ public record MessageHeader(
   private static final int HAS_ENTRIES = 2;
   private static final int EXTENDED_HEALTH = 4;
   private static final int CONFIGURED_AS_PEER = 8;
+  private static final int NEEDS_LEADER = 16;
 
   /** A header as 0.2.0 sends it. */
   public MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
-    this(founding, hasEntries, incarnation, base, false, false);
+    this(founding, hasEntries, incarnation, base, false, false, false);
   }
 
   /** This header serialized, followed by {@code message}. */
@@ -48,7 +52,8 @@ public record MessageHeader(
         (founding.isCertain() ? CERTAIN : 0)
             | (hasEntries ? HAS_ENTRIES : 0)
             | (readsExtendedHealth ? EXTENDED_HEALTH : 0)
-            | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0);
+            | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
+            | (needsLeader ? NEEDS_LEADER : 0);
     return ByteBuffer.allocate(LENGTH + message.length)
         .put(VERSION)
         .put((byte) flags)
@@ -78,7 +83,8 @@ public record MessageHeader(
         in.getInt(),
         in.getLong(),
         (flags & EXTENDED_HEALTH) != 0,
-        (flags & CONFIGURED_AS_PEER) != 0);
+        (flags & CONFIGURED_AS_PEER) != 0,
+        (flags & NEEDS_LEADER) != 0);
   }
 
   /** The message after the header. */

@@ -77,13 +77,15 @@ public final class PeerFoundings {
 
   /** This member's header. */
   public MessageHeader own() {
+    Bootstrap undecided = bootstrap;
     return new MessageHeader(
         guard.own(),
         guard.hasEntries(),
         members.incarnation(members.self()).number(),
         guard.base(),
         true,
-        members.isConfiguredAsPeer());
+        members.isConfiguredAsPeer(),
+        undecided != null && undecided.needsLeader());
   }
 
   /** This member's cluster ID; 0 if there is none. */
@@ -127,7 +129,7 @@ public final class PeerFoundings {
     remember(id, Kind.OLDER_RELEASE, NO_HEADER);
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
-      undecided.onOlderRelease();
+      undecided.onOlderRelease(id);
     }
   }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.members.Incarnation;
+import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.founding.Bootstrap.Rule;
+import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.founding.BootstrapPolicy.Rule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,16 +19,36 @@ class BootstrapTest {
   private static final MemberId B = MemberId.of("b");
   private static final MemberId C = MemberId.of("c");
   private static final int SILENCES = 3;
+  private static final Duration LISTENING = Duration.ofSeconds(3);
 
   private static final MessageHeader NEW = new MessageHeader(new Founding(5, false), false, 0, 0);
   private static final MessageHeader FOUNDED = new MessageHeader(new Founding(5, true), true, 1, 0);
   private static final MessageHeader BACK = new MessageHeader(new Founding(0, false), false, 77, 0);
 
   private final List<Integer> decisions = new ArrayList<>();
+  private final ManualTicker ticker = new ManualTicker();
 
   private Bootstrap bootstrap(Rule rule, long base) {
     Members members = new Members("test", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
-    return new Bootstrap(members, rule, base, decisions::add);
+    return bootstrap(members, rule, base);
+  }
+
+  private Bootstrap bootstrap(Members members, Rule rule, long base) {
+    Bootstrap bootstrap =
+        new Bootstrap(
+            members,
+            Timing.of(ticker, Runnable::run),
+            new Bootstrap.Settings(rule, base, LISTENING),
+            decisions::add);
+    bootstrap.start();
+    return bootstrap;
+  }
+
+  private Bootstrap majorityWithoutC() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    bootstrap.onHeader(B, NEW);
+    miss(bootstrap, C);
+    return bootstrap;
   }
 
   private static void miss(Bootstrap bootstrap, MemberId id) {
@@ -47,16 +70,51 @@ class BootstrapTest {
   }
 
   @Test
-  void onSilence_oneIsMissing_dependsOnTheRule() {
-    for (Rule rule : Rule.values()) {
-      decisions.clear();
-      Bootstrap bootstrap = bootstrap(rule, 0);
-      bootstrap.onHeader(B, NEW);
-      miss(bootstrap, C);
-      assertThat(decisions).as("during the grace period").isEmpty();
-      bootstrap.endGracePeriod();
-      assertThat(decisions.size()).as("%s", rule).isEqualTo(rule == Rule.MAJORITY ? 1 : 0);
-    }
+  void majority_noRequest_bootstrapsAfterTheLongestWait() {
+    majorityWithoutC();
+    ticker.advance(BootstrapPolicy.MAJORITY_WAIT_MAX.minusMillis(1));
+    assertThat(decisions).isEmpty();
+    ticker.advance(Duration.ofMillis(1));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void majority_memberWithDataStartsLate_joinsIt() {
+    Bootstrap bootstrap = majorityWithoutC();
+    bootstrap.onRequest(Duration.ofMinutes(1));
+    ticker.advance(Duration.ofSeconds(25));
+    bootstrap.onHeader(C, FOUNDED);
+    ticker.advance(Duration.ofHours(1));
+    assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
+  }
+
+  @Test
+  void onRequest_majority_bootstrapsAtHalfOfTheShortestTimeout() {
+    Bootstrap bootstrap = majorityWithoutC();
+    ticker.advance(Duration.ofSeconds(10));
+    bootstrap.onRequest(Duration.ofSeconds(Long.MAX_VALUE));
+    bootstrap.onRequest(Duration.ofSeconds(4));
+    bootstrap.onRequest(Duration.ofSeconds(20));
+    ticker.advance(Duration.ofMillis(1_999));
+    assertThat(decisions).isEmpty();
+    ticker.advance(Duration.ofMillis(1));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void onHeader_peerNeedsALeader_bootstrapsAfterListening() {
+    MessageHeader sent = new MessageHeader(Founding.NONE, false, 0, 0, true, true, true);
+    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
+    assertThat(decisions).isEmpty();
+    ticker.advance(LISTENING);
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void onHeader_unreachableMemberReturnsWithEntries_isNoLongerIgnored() {
+    majorityWithoutC().onHeader(C, new MessageHeader(new Founding(5, false), true, 1, 0));
+    ticker.advance(Duration.ofHours(1));
+    assertThat(decisions).isEmpty();
   }
 
   @Test
@@ -64,7 +122,7 @@ class BootstrapTest {
     Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
     miss(bootstrap, B);
     miss(bootstrap, C);
-    bootstrap.endGracePeriod();
+    ticker.advance(Duration.ofHours(1));
     assertThat(decisions).isEmpty();
   }
 
@@ -93,7 +151,7 @@ class BootstrapTest {
   @Test
   void onOlderRelease_beginsAsThatExpects() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onOlderRelease();
+    bootstrap.onOlderRelease(B);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
@@ -101,7 +159,7 @@ class BootstrapTest {
   @Test
   void onOlderRelease_loneFounder_joinsThem() {
     Members members = new Members("test", A, Map.of(A, "h:1"));
-    new Bootstrap(members, Rule.ALONE, 0, decisions::add).onOlderRelease();
+    bootstrap(members, Rule.ALONE, 0).onOlderRelease(B);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
     assertThat(members.founders()).isEmpty();
     assertThat(members.isVoter()).isFalse();

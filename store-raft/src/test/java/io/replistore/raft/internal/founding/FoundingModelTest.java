@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.members.Incarnation;
+import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.founding.Bootstrap.Rule;
+import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.founding.BootstrapPolicy.Rule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,8 +68,8 @@ class FoundingModelTest {
       bootstrap =
           new Bootstrap(
               new Members("test", id, all),
-              Rule.ALL,
-              0,
+              Timing.of(new ManualTicker(), Runnable::run),
+              new Bootstrap.Settings(Rule.ALL, 0, Duration.ofSeconds(3)),
               decided -> {
                 incarnation = decided;
                 started = true;
