@@ -2,6 +2,8 @@
 # replistore.member, replistore.address, replistore.peers, replistore.data-directory, server.port
 spring:
   application.name: settings
+  # One thread per job: a job that waits for the store must not delay the other.
+  task.scheduling.pool.size: 2
 replistore:
   registration.service: settings
 management:

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -47,6 +48,6 @@ class SettingsExport {
   }
 
   private void append(String event) throws IOException {
-    Files.writeString(journal, member + " " + event + "\n", CREATE, APPEND);
+    Files.writeString(journal, Instant.now() + " " + member + " " + event + "\n", CREATE, APPEND);
   }
 }

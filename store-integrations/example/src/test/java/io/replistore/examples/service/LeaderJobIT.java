@@ -3,11 +3,14 @@ package io.replistore.examples.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.core.Relays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class LeaderJobIT {
   private static final List<String> NAMES = List.of("member-a", "member-b", "member-c");
+  private static final Duration TTL = SessionOptions.DEFAULT.ttl();
+
+  /** For a loaded machine to fire the session's timer and to schedule the interrupted thread. */
+  private static final Duration INTERRUPT_MARGIN = Duration.ofSeconds(1);
+
+  /** If the partition forces a Raft election, the TTL restarts when that is over. */
+  private static final Duration FAILOVER_MARGIN = Duration.ofSeconds(15);
 
   private final List<Integer> ports = LoopbackPorts.free(9);
   private final Relays relays = new Relays(NAMES);
@@ -31,7 +41,7 @@ class LeaderJobIT {
 
   @TempDir Path directory;
 
-  private record Event(String member, String kind) {}
+  private record Event(Instant time, String member, String kind) {}
 
   @AfterEach
   void close() throws InterruptedException {
@@ -76,6 +86,7 @@ class LeaderJobIT {
       relays.stall(isolated, other);
       relays.stall(other, isolated);
     }
+    Instant partitioned = Instant.now();
     String successor = awaitRunOtherThan(isolated, beforePartition);
     relays.heal();
     awaitServing(isolated);
@@ -83,14 +94,33 @@ class LeaderJobIT {
     await().until(() -> events().size() > afterHealing + 1);
 
     assertNoOverlap(events().subList(afterKill, beforePartition));
-    // An interrupt may be late, but the isolated leader begins no run once its lease can expire.
     List<Event> since = eventsFrom(beforePartition);
-    assertThat(since.subList(since.indexOf(new Event(successor, "begin")), since.size()))
+    Event takeover = eventsOf(successor, since).get(0);
+    // An interrupt may be late, but the isolated leader begins no run once its lease can expire.
+    assertThat(since.subList(since.indexOf(takeover), since.size()))
         .filteredOn(event -> event.kind().equals("begin"))
         .allMatch(event -> event.member().equals(successor));
-    assertThat(last(events().stream().filter(e -> e.member().equals(isolated)).toList()).kind())
-        .isIn("end", "interrupted");
     assertThat(eventsFrom(afterHealing)).allMatch(event -> event.member().equals(successor));
+    assertFailoverTimes(partitioned, last(eventsOf(isolated, events())), takeover);
+  }
+
+  /** The last acknowledged renewal was sent before the partition, so the TTL counts from there. */
+  private static void assertFailoverTimes(Instant partitioned, Event stop, Event takeover) {
+    Duration stopped = Duration.between(partitioned, stop.time());
+    Duration started = Duration.between(partitioned, takeover.time());
+    System.out.printf(
+        "after the partition: old leader stopped (%s) at %d ms, new leader started at %d ms%n",
+        stop.kind(), stopped.toMillis(), started.toMillis());
+
+    assertThat(stop.kind()).isIn("end", "interrupted");
+    assertThat(stopped)
+        .as("time until the old leader stopped, against the TTL")
+        .isLessThan(TTL.plus(INTERRUPT_MARGIN))
+        .as("time until the old leader stopped, against the new leader's start")
+        .isLessThan(started.plus(INTERRUPT_MARGIN));
+    assertThat(started)
+        .as("time until the new leader started")
+        .isLessThan(TTL.plus(FAILOVER_MARGIN));
   }
 
   private void start(String name) throws IOException {
@@ -138,6 +168,10 @@ class LeaderJobIT {
     return last(seen).member();
   }
 
+  private static List<Event> eventsOf(String member, List<Event> events) {
+    return events.stream().filter(event -> event.member().equals(member)).toList();
+  }
+
   private static Event last(List<Event> events) {
     return events.get(events.size() - 1);
   }
@@ -167,8 +201,8 @@ class LeaderJobIT {
     List<Event> events = new ArrayList<>();
     String text = Files.readString(journal());
     for (String line : text.substring(0, text.lastIndexOf('\n') + 1).lines().skip(first).toList()) {
-      int space = line.indexOf(' ');
-      events.add(new Event(line.substring(0, space), line.substring(space + 1)));
+      String[] fields = line.split(" ", 3);
+      events.add(new Event(Instant.parse(fields[0]), fields[1], fields[2]));
     }
     return events;
   }
