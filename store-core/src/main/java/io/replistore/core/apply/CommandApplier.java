@@ -4,8 +4,10 @@ import io.replistore.api.Header;
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.NoSpaceException;
@@ -16,6 +18,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.mvcc.CompareEvaluator;
 import io.replistore.core.mvcc.MvccWriter;
 import java.time.Duration;
 
@@ -72,6 +75,10 @@ final class CommandApplier {
   }
 
   private Result apply(Command command) {
+    if (command instanceof Command.Conditional conditional) {
+      check(conditional.condition());
+      return apply(conditional.write());
+    }
     if (command instanceof Command.Put put) {
       space.admit(put, put.quotaBytes());
       return requests.put(put.op());
@@ -95,6 +102,13 @@ final class CommandApplier {
       return acknowledged();
     }
     return applyLease(command);
+  }
+
+  private void check(WriteCondition condition) {
+    if (!CompareEvaluator.allHold(writer, condition.compares())
+        || condition.leases().stream().anyMatch(id -> leases.hasKeyIn(id, condition.excluded()))) {
+      throw new ConditionFailedException();
+    }
   }
 
   private Result applyLease(Command command) {

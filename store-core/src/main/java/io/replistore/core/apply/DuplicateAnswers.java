@@ -37,9 +37,10 @@ final class DuplicateAnswers {
 
   /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
   Outcome tell(LogEntry copy, RememberedOutcome then) {
+    Command command = copy.command().unconditional();
     Header header = header(then.revision(), then);
     if (then.kind() == Kind.KEY_NOT_FOUND && copy.awaited()) {
-      return rehearse(copy.command(), then, new Outcome.Refused(Refusals.reason(then)));
+      return rehearse(command, then, new Outcome.Refused(Refusals.reason(then)));
     }
     if (!then.kind().isDone()) {
       return new Outcome.Refused(Refusals.reason(then));
@@ -47,10 +48,10 @@ final class DuplicateAnswers {
     if (!copy.awaited()) {
       return new Outcome.Done(new Outcome.Acknowledged(header));
     }
-    Result known = knownResult(copy.command(), header);
+    Result known = knownResult(command, header);
     return known != null
         ? new Outcome.Done(known)
-        : rehearse(copy.command(), then, new Outcome.AnswerLost(header));
+        : rehearse(command, then, new Outcome.AnswerLost(header));
   }
 
   private Header header(long revision, RememberedOutcome then) {

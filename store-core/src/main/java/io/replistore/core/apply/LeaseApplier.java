@@ -122,6 +122,13 @@ final class LeaseApplier {
     }
   }
 
+  /** Whether a committed key of the lease lies in one of {@code ranges}. */
+  boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
+    try (ReadView view = store.read()) {
+      return ranges.stream().anyMatch(range -> LeaseTable.hasKeyIn(view, id, range));
+    }
+  }
+
   void checkpoint(MvccWriter writer, List<Command.Remaining> entries) {
     for (Command.Remaining entry : entries) {
       LeaseCodec.Entry lease = find(entry.lease());

@@ -141,8 +141,10 @@ public final class MvccStateMachine implements StateMachine {
    * writer}.
    */
   private boolean readsCommitted(LogEntry entry, MvccWriter writer) {
-    Command command = entry.command();
+    Command command = entry.command().unconditional();
     return deduplicator.willRetell(entry)
+        || (entry.command() instanceof Command.Conditional conditional
+            && conditional.condition().leases().stream().anyMatch(writer::hasMovedKeys))
         || command instanceof Command.Compact
         || (command instanceof Command.LeaseRevoke revoke && writer.hasMovedKeys(revoke.id()))
         || (command instanceof Command.LeaseExpire expire

@@ -3,6 +3,7 @@ package io.replistore.core.apply;
 import io.replistore.api.Revision;
 import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.api.error.LeaseExistsException;
@@ -44,6 +45,9 @@ final class Refusals {
     if (reason instanceof NoSpaceException e) {
       return refusal(id, entry, revision, Kind.NO_SPACE, e.usedBytes(), e.quotaBytes());
     }
+    if (reason instanceof ConditionFailedException) {
+      return refusal(id, entry, revision, Kind.CONDITION_FAILED, 0, 0);
+    }
     return refusal(id, entry, revision, Kind.REFUSED, 0, 0);
   }
 
@@ -63,6 +67,7 @@ final class Refusals {
       case FUTURE_REVISION -> new FutureRevisionException(Revision.of(first), Revision.of(second));
       case ANSWER_TOO_LARGE -> new AnswerTooLargeException(first, second);
       case NO_SPACE -> new NoSpaceException(first, second);
+      case CONDITION_FAILED -> new ConditionFailedException();
       case KEY_NOT_FOUND, REFUSED ->
           new UnavailableException("the write was rejected, but the reason is no longer known");
       case CHANGED, UNCHANGED -> throw new IllegalStateException("the outcome is not a rejection");

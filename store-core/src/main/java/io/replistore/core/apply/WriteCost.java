@@ -22,6 +22,9 @@ public final class WriteCost {
 
   /** The cost of {@code command}; 0 if the quota never rejects it. */
   public long of(Command command) {
+    if (command instanceof Command.Conditional conditional) {
+      return of(conditional.write());
+    }
     if (command instanceof Command.Put put) {
       return of(put.op());
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>While the cluster has no cluster ID ({@code founding}), the table is written as version 1,
- * which older releases can read.
+ * which 0.1.0 can read. Version 4 has the same layout as 3, and means {@link ClusterVersion#V0_3}.
  */
 public final class MembersCodec {
   private static final byte[] KEY = "members".getBytes(UTF_8);
@@ -48,6 +49,9 @@ public final class MembersCodec {
 
   /** The first version with incarnations. */
   private static final byte INCARNATIONS_VERSION = 3;
+
+  /** The first version that 0.2.0 rejects. */
+  private static final byte FORMAT_3_VERSION = 4;
 
   private static final byte NONE = 0;
   private static final byte ADD = 1;
@@ -66,7 +70,12 @@ public final class MembersCodec {
 
   public static byte[] encode(MemberTable table) {
     ByteBuffer out = ByteBuffer.allocate(lengthMax(table));
-    out.put(table.founding() == 0 ? Layout.VERSION : INCARNATIONS_VERSION);
+    out.put(
+        switch (table.version()) {
+          case V0_1 -> Layout.VERSION;
+          case V0_2 -> INCARNATIONS_VERSION;
+          case V0_3 -> FORMAT_3_VERSION;
+        });
     out.putInt(table.members().size());
     for (MemberEntry member : table.members()) {
       putText(out, member.id().name());
@@ -173,7 +182,7 @@ public final class MembersCodec {
 
   /** The table in {@code value}. */
   public static MemberTable decode(byte[] value) {
-    int version = Layout.versionOf(value, INCARNATIONS_VERSION, "the member table");
+    int version = Layout.versionOf(value, FORMAT_3_VERSION, "the member table");
     ByteBuffer in = ByteBuffer.wrap(value, 1, value.length - 1);
     try {
       MemberTable table =
@@ -184,7 +193,9 @@ public final class MembersCodec {
               takeSettled(in),
               version < FOUNDED_VERSION ? 0 : takeFounding(in));
       if (version >= INCARNATIONS_VERSION) {
-        table = takeIncarnations(in, table);
+        table =
+            takeIncarnations(
+                in, table, version < FORMAT_3_VERSION ? ClusterVersion.V0_2 : ClusterVersion.V0_3);
       }
       if (in.hasRemaining()) {
         throw malformed(null);
@@ -254,7 +265,8 @@ public final class MembersCodec {
     return founding;
   }
 
-  private static MemberTable takeIncarnations(ByteBuffer in, MemberTable table) {
+  private static MemberTable takeIncarnations(
+      ByteBuffer in, MemberTable table, ClusterVersion version) {
     List<MemberEntry> members = new ArrayList<>();
     for (MemberEntry entry : table.members()) {
       members.add(
@@ -272,7 +284,8 @@ public final class MembersCodec {
         table.settled(),
         table.founding(),
         heldBy,
-        replaced);
+        replaced,
+        version);
   }
 
   private static int takeCount(ByteBuffer in) {

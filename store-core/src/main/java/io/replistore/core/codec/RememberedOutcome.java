@@ -51,7 +51,9 @@ public record RememberedOutcome(
     /** The response was too large. Details: the limit and a lower bound of the size. */
     ANSWER_TOO_LARGE(9, true),
     /** The quota was exceeded. Details: the size of the store and the quota. */
-    NO_SPACE(10, true);
+    NO_SPACE(10, true),
+    /** The condition of a conditional write did not hold. Since format 3. */
+    CONDITION_FAILED(11, false);
 
     private static final Kind[] KINDS = values();
 

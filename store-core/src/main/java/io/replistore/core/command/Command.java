@@ -1,6 +1,7 @@
 package io.replistore.core.command;
 
 import io.replistore.api.KeyRange;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
@@ -15,6 +16,35 @@ import java.util.List;
  * stop every member at every start.
  */
 public sealed interface Command {
+  /** This command without its condition, if it has one. */
+  default Command unconditional() {
+    return this;
+  }
+
+  /**
+   * Applies a client's write only if a condition holds.
+   *
+   * @param condition checked first
+   * @param write a put, delete, transaction, compaction, lease grant or revocation
+   */
+  record Conditional(WriteCondition condition, Command write) implements Command {
+    public Conditional {
+      require(
+          write instanceof Put
+              || write instanceof Delete
+              || write instanceof Txn
+              || write instanceof Compact
+              || write instanceof LeaseGrant
+              || write instanceof LeaseRevoke,
+          "only a client's write can be conditional");
+    }
+
+    @Override
+    public Command unconditional() {
+      return write;
+    }
+  }
+
   /**
    * Puts a key.
    *

@@ -4,6 +4,7 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Role;
+import io.replistore.core.members.ClusterVersion;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,11 @@ public interface ClusterState extends Cluster {
 
   /** The term that this member is in. */
   Term term();
+
+  /** The release that all members are known to run. A store without peers runs this one. */
+  default ClusterVersion version() {
+    return ClusterVersion.CURRENT;
+  }
 
   /** The autopilot status, if this member is the leader. */
   default Optional<Arrangement> arrangement() {

@@ -173,6 +173,11 @@ final class EngineLeases implements Leases {
     return new EngineLeases(state, reader, requests, authority, checked, admissions);
   }
 
+  /** The same leases, granted and revoked through {@code proposer}. */
+  EngineLeases with(RequestProposer proposer) {
+    return new EngineLeases(state, reader, proposer, authority, timeout, admissions);
+  }
+
   /** The same calls with futures, whose dependent actions run on {@code callbacks}. */
   AsyncLeases async(Callbacks callbacks) {
     return new Async(callbacks);

@@ -3,6 +3,7 @@ package io.replistore.core.engine;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
@@ -64,6 +65,15 @@ final class RequestProposer {
         };
     return new RequestProposer(
         state, keepingAlarm, barrier, defaultTimeout, state.quota().withReserve());
+  }
+
+  /** A proposer whose writes are applied only if {@code condition} holds. */
+  RequestProposer when(WriteCondition condition) {
+    validator.checkCondition(condition);
+    Proposer conditional =
+        (command, timeout) ->
+            proposer.propose(new Command.Conditional(condition, command), timeout);
+    return new RequestProposer(state, conditional, barrier, defaultTimeout, quotaBytes);
   }
 
   RequestValidator validator() {

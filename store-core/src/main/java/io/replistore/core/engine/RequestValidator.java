@@ -3,6 +3,7 @@ package io.replistore.core.engine;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.kv.Compare;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks everything about a request that does not depend on the state, before it is proposed. */
 final class RequestValidator {
+  /** A condition does not count against {@code requestBytesMax}, so it has its own limit. */
+  private static final int CONDITION_BYTES_MAX = 64 * 1024;
+
   /** How much an operation or compare counts in addition to its keys and values. */
   private static final long OP_OVERHEAD_BYTES = 16;
 
@@ -78,6 +82,17 @@ final class RequestValidator {
       bytes += added;
       checkLimit("requestBytesMax", bytes, limits.requestBytesMax());
     }
+  }
+
+  void checkCondition(WriteCondition condition) {
+    long bytes = (long) Long.BYTES * condition.leases().size();
+    for (Compare compare : condition.compares()) {
+      bytes += compareBytes(compare);
+    }
+    for (KeyRange range : condition.excluded()) {
+      bytes += rangeBytes(range);
+    }
+    checkLimit("conditionBytesMax", bytes, CONDITION_BYTES_MAX);
   }
 
   private long compareBytes(Compare compare) {

@@ -4,6 +4,7 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.PeerTraffic;
@@ -23,6 +24,7 @@ import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.WithInner;
@@ -46,6 +48,8 @@ import java.util.function.UnaryOperator;
 public final class StoreEngine implements ReplicatedStore, WithInner, WithReserve {
   private final LocalState state;
   private final Seams seams;
+  private final LocalReader reader;
+  private final RequestProposer requests;
   private final EngineKeyValueStore keyValues;
   private final EngineTxn.Committer committer;
   private final EngineLeases leases;
@@ -111,9 +115,8 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
     this.state = state;
     this.seams = seams;
     Duration timeout = seams.requestTimeout();
-    LocalReader reader = new LocalReader(state, seams.barrier(), seams.cluster(), timeout);
-    RequestProposer requests =
-        new RequestProposer(state, seams.proposer(), seams.barrier(), timeout);
+    this.reader = new LocalReader(state, seams.barrier(), seams.cluster(), timeout);
+    this.requests = new RequestProposer(state, seams.proposer(), seams.barrier(), timeout);
     this.keyValues = new EngineKeyValueStore(reader, requests);
     this.committer = new EngineTxn.Committer(reader, requests, timeout);
     this.leases = new EngineLeases(state, reader, requests, seams.leases(), timeout);
@@ -123,7 +126,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
     BackupMaker backupMaker = new BackupMaker(state, reader, seams.cluster(), timeout);
     this.backups = new BackupJobs(state, backupMaker, seams.cluster());
     this.maintenance = new EngineMaintenance(state, reader, backupMaker, backups);
-    this.async = new Async(callbacks, committer, leases);
+    this.async = new Async(callbacks, keyValues, committer, leases);
     this.inner = newInner(ownCallbacks, committer, leases);
     RequestProposer reserved = requests.withReserve();
     this.reserve =
@@ -148,7 +151,8 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
   }
 
   private InnerStore newInner(Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
-    return new InnerStore(this, watches.own(), new Async(callbacks, txns, grants), txns, grants);
+    return new InnerStore(
+        this, watches.own(), new Async(callbacks, keyValues, txns, grants), txns, grants);
   }
 
   @Override
@@ -194,7 +198,8 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
   @Override
   public AsyncStore async(Executor executor) {
     Objects.requireNonNull(executor, "executor");
-    return new Async(Callbacks.ofApplication(executor, seams.callbacks()), committer, leases);
+    return new Async(
+        Callbacks.ofApplication(executor, seams.callbacks()), keyValues, committer, leases);
   }
 
   @Override
@@ -277,10 +282,14 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
     private final AsyncKeyValueStore asyncKeyValues;
     private final AsyncLeases asyncLeases;
 
-    Async(Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
+    Async(
+        Callbacks callbacks,
+        EngineKeyValueStore keys,
+        EngineTxn.Committer txns,
+        EngineLeases grants) {
       this.txns = txns;
       this.callbacks = callbacks;
-      this.asyncKeyValues = keyValues.async(callbacks);
+      this.asyncKeyValues = keys.async(callbacks);
       this.asyncLeases = grants.async(callbacks);
     }
 
@@ -297,6 +306,20 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
     @Override
     public AsyncLeases leases() {
       return asyncLeases;
+    }
+
+    @Override
+    public Optional<AsyncStore> when(WriteCondition condition) {
+      RequestProposer conditional = requests.when(condition);
+      if (!seams.cluster().version().supports(ClusterVersion.Feature.CONDITIONAL_WRITES)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new Async(
+              callbacks,
+              new EngineKeyValueStore(reader, conditional),
+              new EngineTxn.Committer(reader, conditional, seams.requestTimeout()),
+              leases.with(conditional)));
     }
   }
 }

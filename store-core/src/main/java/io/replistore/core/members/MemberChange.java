@@ -13,18 +13,26 @@ public sealed interface MemberChange {
 
   /**
    * Bootstraps a cluster with its initial members and cluster ID. If the table already has members,
-   * they are kept, and only the ID is set if it is missing.
+   * they are kept: the ID is set if it is missing, and the version is raised.
    *
    * @param members at least one
    * @param founding a random cluster ID, or 0 for none, as in older releases
+   * @param version the release that all members run; 0.1.0 exactly if there is no cluster ID
    */
-  record Found(List<MemberEntry> members, long founding) implements MemberChange {
+  record Found(List<MemberEntry> members, long founding, ClusterVersion version)
+      implements MemberChange {
     /** Copies {@code members}. */
     public Found {
+      version = founding == 0 ? ClusterVersion.V0_1 : version.orLater(ClusterVersion.V0_2);
       members = List.copyOf(members);
       if (members.isEmpty()) {
         throw new IllegalArgumentException("a cluster needs at least one member");
       }
+    }
+
+    /** A bootstrap as 0.2.0 proposes it. */
+    public Found(List<MemberEntry> members, long founding) {
+      this(members, founding, ClusterVersion.V0_2);
     }
 
     /** A bootstrap without a cluster ID. */

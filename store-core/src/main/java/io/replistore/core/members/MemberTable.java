@@ -49,6 +49,7 @@ import java.util.TreeSet;
  *     bootstrapped it
  * @param heldBy the member that paused autopilot; empty if it is not paused
  * @param replaced the most recently replaced incarnations, oldest first
+ * @param version the release that all members run; 0.1.0 exactly if there is no cluster ID
  */
 public record MemberTable(
     List<MemberEntry> members,
@@ -57,7 +58,8 @@ public record MemberTable(
     List<Settled> settled,
     long founding,
     Optional<MemberId> heldBy,
-    List<Incarnation> replaced) {
+    List<Incarnation> replaced,
+    ClusterVersion version) {
   /** The maximum number of learners. */
   public static final int LEARNERS_MAX = 100;
 
@@ -86,6 +88,7 @@ public record MemberTable(
     removed = Collections.unmodifiableSet(new TreeSet<>(removed));
     settled = List.copyOf(settled);
     replaced = List.copyOf(replaced);
+    version = founding == 0 ? ClusterVersion.V0_1 : version.orLater(ClusterVersion.V0_2);
   }
 
   /** A table of a cluster in which no member has lost its data. */
@@ -95,7 +98,15 @@ public record MemberTable(
       Optional<Pending> pending,
       List<Settled> settled,
       long founding) {
-    this(members, removed, pending, settled, founding, Optional.empty(), List.of());
+    this(
+        members,
+        removed,
+        pending,
+        settled,
+        founding,
+        Optional.empty(),
+        List.of(),
+        ClusterVersion.V0_1);
   }
 
   /** A table without a cluster ID. */
@@ -169,7 +180,7 @@ public record MemberTable(
     }
     if (change instanceof MemberChange.Hold hold) {
       Optional<MemberId> by = Optional.of(hold.by()).filter(id -> hold.isHeld() && founding != 0);
-      return new MemberTable(members, removed, pending, settled, founding, by, replaced)
+      return new MemberTable(members, removed, pending, settled, founding, by, replaced, version)
           .over(number, true);
     }
     check(change);
@@ -181,17 +192,18 @@ public record MemberTable(
         change instanceof MemberChange.AddLearner add ? with(plus(add), removed) : this;
     Pending next = new Pending(number, change);
     return new MemberTable(
-        begun.members, removed, Optional.of(next), settled, founding, heldBy, replaced);
+        begun.members, removed, Optional.of(next), settled, founding, heldBy, replaced, version);
   }
 
   /** The table after {@code found}; empty if that changes nothing. */
   private Optional<MemberTable> found(MemberChange.Found found) {
-    if (!isEmpty() && (founding != 0 || found.founding() == 0)) {
+    if (!isEmpty() && !version.isBefore(found.version())) {
       return Optional.empty();
     }
     List<MemberEntry> present = isEmpty() ? found.members() : members;
+    long id = founding == 0 ? found.founding() : founding;
     return Optional.of(
-        new MemberTable(present, removed, pending, settled, found.founding(), heldBy, replaced));
+        new MemberTable(present, removed, pending, settled, id, heldBy, replaced, found.version()));
   }
 
   /** Throws if {@code change} cannot begin in this state. */
@@ -290,7 +302,8 @@ public record MemberTable(
   }
 
   private MemberTable with(List<MemberEntry> newMembers, Set<MemberId> newRemoved) {
-    return new MemberTable(newMembers, newRemoved, pending, settled, founding, heldBy, replaced);
+    return new MemberTable(
+        newMembers, newRemoved, pending, settled, founding, heldBy, replaced, version);
   }
 
   /**
@@ -336,14 +349,15 @@ public record MemberTable(
         settled,
         founding,
         heldBy,
-        known);
+        known,
+        version);
   }
 
   /** Records the change {@code number} as settled. A different pending change stays pending. */
   private MemberTable over(long number, boolean done) {
     Optional<Pending> other = pending.filter(one -> one.number() != number);
     List<Settled> kept = newest(settled, new Settled(number, done), SETTLED_MAX);
-    return new MemberTable(members, removed, other, kept, founding, heldBy, replaced);
+    return new MemberTable(members, removed, other, kept, founding, heldBy, replaced, version);
   }
 
   private static <T> List<T> newest(List<T> before, T added, int max) {

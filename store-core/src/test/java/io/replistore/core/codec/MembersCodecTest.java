@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -56,6 +57,17 @@ class MembersCodecTest {
   }
 
   @Test
+  void encode_upgradedCluster_isOfVersion4() {
+    MemberTable upgraded =
+        MemberTable.EMPTY.begin(1, new MemberChange.Found(TABLE.members(), 7, ClusterVersion.V0_3));
+
+    byte[] value = MembersCodec.encode(upgraded);
+
+    assertThat(value[0]).isEqualTo((byte) 4);
+    assertThat(MembersCodec.decode(value).version()).isEqualTo(ClusterVersion.V0_3);
+  }
+
+  @Test
   void encode_withAFounding_isOfVersion3() {
     MemberTable founded =
         new MemberTable(
@@ -67,7 +79,8 @@ class MembersCodecTest {
             TABLE.settled(),
             0x7c0e,
             Optional.of(MemberId.of("a")),
-            List.of(new Incarnation(MemberId.of("b"), 1)));
+            List.of(new Incarnation(MemberId.of("b"), 1)),
+            ClusterVersion.V0_2);
     String before = HexFormat.of().formatHex(MembersCodec.encode(TABLE));
 
     byte[] value = MembersCodec.encode(founded);

@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
 import io.replistore.core.engine.LocalState;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.internal.cluster.AddressLookup;
 import io.replistore.raft.internal.cluster.AddressUpdates;
@@ -94,7 +95,8 @@ final class ClusterParts {
             new JRaftConfiguration(node, context.ticker(), () -> proposeNothing(proposer)),
             bound -> proposer.proposeInTerm(bound.command(), bound.term(), bound.timeout()),
             replication::handOver,
-            others::idFor);
+            others::idFor,
+            others::commonVersion);
     peers = new ConfiguredPeers(context, leader, others, state::fail);
     state.raisePeersMissingWhen(peers::isAlarming);
     attributes = new MemberAttributes(context);
@@ -148,9 +150,8 @@ final class ClusterParts {
     announcer.look();
     arranging.onRound();
     readiness.onRound();
-    if (context.members().table().founding() == 0) {
-      // The last member on an older release may have been upgraded, so a cluster ID can be
-      // assigned.
+    if (context.members().table().version().isBefore(ClusterVersion.CURRENT)) {
+      // The last member on an older release may have been upgraded.
       driver.wake();
     }
   }

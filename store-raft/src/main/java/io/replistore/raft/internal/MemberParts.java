@@ -154,8 +154,13 @@ final class MemberParts implements AutoCloseable {
   /** Follows the replicated member table; throws if this member was removed from it. */
   private void joinTable() {
     members.follow(state.members());
-    founding.onCommitted(members.table().founding());
-    Runnable unused = members.addListener(() -> founding.onCommitted(members.table().founding()));
+    Runnable record =
+        () -> {
+          founding.onCommitted(members.table().founding());
+          disk.recordVersion(members.table().version());
+        };
+    record.run();
+    Runnable unused = members.addListener(record);
     if (members.isRemoved()) {
       throw new MemberRemovedException(config.self());
     }

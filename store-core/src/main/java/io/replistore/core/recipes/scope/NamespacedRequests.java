@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.scope;
 
+import io.replistore.api.WriteCondition;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -15,6 +16,13 @@ record NamespacedRequests(KeyPrefix prefix) {
         request.compares().stream().map(this::compare).toList(),
         request.success().stream().map(this::op).toList(),
         request.failure().stream().map(this::op).toList());
+  }
+
+  WriteCondition condition(WriteCondition condition) {
+    return new WriteCondition(
+        condition.compares().stream().map(this::compare).toList(),
+        condition.leases(),
+        prefix.whole(condition.excluded()));
   }
 
   Compare compare(Compare compare) {

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.scope;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
 import io.replistore.api.cluster.StoreMetrics;
@@ -22,6 +23,7 @@ import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.WithInner;
 import io.replistore.core.recipes.request.WithReserve;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
@@ -191,6 +193,11 @@ public final class ScopedStore implements ReplicatedStore, WithInner, WithReserv
     @Override
     public AsyncLeases leases() {
       return new ScopedLeases.Async(async.leases(), answers, restriction);
+    }
+
+    @Override
+    public Optional<AsyncStore> when(WriteCondition condition) {
+      return async.when(requests.condition(condition)).map(Async::new);
     }
   }
 }

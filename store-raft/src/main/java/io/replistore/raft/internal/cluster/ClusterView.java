@@ -19,6 +19,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.ClusterState;
 import io.replistore.core.health.HealthSnapshot;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -123,6 +124,11 @@ public final class ClusterView implements ClusterState {
   @Override
   public Optional<MemberId> leader() {
     return Optional.ofNullable(leadership.view().leader());
+  }
+
+  @Override
+  public ClusterVersion version() {
+    return members.table().version();
   }
 
   @Override

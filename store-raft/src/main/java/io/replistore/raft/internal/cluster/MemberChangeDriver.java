@@ -3,6 +3,7 @@ package io.replistore.raft.internal.cluster;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -57,6 +58,7 @@ public final class MemberChangeDriver {
   private final Function<TermBound, CompletableFuture<Outcome>> proposer;
   private final BooleanSupplier handOver;
   private final Function<MemberTable, OptionalLong> founding;
+  private final Function<MemberTable, ClusterVersion> commonVersion;
   private final Retries retries;
   private final AtomicBoolean isRunning = new AtomicBoolean();
   private final AtomicLong wakes = new AtomicLong();
@@ -83,13 +85,15 @@ public final class MemberChangeDriver {
    * @param proposer commits changes to the member table
    * @param handOver starts a leadership transfer to another voter; returns whether it started
    * @param founding the cluster ID to assign for this table; empty while that must wait
+   * @param commonVersion the newest release that all members of this table are known to run
    */
   public MemberChangeDriver(
       MemberContext context,
       LogConfiguration configuration,
       Function<TermBound, CompletableFuture<Outcome>> proposer,
       BooleanSupplier handOver,
-      Function<MemberTable, OptionalLong> founding) {
+      Function<MemberTable, OptionalLong> founding,
+      Function<MemberTable, ClusterVersion> commonVersion) {
     this.members = context.members();
     this.leadership = context.leadership();
     this.retries = context.timing().retries();
@@ -97,6 +101,7 @@ public final class MemberChangeDriver {
     this.proposer = proposer;
     this.handOver = handOver;
     this.founding = founding;
+    this.commonVersion = commonVersion;
   }
 
   /** The table or the leader has changed. Starts a run on another thread. */
@@ -147,7 +152,7 @@ public final class MemberChangeDriver {
     }
     if (table.pending().isEmpty()) {
       handOvers = 0;
-      return table.founding() == 0
+      return table.version().isBefore(commonVersion.apply(table))
           ? found(table, table.members(), view.term())
           : CompletableFuture.completedFuture(Next.REST);
     }
@@ -157,9 +162,10 @@ public final class MemberChangeDriver {
         : drive(table.pending().get(), content.get(), view.term());
   }
 
-  /** Bootstraps the cluster, or assigns a cluster ID to one created by an older release. */
+  /** Bootstraps the cluster, or raises the version of one whose members were all upgraded. */
   private CompletableFuture<Next> found(MemberTable table, List<MemberEntry> founders, long term) {
-    OptionalLong id = founding.apply(table);
+    OptionalLong id =
+        table.founding() == 0 ? founding.apply(table) : OptionalLong.of(table.founding());
     if (id.isEmpty() || founders.stream().anyMatch(founder -> founder.address().isEmpty())) {
       // For an existing cluster, retrying is only useful once an older member has been upgraded.
       return CompletableFuture.completedFuture(table.isEmpty() ? Next.RETRY : Next.REST);
@@ -167,7 +173,8 @@ public final class MemberChangeDriver {
     if (!table.isEmpty() && id.getAsLong() == 0) {
       return CompletableFuture.completedFuture(Next.REST);
     }
-    MemberChange change = new MemberChange.Found(founders, id.getAsLong());
+    MemberChange change =
+        new MemberChange.Found(founders, id.getAsLong(), commonVersion.apply(table));
     return propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
   }
 

@@ -10,6 +10,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.internal.founding.Founding;
 import java.io.IOException;
@@ -330,6 +331,18 @@ final class DataDirectory implements AutoCloseable {
    */
   synchronized void recordIncarnation(int incarnation) {
     record(identity.with(incarnation));
+  }
+
+  /**
+   * Raises the format to that of {@code version}, if it is older. Any thread; may block on disk
+   * I/O.
+   *
+   * @throws StorageException if it cannot be written
+   */
+  synchronized void recordVersion(ClusterVersion version) {
+    if (!identity.with(version).equals(identity)) {
+      record(identity.with(version));
+    }
   }
 
   private synchronized void record(Identity next) {

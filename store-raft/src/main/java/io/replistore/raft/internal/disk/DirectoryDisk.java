@@ -3,6 +3,7 @@ package io.replistore.raft.internal.disk;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
@@ -156,6 +157,11 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void recordIncarnation(int incarnation) {
     directory.recordIncarnation(incarnation);
+  }
+
+  @Override
+  public void recordVersion(ClusterVersion version) {
+    directory.recordVersion(version);
   }
 
   @Override

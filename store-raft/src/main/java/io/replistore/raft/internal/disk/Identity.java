@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.internal.founding.Founding;
 import java.nio.ByteBuffer;
@@ -32,7 +33,8 @@ import java.util.regex.Pattern;
  * {@code offered=...} while it is not certain. A directory that replaces a lost one, or belongs to
  * an added member, has a line such as {@code incarnation=719264213}. A restored directory has
  * {@code base=} with a prefix of the backup's digest. With any of these lines the format is 2.
- * Older releases then reject the directory, because they would not check cluster IDs.
+ * Older releases then reject the directory, because they would not check cluster IDs. Format 3 has
+ * the same lines; it marks a cluster whose log may contain commands that 0.2.0 cannot read.
  *
  * <p>The first term is written before this member votes in it, later terms with the next change or
  * at the next start. The index is that of an entry that is committed and durable on this disk. It
@@ -47,6 +49,7 @@ import java.util.regex.Pattern;
  * @param incarnation the incarnation that owns this directory; also {@link Incarnation#FIRST} while
  *     undecided
  * @param base identifies the backup that the cluster was restored from; 0 if it started empty
+ * @param isFormat3 whether the cluster version is 0.3.0
  */
 record Identity(
     String cluster,
@@ -55,9 +58,9 @@ record Identity(
     long index,
     Founding founding,
     int incarnation,
-    long base) {
-  private static final int FORMAT = 2;
-  private static final int FORMAT_OF_OLDER_RELEASES = 1;
+    long base,
+    boolean isFormat3) {
+  private static final int FORMAT = ClusterVersion.CURRENT.format();
   private static final Pattern FORMAT_LINE = Pattern.compile("format=([0-9]{1,9})");
   private static final Pattern CLUSTER_LINE = Pattern.compile("cluster=([A-Za-z0-9._-]{1,64})");
   private static final Pattern MEMBER_LINE = Pattern.compile("member=([A-Za-z0-9._-]{1,64})");
@@ -70,7 +73,7 @@ record Identity(
 
   /** The identity of a member without a cluster ID. */
   Identity(String cluster, String member, long term, long index) {
-    this(cluster, member, term, index, Founding.NONE, Incarnation.FIRST, 0);
+    this(cluster, member, term, index, Founding.NONE, Incarnation.FIRST, 0, false);
   }
 
   /**
@@ -114,7 +117,8 @@ record Identity(
             incarnation,
             matches(BASE_LINE, lines, line)
                 ? Long.parseUnsignedLong(match(BASE_LINE, lines, line), 16)
-                : 0);
+                : 0,
+            version == ClusterVersion.V0_3.format());
     if (!identity.text().equals(text)) {
       throw new IllegalArgumentException("the checksum does not match");
     }
@@ -139,10 +143,17 @@ record Identity(
     return matcher.group(1);
   }
 
+  private ClusterVersion oldestReader() {
+    if (isFormat3) {
+      return ClusterVersion.V0_3;
+    }
+    boolean hasNewerLines = founding.id() != 0 || incarnation != Incarnation.FIRST || base != 0;
+    return hasNewerLines ? ClusterVersion.V0_2 : ClusterVersion.V0_1;
+  }
+
   String text() {
     StringBuilder lines = new StringBuilder();
-    boolean isNewer = founding.id() != 0 || incarnation != Incarnation.FIRST || base != 0;
-    lines.append("format=").append(isNewer ? FORMAT : FORMAT_OF_OLDER_RELEASES);
+    lines.append("format=").append(oldestReader().format());
     lines.append("\ncluster=").append(cluster);
     lines.append("\nmember=").append(member);
     lines.append("\nterm=").append(term);
@@ -169,22 +180,29 @@ record Identity(
         Math.max(index, laterIndex),
         founding,
         incarnation,
-        base);
+        base,
+        isFormat3);
   }
 
   /** A copy with another cluster ID. */
   Identity with(Founding other) {
-    return new Identity(cluster, member, term, index, other, incarnation, base);
+    return new Identity(cluster, member, term, index, other, incarnation, base, isFormat3);
   }
 
   /** A copy with another incarnation. */
   Identity with(int other) {
-    return new Identity(cluster, member, term, index, founding, other, base);
+    return new Identity(cluster, member, term, index, founding, other, base, isFormat3);
   }
 
   /** A copy for a directory restored from a backup. */
   Identity withBase(long restored) {
-    return new Identity(cluster, member, term, index, founding, incarnation, restored);
+    return new Identity(cluster, member, term, index, founding, incarnation, restored, isFormat3);
+  }
+
+  /** A copy that releases older than {@code version} reject. */
+  Identity with(ClusterVersion version) {
+    boolean raised = isFormat3 || !version.isBefore(ClusterVersion.V0_3);
+    return new Identity(cluster, member, term, index, founding, incarnation, base, raised);
   }
 
   /** Whether the member may have voted or acknowledged entries. */

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.founding;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
@@ -309,5 +310,22 @@ public final class PeerFoundings {
       }
     }
     return OptionalLong.of(isNew ? guard.own().id() : guard.offer());
+  }
+
+  /**
+   * The newest release that all members are known to run, given that they support cluster IDs. As
+   * in {@link #idFor}, only responses to this leader count for an existing cluster.
+   */
+  public ClusterVersion commonVersion(MemberTable table) {
+    for (MemberId id : members.others()) {
+      Answer answer = answers.get(id);
+      if (answer == null
+          || answer.kind() != Kind.HEADER
+          || !answer.header().readsExtendedHealth()
+          || (!table.isEmpty() && answer.nanos() - leadingSinceNanos < 0)) {
+        return ClusterVersion.V0_2;
+      }
+    }
+    return ClusterVersion.V0_3;
   }
 }

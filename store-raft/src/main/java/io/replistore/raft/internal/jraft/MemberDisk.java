@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.jraft;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
@@ -62,6 +63,14 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
    * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   void recordIncarnation(int incarnation);
+
+  /**
+   * Makes releases older than {@code version} reject this storage, if it outlives the process. May
+   * block; any thread.
+   *
+   * @throws io.replistore.api.error.StorageException if it cannot be written
+   */
+  default void recordVersion(ClusterVersion version) {}
 
   /** Releases the storage. Idempotent. */
   @Override

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.wire;
 
+import io.replistore.api.WriteCondition;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.UnsupportedFormatException;
@@ -7,6 +8,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Origin;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.MemberChange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +34,11 @@ public final class CommandCodec {
   private static final int BEGIN_MEMBER_CHANGE = 9;
   private static final int SETTLE_MEMBER_CHANGE = 10;
   private static final int SEVERAL = 11;
+
+  // Since format 3. Older releases report an unknown kind of command as an unsupported format.
+  private static final int BOOTSTRAP_FORMAT_3 = 12;
+  private static final int CONDITIONAL = 13;
+  private static final int KIND_MAX = CONDITIONAL;
 
   /** The length of the format version that precedes each command. */
   private static final int FORMAT_LENGTH = 1;
@@ -75,10 +83,17 @@ public final class CommandCodec {
   }
 
   private static byte[] write(Proposed proposed) {
-    Command command = proposed.command();
-    HessianWriter out = new HessianWriter(256);
-    out.putInt(FORMAT);
-    if (command instanceof Command.Put put) {
+    HessianWriter out = new HessianWriter(256).putInt(FORMAT);
+    writeBody(out, proposed.command());
+    writeOrigin(out, proposed.origin());
+    return out.toByteArray();
+  }
+
+  private static void writeBody(HessianWriter out, Command command) {
+    if (command instanceof Command.Conditional conditional) {
+      OpCodec.writeCondition(out.putInt(CONDITIONAL), conditional.condition());
+      writeBody(out, conditional.write());
+    } else if (command instanceof Command.Put put) {
       OpCodec.writePut(out.putInt(PUT), put.op());
       out.putLong(put.quotaBytes());
     } else if (command instanceof Command.Delete delete) {
@@ -103,8 +118,6 @@ public final class CommandCodec {
     } else {
       writeMemberChange(out, command);
     }
-    writeOrigin(out, proposed.origin());
-    return out.toByteArray();
   }
 
   /**
@@ -135,8 +148,11 @@ public final class CommandCodec {
 
   private static void writeMemberChange(HessianWriter out, Command command) {
     if (command instanceof Command.BeginMemberChange begin) {
-      MemberChangeCodec.write(
-          out.putInt(BEGIN_MEMBER_CHANGE).putLong(begin.number()), begin.change());
+      boolean isFormat3 =
+          begin.change() instanceof MemberChange.Found found
+              && found.version() == ClusterVersion.V0_3;
+      out.putInt(isFormat3 ? BOOTSTRAP_FORMAT_3 : BEGIN_MEMBER_CHANGE).putLong(begin.number());
+      MemberChangeCodec.write(out, begin.change());
     } else if (command instanceof Command.SettleMemberChange settle) {
       out.putInt(SETTLE_MEMBER_CHANGE).putLong(settle.number()).putBoolean(settle.done());
     } else {
@@ -178,8 +194,8 @@ public final class CommandCodec {
     }
     HessianReader.requireVersion("command format", version, FORMAT);
     int kind = in.takeInt("command kind");
-    if (kind > SEVERAL) {
-      throw new UnsupportedFormatException("a command in the log", kind, SEVERAL);
+    if (kind > KIND_MAX) {
+      throw new UnsupportedFormatException("a command in the log", kind, KIND_MAX);
     }
     List<Proposed> commands = kind == SEVERAL ? readSeveral(in) : List.of(read(in, kind));
     in.expectEnd("entry");
@@ -228,8 +244,27 @@ public final class CommandCodec {
           new Command.BeginMemberChange(in.takeLong("number"), MemberChangeCodec.read(in));
       case SETTLE_MEMBER_CHANGE ->
           new Command.SettleMemberChange(in.takeLong("number"), in.takeBoolean("done"));
+      case BOOTSTRAP_FORMAT_3 ->
+          new Command.BeginMemberChange(in.takeLong("number"), readBootstrapFormat3(in));
+      case CONDITIONAL -> readConditional(in);
       default -> throw HessianReader.malformed("command kind");
     };
+  }
+
+  private static MemberChange readBootstrapFormat3(HessianReader in) {
+    if (MemberChangeCodec.read(in) instanceof MemberChange.Found found && found.founding() != 0) {
+      return new MemberChange.Found(found.members(), found.founding(), ClusterVersion.V0_3);
+    }
+    throw HessianReader.malformed("bootstrap");
+  }
+
+  private static Command readConditional(HessianReader in) {
+    WriteCondition condition = OpCodec.readCondition(in);
+    int kind = in.takeInt("command kind");
+    if (kind > LEASE_REVOKE) {
+      throw HessianReader.malformed("conditional command");
+    }
+    return new Command.Conditional(condition, readBody(in, kind));
   }
 
   private static HessianWriter writeGranted(HessianWriter out, GrantedLease lease) {

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.DuplicateKeyException;
@@ -158,6 +159,11 @@ final class ErrorCodec {
               in ->
                   new LeaseKeysOutsideException(
                       LeaseId.of(in.takeLong("lease")), OpCodec.readRange(in))),
+          new Kind<>(
+              20,
+              ConditionFailedException.class,
+              (out, e) -> {},
+              in -> new ConditionFailedException()),
           new Kind<>(
               40,
               MemberExistsException.class,

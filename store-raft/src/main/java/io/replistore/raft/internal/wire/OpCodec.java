@@ -3,6 +3,7 @@ package io.replistore.raft.internal.wire;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
@@ -18,6 +19,7 @@ import io.replistore.api.lease.LeaseId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,11 +131,7 @@ final class OpCodec {
     if (depth > DEPTH_MAX) {
       throw HessianReader.malformed("transaction depth");
     }
-    int count = in.takeCount("compares");
-    List<Compare> compares = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      compares.add(readCompare(in));
-    }
+    List<Compare> compares = readList(in, "compares", () -> readCompare(in));
     return new TxnRequest(compares, readOps(in, depth), readOps(in, depth));
   }
 
@@ -205,6 +203,30 @@ final class OpCodec {
     }
     GetOptions read = at.map(GetOptions.DEFAULT::atRevision).orElse(GetOptions.DEFAULT);
     return new Op.Range(range, new RangeOptions(read, sort, limit, filter, projection));
+  }
+
+  static void writeCondition(HessianWriter out, WriteCondition condition) {
+    out.putInt(condition.compares().size());
+    condition.compares().forEach(compare -> writeCompare(out, compare));
+    out.putInt(condition.leases().size());
+    condition.leases().forEach(lease -> out.putLong(lease.value()));
+    out.putInt(condition.excluded().size());
+    condition.excluded().forEach(range -> writeRange(out, range));
+  }
+
+  static WriteCondition readCondition(HessianReader in) {
+    return new WriteCondition(
+        readList(in, "compares", () -> readCompare(in)),
+        readList(in, "leases", () -> LeaseId.of(in.takeLong("lease"))),
+        readList(in, "ranges", () -> readRange(in)));
+  }
+
+  private static <T> List<T> readList(HessianReader in, String what, Supplier<T> element) {
+    List<T> elements = new ArrayList<>();
+    for (int left = in.takeCount(what); left > 0; left--) {
+      elements.add(element.get());
+    }
+    return elements;
   }
 
   private static void writeCompare(HessianWriter out, Compare compare) {

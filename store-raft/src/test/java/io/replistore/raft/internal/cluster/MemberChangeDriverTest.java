@@ -8,6 +8,7 @@ import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
@@ -39,6 +40,7 @@ class MemberChangeDriverTest {
   private final ManualTicker ticker = new ManualTicker();
   private final FakeConfiguration configuration = new FakeConfiguration();
   private final MemberBook book = new MemberBook(MemberTable.EMPTY);
+  private ClusterVersion commonVersion = ClusterVersion.V0_2;
   private int handOvers;
   private boolean lacksMemory;
 
@@ -50,7 +52,8 @@ class MemberChangeDriverTest {
             configuration,
             this::commit,
             () -> ++handOvers > 0,
-            table -> OptionalLong.of(7));
+            table -> OptionalLong.of(7),
+            table -> commonVersion);
     Runnable unused = members.addListener(driver::wake);
     return driver;
   }
@@ -117,6 +120,22 @@ class MemberChangeDriverTest {
 
     assertThat(book.table().members()).extracting(MemberEntry::id).containsExactly(A, B);
     assertThat(configuration.changes).isEmpty();
+  }
+
+  @Test
+  void wake_lastMemberIsUpgraded_raisesTheVersionForGood() {
+    leadership.lead(1);
+    MemberChangeDriver driver = driver();
+    driver.wake();
+    assertThat(book.table().version()).isEqualTo(ClusterVersion.V0_2);
+
+    commonVersion = ClusterVersion.V0_3;
+    driver.wake();
+    commonVersion = ClusterVersion.V0_2;
+    driver.wake();
+
+    assertThat(book.table().version()).isEqualTo(ClusterVersion.V0_3);
+    assertThat(book.table().founding()).isEqualTo(7);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnsupportedFormatException;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.raft.internal.founding.Founding;
 import java.io.File;
 import java.io.IOException;
@@ -220,16 +221,29 @@ class DataDirectoryTest {
   }
 
   @Test
+  void recordVersion_raisesTheFormatForGood() throws IOException {
+    try (DataDirectory directory = open()) {
+      directory.recordVersion(ClusterVersion.V0_3);
+    }
+    try (DataDirectory directory = open()) {
+      directory.recordVersion(ClusterVersion.V0_2);
+      directory.record(new Founding(0x7c0e, true));
+    }
+
+    assertThat(Files.readString(root().resolve("IDENTITY"))).startsWith("format=3\n");
+  }
+
+  @Test
   void open_ofANewerRelease_isRefused() throws IOException {
     Files.createDirectories(root());
-    Files.writeString(root().resolve("IDENTITY"), "format=3\nsomething else\n");
+    Files.writeString(root().resolve("IDENTITY"), "format=4\nsomething else\n");
 
     assertThatThrownBy(this::open)
         .isInstanceOfSatisfying(
             UnsupportedFormatException.class,
             e -> {
-              assertThat(e.found()).isEqualTo(3);
-              assertThat(e.supported()).isEqualTo(2);
+              assertThat(e.found()).isEqualTo(4);
+              assertThat(e.supported()).isEqualTo(3);
             });
   }
 

@@ -88,7 +88,7 @@ class CommandCodecTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9294e046", "919c94e046"})
+  @ValueSource(strings = {"9294e046", "919e94e046"})
   void decodeEntry_ofANewerRelease_saysSo(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
         .isInstanceOf(UnsupportedFormatException.class)

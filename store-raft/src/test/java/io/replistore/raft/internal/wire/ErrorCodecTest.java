@@ -10,6 +10,7 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.AnswerTooLargeException;
 import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.DuplicateKeyException;
 import io.replistore.api.error.EmptyKeyException;
@@ -73,6 +74,7 @@ class ErrorCodecTest {
         arguments("a2e1e2", new AnswerTooLargeException(1, 2)),
         arguments("a3e791216b5492226b00", new LeaseKeysOutsideException(L, KeyRange.single(K))),
         arguments("b8016d03683a3154", new MemberExistsException(new Member(M, "h:1", true))),
+        arguments("a4", new ConditionFailedException()),
         arguments("b9016d", new MemberNotFoundException(M)),
         arguments("ba016d", new MemberRemovedException(M)),
         arguments("bb016d", new NotLearnerException(M)),

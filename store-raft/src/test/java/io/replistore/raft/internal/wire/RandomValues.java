@@ -6,6 +6,7 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.Term;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.AnswerTooLargeException;
@@ -56,6 +57,7 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import java.time.Duration;
@@ -83,7 +85,17 @@ public final class RandomValues {
   }
 
   Command command() {
-    return switch (random.nextInt(10)) {
+    return switch (random.nextInt(12)) {
+      case 10 ->
+          new Command.Conditional(
+              new WriteCondition(
+                  list(3, this::compare), list(3, this::lease), list(3, this::range)),
+              new Command.LeaseRevoke(lease(), range()));
+      case 11 ->
+          new Command.BeginMemberChange(
+              random.nextLong(),
+              new MemberChange.Found(
+                  List.of(new MemberEntry(member(), "h:1", true)), 7, ClusterVersion.V0_3));
       case 8 -> new Command.BeginMemberChange(random.nextLong(), memberChange());
       case 9 -> new Command.SettleMemberChange(random.nextLong(), random.nextBoolean());
       case 0 -> new Command.Put(put(), nonNegative());
