@@ -2,6 +2,8 @@ package io.replistore.gateway;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.WriteCondition;
+import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewSnapshot;
@@ -21,6 +23,7 @@ final class LaggingUsers implements AutoCloseable {
   private final Served second;
   private volatile LiveView view;
   private volatile ViewSnapshot frozen;
+  private volatile boolean hasOlderMembers;
   private volatile Runnable beforeWrite = () -> {};
 
   LaggingUsers(UnaryOperator<GatewayConfig.Builder> options) {
@@ -40,6 +43,11 @@ final class LaggingUsers implements AutoCloseable {
 
   void freeze() {
     frozen = view.await(first.store().status().revision()).join();
+  }
+
+  /** Makes the second gateway's store behave as during a rolling upgrade. */
+  void addOlderMember() {
+    hasOlderMembers = true;
   }
 
   /** Runs {@code action} once, between the second gateway's last check and its next write. */
@@ -89,15 +97,29 @@ final class LaggingUsers implements AutoCloseable {
             AsyncLeases.class,
             store.leases(),
             (method, args) -> intercept(store.leases(), method, args));
+    AsyncKeyValueStore kv =
+        Proxies.of(
+            AsyncKeyValueStore.class,
+            store.kv(),
+            (method, args) -> intercept(store.kv(), method, args));
     return Proxies.of(
         AsyncStore.class,
         store,
         (method, args) ->
-            method.getName().equals("leases") ? leases : intercept(store, method, args));
+            switch (method.getName()) {
+              case "leases" -> leases;
+              case "kv" -> kv;
+              case "when" ->
+                  store
+                      .when((WriteCondition) args[0])
+                      .filter(view -> !hasOlderMembers)
+                      .map(this::intercepted);
+              default -> intercept(store, method, args);
+            });
   }
 
   private Object intercept(Object target, Method method, Object[] args) throws Throwable {
-    if (List.of("txn", "revoke").contains(method.getName())) {
+    if (List.of("put", "delete", "txn", "compact", "grant", "revoke").contains(method.getName())) {
       Runnable action = beforeWrite;
       beforeWrite = () -> {};
       // Outside of the gRPC call that is being served, whose deadline and thread it would use.

@@ -52,6 +52,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -185,8 +186,12 @@ class StaleAuthTest {
     return client;
   }
 
-  @Test
-  void everyRequest_isRejected_andWritesNothing() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void everyRequest_isRejected_andWritesNothing(boolean hasOlderMember) {
+    if (hasOlderMember) {
+      gateways.addOlderMember();
+    }
     fill(store);
     requests()
         .forEach(
@@ -289,13 +294,26 @@ class StaleAuthTest {
     assertThat(store.kv().get("a").exists()).isTrue();
   }
 
-  @Test
-  void changeBetweenCheckAndCommit_rejectsTheWrite() {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"put", "largest put", "delete", "longest txn with else", "grant", "revoke"})
+  void changeBetweenCheckAndCommit_rejectsTheWrite(String request) {
+    fill(store);
     Login client = AuthChange.USER_DELETED.prepare(root, there);
-    gateways.beforeNextWrite(() -> AuthChange.USER_DELETED.apply(root));
+    Map<String, Consumer<Login>> writes = requests();
+    writes.put(
+        "grant", c -> c.leases().leaseGrant(LeaseGrantRequest.newBuilder().setTTL(9).build()));
+    AtomicReference<Revision> changed = new AtomicReference<>();
+    gateways.beforeNextWrite(
+        () -> {
+          AuthChange.USER_DELETED.apply(root);
+          changed.set(store.status().revision());
+        });
 
-    assertThatThrownBy(() -> txn(client, puts(128))).hasMessageContaining("invalid auth token");
-    assertThat(store.kv().get("a0").exists()).isFalse();
+    assertThatThrownBy(() -> writes.get(request).accept(client))
+        .hasMessageContaining("invalid auth token");
+    assertThat(store.status().revision()).isEqualTo(changed.get());
+    assertThat(store.leases().list().leases()).containsExactly(LeaseId.of(LEASE));
   }
 
   @Test
@@ -313,14 +331,17 @@ class StaleAuthTest {
     assertDenied(() -> admin.put("a"));
   }
 
-  @Test
-  void foreignKeyAttachedBetweenCheckAndCommit_keepsTheLease() {
+  @ParameterizedTest
+  @ValueSource(strings = {"attach", "revoke", "lock"})
+  void foreignKeyAttachedBetweenCheckAndCommit_rejectsTheWrite(String request) {
     fill(store);
     root.permit(READWRITE, "a", "b");
+    root.permit(READWRITE, "zz", "");
     Login client = Login.of(there, "u", "p");
     gateways.beforeNextWrite(() -> store.kv().put("z", "1", o -> o.lease(LeaseId.of(LEASE))));
 
-    assertDenied(() -> requests().get("revoke").accept(client));
+    assertDenied(() -> requests().get(request).accept(client));
+    assertThat(store.leases().timeToLive(LeaseId.of(LEASE)).keys()).hasSize(2);
     assertThat(store.kv().get("z").exists()).isTrue();
   }
 

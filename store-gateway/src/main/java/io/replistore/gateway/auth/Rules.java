@@ -15,6 +15,7 @@ import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.ProclaimRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.ResignRequest;
 import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.CompactionRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.Compare;
 import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
@@ -140,6 +141,9 @@ public final class Rules {
         PutRequest.class,
         DeleteRangeRequest.class,
         TxnRequest.class,
+        CompactionRequest.class,
+        LeaseGrantRequest.class,
+        LeaseRevokeRequest.class,
         LockRequest.class,
         UnlockRequest.class,
         CampaignRequest.class,

@@ -54,7 +54,20 @@ public final class Admission {
   }
 
   private Permit permit(Message request, Caller caller) {
-    return new Permit(guard, caller, access -> check(request, caller, access));
+    return new Permit(
+        guard,
+        caller,
+        new Permit.Rule() {
+          @Override
+          public CompletableFuture<Boolean> check(Access access) {
+            return Admission.this.check(request, caller, access);
+          }
+
+          @Override
+          public List<LeaseId> writtenLeases(Access access) {
+            return Rules.check(request, access).written().stream().map(LeaseId::of).toList();
+          }
+        });
   }
 
   private <A> CompletableFuture<A> whenAdmitted(

@@ -2,7 +2,6 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.kv.CompactOptions;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnOptions;
@@ -71,10 +70,6 @@ public record Caller(
   }
 
   TxnOptions limited(TxnOptions options) {
-    return options.timeout(timeout);
-  }
-
-  CompactOptions limited(CompactOptions options) {
     return options.timeout(timeout);
   }
 }

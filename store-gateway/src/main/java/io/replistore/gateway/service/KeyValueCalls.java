@@ -1,10 +1,11 @@
 package io.replistore.gateway.service;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.CompactResult;
-import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnResult;
@@ -24,6 +25,7 @@ import io.replistore.gateway.translate.Reads;
 import io.replistore.gateway.translate.Refusal;
 import io.replistore.gateway.translate.Transactions;
 import io.replistore.gateway.translate.Wire;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -62,13 +64,28 @@ final class KeyValueCalls {
   }
 
   private CompletableFuture<PutResponse> put(PutRequest request, Caller caller) {
-    return FencedWrite.commit(caller, Changes.op(request), request.getPrevKv())
-        .thenApply(result -> Changes.answer((PutResult) result, home.header(result.header())));
+    Op.Put put = Changes.op(request);
+    return FencedWrite.commit(
+            caller, request.getPrevKv(), (store, timeout) -> put(store.kv(), put, timeout))
+        .thenApply(result -> Changes.answer(result, home.header(result.header())));
+  }
+
+  private static CompletableFuture<PutResult> put(
+      AsyncKeyValueStore kv, Op.Put put, Duration timeout) {
+    Bytes value = put.value();
+    return value == null
+        ? kv.touch(put.key(), o -> put.options().timeout(timeout))
+        : kv.put(put.key(), value, o -> put.options().timeout(timeout));
   }
 
   private CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request, Caller caller) {
-    return FencedWrite.commit(caller, Changes.op(request), request.getPrevKv())
-        .thenApply(result -> Changes.answer((DeleteResult) result, home.header(result.header())));
+    Op.Delete delete = Changes.op(request);
+    return FencedWrite.commit(
+            caller,
+            request.getPrevKv(),
+            (store, timeout) ->
+                store.kv().delete(delete.range(), o -> delete.options().timeout(timeout)))
+        .thenApply(result -> Changes.answer(result, home.header(result.header())));
   }
 
   private CompletableFuture<TxnResponse> txn(TxnRequest request, Caller caller) {
@@ -92,13 +109,21 @@ final class KeyValueCalls {
       throw Refusal.COMPACTED.exception();
     }
     Revision revision = Wire.revision(request.getRevision());
-    AsyncKeyValueStore kv = caller.async().kv();
     CompletableFuture<CompactResult> compacted =
         request.getPhysical()
             // Removing old versions may take long. Finding a leader must not.
             ? Steps.of(home.led(caller))
-                .then(led -> kv.compact(revision, o -> o.physically().timeout(caller.patience())))
-            : kv.compact(revision, caller::limited);
+                .then(
+                    led ->
+                        FencedWrite.commit(
+                            caller,
+                            (store, timeout) ->
+                                store
+                                    .kv()
+                                    .compact(
+                                        revision, o -> o.physically().timeout(caller.patience()))))
+            : FencedWrite.commit(
+                caller, (store, timeout) -> store.kv().compact(revision, o -> o.timeout(timeout)));
     return compacted.thenApply(
         result -> CompactionResponse.newBuilder().setHeader(home.header(result.header())).build());
   }

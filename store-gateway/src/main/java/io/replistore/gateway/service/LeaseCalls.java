@@ -2,7 +2,6 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.error.LeaseNotFoundException;
-import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseList;
@@ -55,9 +54,12 @@ final class LeaseCalls {
 
   private CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Caller caller) {
     Duration ttl = Duration.ofSeconds(Math.max(SECONDS_MIN, request.getTTL()));
-    AsyncLeases leases = caller.async().leases();
+    LeaseId id = LeaseId.of(request.getID());
     CompletableFuture<Lease> granted =
-        request.getID() == 0 ? leases.grant(ttl) : leases.grant(LeaseId.of(request.getID()), ttl);
+        FencedWrite.commit(
+            caller,
+            (store, timeout) ->
+                id.isNone() ? store.leases().grant(ttl) : store.leases().grant(id, ttl));
     return granted.thenApply(
         lease ->
             LeaseGrantResponse.newBuilder()
@@ -68,11 +70,11 @@ final class LeaseCalls {
   }
 
   private CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Caller caller) {
-    return caller
-        .async()
-        .leases()
-        // Atomic with the revocation, unlike the check of its keys at admission.
-        .revoke(LeaseId.of(request.getID()), caller.permit().access().writableSpan())
+    LeaseId id = LeaseId.of(request.getID());
+    // The span protects the keys of others even where the write can have no condition.
+    return FencedWrite.commit(
+            caller,
+            (store, timeout) -> store.leases().revoke(id, caller.permit().access().writableSpan()))
         .thenApply(
             revoked ->
                 LeaseRevokeResponse.newBuilder().setHeader(home.header(revoked.header())).build());

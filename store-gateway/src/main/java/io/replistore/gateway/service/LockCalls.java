@@ -1,7 +1,7 @@
 package io.replistore.gateway.service;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.kv.Op;
+import io.replistore.api.KeyRange;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.shaded.etcd.LockGrpc;
 import io.replistore.gateway.shaded.etcd.LockPb.LockRequest;
@@ -42,7 +42,9 @@ final class LockCalls {
   }
 
   private CompletableFuture<UnlockResponse> unlock(UnlockRequest request, Caller caller) {
-    return FencedWrite.commit(caller, Op.delete(Wire.key(request.getKey())), false)
+    KeyRange key = KeyRange.single(Wire.key(request.getKey()));
+    return FencedWrite.commit(
+            caller, false, (store, timeout) -> store.kv().delete(key, o -> o.timeout(timeout)))
         .thenApply(
             result -> UnlockResponse.newBuilder().setHeader(home.header(result.header())).build());
   }

@@ -2,7 +2,9 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.Result;
 import io.replistore.api.Revision;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Subscription;
+import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.auth.Guard;
 import io.replistore.gateway.auth.Users;
@@ -11,6 +13,7 @@ import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.translate.Failures;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -38,6 +41,11 @@ final class Permit implements AutoCloseable {
   interface Rule {
     /** Throws the rejection, or fails with it if it has to look at leases. */
     CompletableFuture<Boolean> check(Access access);
+
+    /** The leases on all of whose keys the client needs write permission. */
+    default List<LeaseId> writtenLeases(Access access) {
+      return List.of();
+    }
   }
 
   private record Grant(Users users, Access access) {}
@@ -106,6 +114,17 @@ final class Permit implements AutoCloseable {
   /** What they let the client do. */
   Access access() {
     return Objects.requireNonNull(grant).access();
+  }
+
+  /** Holds for as long as the last check is valid. */
+  WriteCondition condition() {
+    Grant last = Objects.requireNonNull(grant);
+    List<LeaseId> leases =
+        last.access().isUnlimited() ? List.of() : rule.writtenLeases(last.access());
+    return new WriteCondition(
+        List.of(last.users().areUnchanged()),
+        leases,
+        leases.isEmpty() ? List.of() : last.access().unwritable());
   }
 
   /** Whether the client uses the store that has the users, and not a view of {@code viewFor}. */

@@ -32,16 +32,15 @@ public final class Changes {
   }
 
   /** The put that is requested. */
-  public static Op op(PutRequest request) {
+  public static Op.Put op(PutRequest request) {
     check(request);
     Bytes key = Wire.key(request.getKey());
-    return request.getIgnoreValue()
-        ? Op.touch(key, defaults -> options(request, defaults))
-        : new Op.Put(key, Wire.bytes(request.getValue()), options(request, PutOptions.DEFAULT));
+    Bytes value = request.getIgnoreValue() ? null : Wire.bytes(request.getValue());
+    return new Op.Put(key, value, options(request, PutOptions.DEFAULT));
   }
 
   /** The delete that is requested. */
-  public static Op op(DeleteRangeRequest request) {
+  public static Op.Delete op(DeleteRangeRequest request) {
     return new Op.Delete(
         Wire.range(request.getKey(), request.getRangeEnd()),
         request.getPrevKv() ? DeleteOptions.DEFAULT.withPrevious() : DeleteOptions.DEFAULT);
