@@ -58,6 +58,7 @@ final class RocksDatabase {
 
   static RocksDatabase open(Path directory, RocksDbOptions options, boolean create)
       throws RocksDBException {
+    RecordFiles.check(directory);
     try {
       return open(directory, options, create, CompressionType.LZ4_COMPRESSION);
     } catch (RocksDBException e) {

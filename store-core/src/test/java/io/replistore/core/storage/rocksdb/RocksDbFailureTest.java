@@ -101,7 +101,7 @@ class RocksDbFailureTest {
     assertThatThrownBy(this::open)
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining(temp.toString())
-        .hasCauseInstanceOf(RocksDBException.class);
+        .hasMessageContaining("MANIFEST");
     Files.write(file, content);
     openAndRead();
   }

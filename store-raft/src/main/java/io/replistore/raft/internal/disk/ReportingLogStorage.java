@@ -2,6 +2,7 @@ package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.storage.rocksdb.RecordFiles;
 import io.replistore.core.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.MemberDisk;
@@ -50,6 +51,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   /** Verifies the whole log once, so that corruption is detected before the log is relied on. */
   @Override
   public boolean init(LogStorageOptions options) {
+    RecordFiles.check(directory);
     if (!super.init(options)) {
       throw whyNotOpened();
     }
