@@ -40,6 +40,13 @@ final class ConfigChecks {
     requireAtLeast("snapshotBytesPerSecond", config.snapshotBytesPerSecond(), 1 << 20);
     requireAtLeast("rocksDbMemoryBytes", config.rocksDbMemoryBytes(), ROCKSDB_MEMORY_BYTES_MIN);
     requireAtLeast("cacheBytes", config.cacheBytes(), 0);
+    if (!config.corruptionCheckInterval().isZero()) {
+      requireRange(
+          "corruptionCheckInterval",
+          config.corruptionCheckInterval(),
+          Duration.ofMillis(100),
+          Duration.ofDays(30));
+    }
     requireArranging(config);
   }
 

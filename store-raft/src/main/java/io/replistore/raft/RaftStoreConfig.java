@@ -56,6 +56,7 @@ public final class RaftStoreConfig {
   private final long rocksDbMemoryBytes;
   private final long cacheBytes;
   private final AutoCompaction autoCompaction;
+  private final Duration corruptionCheckInterval;
   private final boolean leaderLeaseReads;
   private final OptionalInt voters;
   private final Duration patience;
@@ -85,6 +86,7 @@ public final class RaftStoreConfig {
     this.rocksDbMemoryBytes = builder.rocksDbMemoryBytes;
     this.cacheBytes = builder.cacheBytes;
     this.autoCompaction = ConfigChecks.require("autoCompaction", builder.autoCompaction);
+    this.corruptionCheckInterval = builder.corruptionCheckInterval;
     this.leaderLeaseReads = builder.leaderLeaseReads;
     this.voters = builder.voters;
     this.patience = builder.patience;
@@ -201,6 +203,11 @@ public final class RaftStoreConfig {
     return autoCompaction;
   }
 
+  /** How often the members compare hashes of their data; zero if they never do. */
+  public Duration corruptionCheckInterval() {
+    return corruptionCheckInterval;
+  }
+
   /**
    * Whether the leader may serve reads without a quorum round trip while it holds a leader lease.
    */
@@ -263,6 +270,7 @@ public final class RaftStoreConfig {
             "rocksDbMemoryBytes=" + rocksDbMemoryBytes,
             "cacheBytes=" + cacheBytes,
             "autoCompaction=" + autoCompaction,
+            "corruptionCheckInterval=" + corruptionCheckInterval,
             "leaderLeaseReads=" + leaderLeaseReads,
             "voters=" + voters,
             "patience=" + patience,
@@ -297,6 +305,7 @@ public final class RaftStoreConfig {
     private long rocksDbMemoryBytes = 128L << 20;
     private long cacheBytes = Runtime.getRuntime().maxMemory() / CACHE_PARTS_OF_HEAP;
     private AutoCompaction autoCompaction = AutoCompaction.nearQuota();
+    private Duration corruptionCheckInterval = Duration.ofHours(1);
     private boolean leaderLeaseReads;
     private OptionalInt voters = OptionalInt.empty();
     private Duration patience = Duration.ofMinutes(15);
@@ -568,6 +577,18 @@ public final class RaftStoreConfig {
      */
     public Builder autoCompaction(AutoCompaction rule) {
       autoCompaction = Objects.requireNonNull(rule, "rule");
+      return this;
+    }
+
+    /**
+     * How often the members compare hashes of their data. They also do so shortly after a member
+     * has started, and before a scheduled full backup. A member that differs from a majority of
+     * voters is stopped; without such a majority, {@link io.replistore.api.cluster.Alarm#CORRUPT}
+     * is raised. From 100 ms to 30 days, or zero for no checks at all; default 1 hour; should be
+     * the same on all members.
+     */
+    public Builder corruptionCheckInterval(Duration interval) {
+      corruptionCheckInterval = Objects.requireNonNull(interval, "interval");
       return this;
     }
 

@@ -39,6 +39,7 @@ class ArchitectureTest {
           entry("context", Set.of("wire")),
           entry("founding", Set.of("context", "wire")),
           entry("propose", Set.of("context", "wire")),
+          entry("verify", Set.of("context", "wire")),
           entry("read", Set.of("context", "wire")),
           entry("leader", Set.of("context", "propose", "read", "wire")),
           entry("cluster", Set.of("arrange", "context", "propose", "wire")),

@@ -48,6 +48,7 @@ class RaftStoreConfigTest {
     assertThat(config.snapshotEntries()).isEqualTo(100_000);
     assertThat(config.snapshotLogBytes()).isEqualTo(256L << 20);
     assertThat(config.snapshotBytesPerSecond()).isEqualTo(200L << 20);
+    assertThat(config.corruptionCheckInterval()).hasHours(1);
     assertThat(config.rocksDbMemoryBytes()).isEqualTo(128L << 20);
     assertThat(config.cacheBytes()).isEqualTo(Runtime.getRuntime().maxMemory() / 16);
     assertThat(config.leaderLeaseReads()).isFalse();
@@ -158,6 +159,7 @@ class RaftStoreConfigTest {
     assertRefused("requestTimeout", o -> o.requestTimeout(Duration.ZERO));
     assertRefused("snapshotEntries", o -> o.snapshotEntries(0));
     assertRefused("snapshotLogBytes", o -> o.snapshotLogBytes(-1));
+    assertRefused("corruptionCheckInterval", o -> o.corruptionCheckInterval(Duration.ofMillis(99)));
     assertRefused("snapshotBytesPerSecond", o -> o.snapshotBytesPerSecond((1 << 20) - 1));
     assertRefused("rocksDbMemoryBytes", o -> o.rocksDbMemoryBytes(1));
     assertRefused("cacheBytes", o -> o.cacheBytes(-1));

@@ -35,7 +35,13 @@ public enum Alarm {
    * A configuration view on this member rejects the stored values, see {@link
    * Monitoring#rejectedConfigurations}. The alarm ends when they are corrected.
    */
-  CONFIG_REJECTED(false);
+  CONFIG_REJECTED(false),
+  /**
+   * The corruption check has found that members hold different data, and no majority of voters
+   * agrees. All members continue to serve, but scheduled backups fail. The alarm ends when a later
+   * check finds a majority.
+   */
+  CORRUPT(true);
 
   private final boolean isCritical;
 

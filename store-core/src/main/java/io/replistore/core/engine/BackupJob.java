@@ -7,6 +7,7 @@ import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.core.backup.BackupName;
 import io.replistore.core.backup.CheckedFiles;
 import io.replistore.core.backup.Retention;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -43,6 +45,12 @@ final class BackupJob implements ScheduledBackups {
 
   private static final int RETRIES_PER_BACKUP = 4;
 
+  /** The longest wait for the corruption check; also at most a quarter of the schedule. */
+  private static final Duration CHECK_WAIT_MAX = Duration.ofMinutes(15);
+
+  /** Lets the task that requested the check finish before the next one starts. */
+  private static final Duration WAKE_DELAY = Duration.ofMillis(10);
+
   private final BackupMaker maker;
   private final ClusterState cluster;
   private final Ticker ticker;
@@ -63,6 +71,10 @@ final class BackupJob implements ScheduledBackups {
   /** Whether the last attempt at a full backup failed. */
   private boolean hasFailed;
 
+  /** The corruption check that the next full backup waits for; null if none is due. */
+  private @Nullable CompletableFuture<Void> check;
+
+  private long checkDeadlineNanos;
   private Instant lastTime = Instant.MIN;
   private volatile Ticker.@Nullable Timer next;
   private volatile boolean isClosed;
@@ -120,23 +132,36 @@ final class BackupJob implements ScheduledBackups {
 
   /** Runs on the ticker thread, so it must not block. */
   private void look() {
+    wake();
+    scheduleLook(interval);
+  }
+
+  private void wake() {
     if (isRunning.compareAndSet(false, true)) {
       Tasks.executeOrRetry(executor, ticker, this::run, () -> {}); // rejected only after close()
     }
-    scheduleLook(interval);
   }
 
   private void run() {
     try {
       if (cluster.role() != Role.LEADER) {
         progress = progress.notInCharge();
+        check = null;
         return;
       }
       if (!progress.isInCharge()) {
         takeCharge();
       }
+      if (maker.dataCheck().isDisputed()) {
+        // Retention would replace the last backups that are known to be correct.
+        check = null;
+        if (isDue() || !hasFailed) {
+          onFailure(new UnavailableException("members hold different data (alarm CORRUPT)"));
+        }
+        return;
+      }
       boolean isNeeded = keepChanges();
-      if (isDue() || (isNeeded && !hasFailed)) {
+      if ((check != null || isDue() || (isNeeded && !hasFailed)) && isChecked()) {
         makeOne();
         hasFailed = false;
       }
@@ -163,6 +188,26 @@ final class BackupJob implements ScheduledBackups {
       note(e, progress.dueNanos());
       return false;
     }
+  }
+
+  /**
+   * Requests a corruption check, and returns whether the wait for it is over. A member that differs
+   * from the majority has stopped by then. Incremental backups continue meanwhile.
+   */
+  private boolean isChecked() {
+    if (check == null) {
+      check = maker.dataCheck().compare();
+      checkDeadlineNanos =
+          ticker.nanos() + Math.min(CHECK_WAIT_MAX.toNanos(), schedule.every().toNanos() / 4);
+      if (!check.isDone()) {
+        CompletableFuture<?> unused = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
+      }
+    }
+    if (!check.isDone() && ticker.nanos() - checkDeadlineNanos < 0) {
+      return false;
+    }
+    check = null;
+    return !maker.dataCheck().isDisputed();
   }
 
   private boolean isDue() {

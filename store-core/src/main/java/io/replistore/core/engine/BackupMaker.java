@@ -15,6 +15,7 @@ import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
 import io.replistore.core.backup.format.Heading;
+import io.replistore.core.health.DataCheck;
 import io.replistore.core.mvcc.StateCopy;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -85,6 +86,11 @@ final class BackupMaker {
       BackupHeader header = BackupHeaders.endingAt(changes.revision(), header(copy, true));
       return write(new Heading(header, Optional.of(after)), copy, changes, out, options);
     }
+  }
+
+  /** The comparison of this member's data with that of the others. */
+  DataCheck dataCheck() {
+    return state.dataCheck();
   }
 
   /** The newest revision of this member. */

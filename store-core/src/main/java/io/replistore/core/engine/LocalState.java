@@ -16,6 +16,7 @@ import io.replistore.core.apply.MvccStateMachine;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.health.CertificateMonitor;
+import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.mvcc.CommitListener;
@@ -78,6 +79,7 @@ public final class LocalState implements AutoCloseable {
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile BooleanSupplier lacksBackup = () -> false;
   private volatile BooleanSupplier lacksPeers = () -> false;
+  private volatile DataCheck dataCheck = DataCheck.NONE;
 
   /**
    * Opens the state with the content of {@code storage}. The storage is closed with it, or
@@ -281,10 +283,22 @@ public final class LocalState implements AutoCloseable {
     if ((table.isEmpty() || table.founding() != 0) && lacksBackup.getAsBoolean()) {
       alarms.add(Alarm.NO_BACKUP);
     }
+    if (dataCheck.isDisputed()) {
+      alarms.add(Alarm.CORRUPT);
+    }
     if (lacksPeers.getAsBoolean()) {
       alarms.add(Alarm.PEERS_MISSING);
     }
     return alarms;
+  }
+
+  /** Sets the check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */
+  public void checkDataWith(DataCheck check) {
+    dataCheck = check;
+  }
+
+  DataCheck dataCheck() {
+    return dataCheck;
   }
 
   /** Raises {@link Alarm#PEERS_MISSING} while {@code lacking} is true. */

@@ -24,6 +24,8 @@ public enum ClusterVersion {
 
   /** Something that may be stored or sent only if all members can read it. */
   public enum Feature {
+    /** The requests with which members compare hashes of their data. */
+    CORRUPTION_CHECK(V0_3),
     /** Commands that carry a {@link io.replistore.api.WriteCondition}. */
     CONDITIONAL_WRITES(V0_3);
 

@@ -48,8 +48,7 @@ public final class StoreHasher {
     return ByteBuffer.wrap(digest.digest()).getLong();
   }
 
-  private static boolean counts(
-      long main, byte[] record, long compactRevision, StorageIterator versions) {
+  static boolean counts(long main, byte[] record, long compactRevision, StorageIterator versions) {
     if (main > compactRevision) {
       return true;
     }
@@ -64,7 +63,7 @@ public final class StoreHasher {
         && HistoryCodec.mod(versions.key()) == main;
   }
 
-  private static MessageDigest sha256() {
+  static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

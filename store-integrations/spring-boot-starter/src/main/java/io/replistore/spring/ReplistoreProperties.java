@@ -37,6 +37,8 @@ import org.springframework.util.unit.DataSize;
  *     port can then read and write all data.
  * @param requestTimeout Timeout for requests to the store.
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
+ * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
+ *     the check off.
  * @param history How long old revisions are retained, even if they fill the quota. Zero retains
  *     them forever. By default one hour, or less when the store gets close to its quota.
  * @param quota How much data the store may hold, history included.
@@ -65,6 +67,7 @@ record ReplistoreProperties(
     @DefaultValue("false") boolean plaintextAllowed,
     @DefaultValue("5s") Duration requestTimeout,
     @DefaultValue("400ms") Duration electionTimeout,
+    @DefaultValue("1h") Duration corruptionCheckInterval,
     @Nullable Duration history,
     @DefaultValue("2GB") DataSize quota,
     @DefaultValue List<String> elections,

@@ -191,6 +191,7 @@ final class StoreFactory {
         .dataDirectory(required("replistore.data-directory", properties.dataDirectory()))
         .requestTimeout(properties.requestTimeout())
         .electionTimeout(properties.electionTimeout())
+        .corruptionCheckInterval(properties.corruptionCheckInterval())
         .limits(StoreLimits.builder().quotaBytes(properties.quota().toBytes()).build())
         .autoCompaction(compaction());
     if (discover != null) {

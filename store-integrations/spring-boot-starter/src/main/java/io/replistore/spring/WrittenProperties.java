@@ -26,6 +26,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("bindPort", List.of("bind-port")),
           Map.entry("requestTimeout", List.of("request-timeout")),
           Map.entry("electionTimeout", List.of("election-timeout")),
+          Map.entry("corruptionCheckInterval", List.of("corruption-check-interval")),
           Map.entry("listen", List.of("gateway.listen")));
 
   /** The properties that contain member names. */

@@ -128,6 +128,7 @@ class PropertiesTest {
           history          | a day            | such as 500ms
           request-timeout  | 5                | 5 milliseconds
           election-timeout | 5m               | must be from
+          corruption-check-interval | 31d     | must be from
           quota            | 2                | 2 bytes; write 2MB or 2GB
           quota            | lots             | such as 512MB
           quota            | 99999999999TB    | too large
@@ -179,12 +180,14 @@ class PropertiesTest {
     set("election_timeout", "PT1S");
     set("history", "0");
     set("quota", "0");
+    set("corruption-check-interval", "0");
     set("backup.every", "3600000");
     set("data-directory", Path.of("data").toAbsolutePath().toUri().toString());
     set("tls", "");
 
     assertThat(config().requestTimeout()).hasSeconds(5);
     assertThat(config().electionTimeout()).hasSeconds(1);
+    assertThat(config().corruptionCheckInterval()).isZero();
     assertThat(config().dataDirectory()).isEqualTo(Path.of("data").toAbsolutePath());
     assertThat(bound().history()).isEqualTo(Duration.ZERO);
     assertThat(bound().quota().toBytes()).isZero();

@@ -34,6 +34,7 @@ import io.replistore.raft.internal.jraft.JRaftConfiguration;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.JRaftReplication;
 import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.verify.CorruptionCheck;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,7 @@ final class ClusterParts {
   private final MemberAttributes attributes;
   private final PeerFoundings others;
   private final ConfiguredPeers peers;
+  private final CorruptionCheck corruptionCheck;
 
   /**
    * Creates the components.
@@ -99,6 +101,8 @@ final class ClusterParts {
             others::commonVersion);
     peers = new ConfiguredPeers(context, leader, others, state::fail);
     state.raisePeersMissingWhen(peers::isAlarming);
+    corruptionCheck = new CorruptionCheck(context, state);
+    state.checkDataWith(corruptionCheck);
     attributes = new MemberAttributes(context);
     announcer = new Announcer(context, () -> state.serving().failure() == null);
     arranging = new ArrangingLeader(context, leader, reports, replication, announcer);
@@ -150,6 +154,7 @@ final class ClusterParts {
     announcer.look();
     arranging.onRound();
     readiness.onRound();
+    corruptionCheck.onRound();
     if (context.members().table().version().isBefore(ClusterVersion.CURRENT)) {
       // The last member on an older release may have been upgraded.
       driver.wake();
@@ -234,6 +239,10 @@ final class ClusterParts {
     return attributes;
   }
 
+  CorruptionCheck corruptionCheck() {
+    return corruptionCheck;
+  }
+
   HealthView health() {
     return health;
   }
@@ -257,6 +266,7 @@ final class ClusterParts {
   void close() {
     changes.close(new StoreClosedException());
     monitor.close();
+    corruptionCheck.close();
     driver.close();
   }
 }

@@ -22,6 +22,7 @@ import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.leader.LeaderRequests;
 import io.replistore.raft.internal.rpc.LeaderService;
+import io.replistore.raft.internal.wire.CheckCodec;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -175,6 +176,11 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   @Override
   public Map<String, String> attributes() {
     return cluster.attributes().own();
+  }
+
+  @Override
+  public byte[] corruptionCheck(CheckCodec.Message message) {
+    return cluster.corruptionCheck().handle(message);
   }
 
   @Override

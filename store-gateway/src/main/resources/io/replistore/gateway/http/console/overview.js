@@ -8,6 +8,7 @@ const ALARMS = {
   NO_BACKUP: "The last backup failed or is overdue",
   CERTIFICATE_EXPIRING: "A TLS certificate expires soon",
   CERTIFICATE_EXPIRED: "A TLS certificate has expired: new connections fail",
+  CORRUPT: "Members hold different data, and no majority agrees",
   PEERS_MISSING: "Configured peers are not members of this cluster",
   CONFIG_REJECTED: "The application rejects a stored configuration",
 };

@@ -18,6 +18,7 @@ import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.wire.AgesCodec;
 import io.replistore.raft.internal.wire.ArrangingCodec;
+import io.replistore.raft.internal.wire.CheckCodec;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.KeepAliveCodec;
@@ -95,6 +96,11 @@ public final class LeaderService {
 
     /** This member's attributes. Need not be the leader. */
     Map<String, String> attributes();
+
+    /** Handles a request of the corruption check. Need not be the leader. */
+    default byte[] corruptionCheck(CheckCodec.Message message) {
+      return CheckCodec.encode(CheckCodec.Progress.UNABLE);
+    }
 
     /** The exported ages of revisions; empty if there are none. Need not be the leader. */
     default byte[] revisionAges() {
@@ -186,6 +192,8 @@ public final class LeaderService {
               AgesCodec.isRequest(payload)
                   ? AgesCodec.encode(handlers.revisionAges())
                   : RpcCodec.encodeAttributes(handlers.attributes()));
+      case CORRUPTION_CHECK ->
+          CompletableFuture.completedFuture(handlers.corruptionCheck(CheckCodec.decode(payload)));
       case RELEASE -> encoded(handlers.release(RpcCodec.decodeTerm(payload)));
       case MOVED -> {
         Map.Entry<MemberId, String> there = RpcCodec.decodeAddress(payload);

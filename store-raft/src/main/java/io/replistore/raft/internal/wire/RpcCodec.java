@@ -34,7 +34,8 @@ public final class RpcCodec {
               Kind.ANNOUNCE,
               Kind.ARRANGEMENT,
               Kind.ATTRIBUTES,
-              Kind.KEEP_ALIVE_ALL));
+              Kind.KEEP_ALIVE_ALL,
+              Kind.CORRUPTION_CHECK));
 
   private RpcCodec() {}
 
@@ -81,7 +82,10 @@ public final class RpcCodec {
      * Renew each lease in the payload, and respond with an outcome for each. Releases up to 0.2.0
      * reject it as unreadable.
      */
-    KEEP_ALIVE_ALL;
+    KEEP_ALIVE_ALL,
+
+    /** The payload is a {@link CheckCodec.Message}. Only sent once all members support it. */
+    CORRUPTION_CHECK;
 
     /**
      * Whether sessions or the cluster itself depend on the response. Such requests are few and

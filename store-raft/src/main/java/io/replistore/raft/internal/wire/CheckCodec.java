@@ -1,0 +1,136 @@
+package io.replistore.raft.internal.wire;
+
+import io.replistore.api.cluster.MemberId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The messages of the corruption check, and their encoding. */
+public final class CheckCodec {
+  private static final int FORMAT = 1;
+  private static final int DUE = 1;
+  private static final int ROUND = 2;
+  private static final int RESULT = 3;
+  private static final EnumCode<Stage> STAGE =
+      new EnumCode<>("stage", List.of(Stage.RUNNING, Stage.DONE, Stage.UNABLE));
+
+  private CheckCodec() {}
+
+  /** A request. */
+  public sealed interface Message {}
+
+  /** Asks the leader for a check. */
+  public record Due() implements Message {}
+
+  /**
+   * Asks a member for its hash. Repeated until the response is final.
+   *
+   * @param id distinguishes rounds at the same revision, each of which reads the data again
+   * @param index a log index at which the leader had {@code revision} and {@code compactRevision}
+   * @param suspects the members that differed in the rounds that this one is to confirm
+   */
+  public record Round(
+      long id, long index, long revision, long compactRevision, Set<MemberId> suspects)
+      implements Message {}
+
+  /** Reports the hashes of a finished round to a member. */
+  public record Result(Round round, Set<MemberId> voters, Map<MemberId, Long> hashes)
+      implements Message {}
+
+  /** How far a member is with its hash. */
+  public enum Stage {
+    RUNNING,
+    DONE,
+    UNABLE
+  }
+
+  /**
+   * The response to a {@link Round}.
+   *
+   * @param value the hash when done; while running, a number that grows with the progress
+   */
+  public record Progress(Stage stage, long value) {
+    public static final Progress UNABLE = new Progress(Stage.UNABLE, 0);
+  }
+
+  public static byte[] encode(Message message) {
+    HessianWriter out = new HessianWriter(128).putInt(FORMAT);
+    if (message instanceof Round round) {
+      writeRound(out.putInt(ROUND), round);
+    } else if (message instanceof Result result) {
+      writeRound(out.putInt(RESULT), result.round());
+      writeIds(out, result.voters());
+      out.putInt(result.hashes().size());
+      result.hashes().forEach((id, hash) -> out.putString(id.name()).putLong(hash));
+    } else {
+      out.putInt(DUE);
+    }
+    return out.toByteArray();
+  }
+
+  public static Message decode(byte[] bytes) {
+    HessianReader in = new HessianReader(bytes);
+    in.expectVersion("check format", FORMAT);
+    Message message =
+        switch (in.takeInt("check message")) {
+          case DUE -> new Due();
+          case ROUND -> readRound(in);
+          case RESULT -> new Result(readRound(in), readIds(in), readHashes(in));
+          default -> throw HessianReader.malformed("check message");
+        };
+    in.expectEnd("check message");
+    return message;
+  }
+
+  public static byte[] encode(Progress progress) {
+    HessianWriter out = new HessianWriter(16).putInt(FORMAT);
+    STAGE.write(out, progress.stage());
+    return out.putLong(progress.value()).toByteArray();
+  }
+
+  public static Progress decodeProgress(byte[] bytes) {
+    HessianReader in = new HessianReader(bytes);
+    in.expectVersion("check format", FORMAT);
+    Progress progress = new Progress(STAGE.read(in), in.takeLong("hash"));
+    in.expectEnd("check progress");
+    return progress;
+  }
+
+  private static void writeRound(HessianWriter out, Round round) {
+    out.putLong(round.id()).putLong(round.index());
+    out.putLong(round.revision()).putLong(round.compactRevision());
+    writeIds(out, round.suspects());
+  }
+
+  private static Round readRound(HessianReader in) {
+    return new Round(
+        in.takeLong("round"),
+        in.takeLong("index"),
+        in.takeRevision().value(),
+        in.takeLong("compact revision"),
+        readIds(in));
+  }
+
+  private static void writeIds(HessianWriter out, Set<MemberId> ids) {
+    out.putInt(ids.size());
+    ids.forEach(id -> out.putString(id.name()));
+  }
+
+  private static Set<MemberId> readIds(HessianReader in) {
+    Set<MemberId> ids = new HashSet<>();
+    for (int left = in.takeCount("members"); left > 0; left--) {
+      ids.add(MemberChangeCodec.readId(in));
+    }
+    return ids;
+  }
+
+  private static Map<MemberId, Long> readHashes(HessianReader in) {
+    Map<MemberId, Long> hashes = new HashMap<>();
+    for (int left = in.takeCount("hashes"); left > 0; left--) {
+      hashes.put(MemberChangeCodec.readId(in), in.takeLong("hash"));
+    }
+    return hashes;
+  }
+}

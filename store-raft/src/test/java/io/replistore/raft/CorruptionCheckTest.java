@@ -1,0 +1,137 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.backup.ScheduledBackups;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.core.BackupFolder;
+import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.StorageBatch;
+import io.replistore.core.storage.Table;
+import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A value is changed on disk, with valid checksums, while its member is closed. */
+class CorruptionCheckTest {
+  @TempDir Path root;
+  private Duration interval = Duration.ofMillis(100);
+  private TcpCluster cluster;
+
+  @BeforeEach
+  void open() {
+    cluster = TcpCluster.open(root, 3, o -> o.corruptionCheckInterval(interval));
+    cluster.any().kv().put("price", "1000");
+    cluster.all().forEach(store -> store.kv().get("price"));
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private void changeLastDigit(String member, char digit) {
+    Path state = cluster.directory(member).resolve("state");
+    try (OrderedStorage storage = RocksDbStorage.open(state, RocksDbOptions.DEFAULT);
+        StorageBatch batch = storage.newBatch()) {
+      byte[] key = LatestCodec.key(Bytes.utf8("price"));
+      byte[] entry = storage.get(Table.INDEX, key);
+      entry[entry.length - 1] = (byte) digit;
+      batch.put(Table.INDEX, key, entry);
+      storage.commit(batch);
+      storage.flush();
+    }
+  }
+
+  private static void awaitStopped(ReplicatedStore store) {
+    await().until(() -> store.status().failure().isPresent());
+    assertThat(store.status().failure().orElseThrow())
+        .isInstanceOf(CorruptionException.class)
+        .hasMessageContainingAll("differs", "at revision", "hashes: [", "aside");
+  }
+
+  private void assertOthersUntouched(String damaged) {
+    for (String member : cluster.names()) {
+      if (!member.equals(damaged)) {
+        assertThat(cluster.get(member).kv().get("price").utf8()).isEqualTo("1000");
+        assertThat(cluster.get(member).status().alarms()).doesNotContain(Alarm.CORRUPT);
+      }
+    }
+  }
+
+  @Test
+  void followerDiffers_underWritesAndCompactions_onlyItStops() {
+    String damaged = cluster.follower();
+    ReplicatedStore leader = cluster.get(cluster.leader());
+    cluster.stop(damaged);
+    changeLastDigit(damaged, '1');
+    ReplicatedStore back = cluster.start(damaged);
+
+    await()
+        .pollInterval(Duration.ofMillis(20))
+        .until(
+            () -> {
+              leader.kv().compact(leader.kv().put("tick", "x").revision());
+              return back.status().failure().isPresent();
+            });
+
+    awaitStopped(back);
+    assertOthersUntouched(damaged);
+  }
+
+  @Test
+  void leaderDiffers_backupIsDue_stopsWithoutWritingIt() throws IOException {
+    interval = Duration.ofDays(1);
+    String damaged = "a";
+    cluster.close();
+    changeLastDigit(damaged, '1');
+    cluster.startAll();
+    ReplicatedStore leader = cluster.get(damaged);
+    cluster.get(cluster.leader()).cluster().transferLeadership(MemberId.of(damaged));
+    await().until(() -> leader.status().isLeader());
+
+    BackupFolder folder = new BackupFolder(root.resolve("backups"));
+    leader.maintenance().scheduleBackups(folder, o -> o);
+
+    awaitStopped(leader);
+    assertOthersUntouched(damaged);
+    assertThat(folder.list()).isEmpty();
+  }
+
+  @Test
+  void noMajority_alarmsAndBlocksBackups_untilTheThirdVoterDecides() throws IOException {
+    cluster.close();
+    changeLastDigit("b", '1');
+    cluster.start("a");
+    cluster.start("b");
+
+    for (ReplicatedStore store : cluster.all()) {
+      await().until(() -> store.status().alarms().contains(Alarm.CORRUPT));
+      assertThat(store.cluster().localHealth().healthy()).isFalse();
+      assertThat(store.kv().put("still", "serving")).isNotNull();
+    }
+    BackupFolder folder = new BackupFolder(root.resolve("backups"));
+    try (ScheduledBackups backups =
+        cluster.get(cluster.leader()).maintenance().scheduleBackups(folder, o -> o)) {
+      await().until(() -> backups.status().lastFailure().orElse("").contains("CORRUPT"));
+      assertThat(folder.list()).isEmpty();
+    }
+
+    cluster.start("c");
+    awaitStopped(cluster.get("b"));
+    await().until(() -> cluster.get("a").status().alarms().isEmpty());
+    assertOthersUntouched("b");
+  }
+}
