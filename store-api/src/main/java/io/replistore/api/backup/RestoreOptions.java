@@ -6,12 +6,11 @@ import java.util.Optional;
 /**
  * Options for restoring a backup.
  *
- * <p>The restored store continues at a much higher {@linkplain Revision revision}, the next
- * multiple of 2⁴⁴, and all earlier revisions count as compacted. So no revision and no fencing
- * token is issued twice, whatever the old cluster did after the backup, and a watch or a view that
- * resumes has to read its range again. Keys keep their versions, create revisions and mod
- * revisions. Only if you restore the same backup a second time, after the restored store was used,
- * must you pass the revision that it reached: see {@link #beyond}.
+ * <p>The restored store continues at a much higher {@linkplain Revision revision}, and all earlier
+ * revisions count as compacted. A cluster derives that revision from the clock. So no revision and
+ * no fencing token is issued twice, even if the same backup was restored before, and a watch or a
+ * view that resumes has to read its range again. Keys keep their versions, create revisions and mod
+ * revisions. An in-memory store continues at the next multiple of 2⁴⁴.
  *
  * <p>Leases restart with their full TTL. What members of the old cluster held is not restored:
  * locks, permits, candidacies, claims on queue items, participation in a barrier, and
@@ -45,7 +44,8 @@ public record RestoreOptions(
 
   /**
    * Also continues at a revision above {@code known}. Pass the highest revision that you know of if
-   * the cluster that you are replacing was itself restored from this backup or an older one.
+   * the cluster that you are replacing was itself restored, and the clock was ahead then or is
+   * behind now.
    */
   public RestoreOptions beyond(Revision known) {
     return new RestoreOptions(atRevision, withHeld, Optional.of(known));

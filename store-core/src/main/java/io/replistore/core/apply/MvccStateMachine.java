@@ -8,6 +8,7 @@ import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.members.MemberBook;
 import io.replistore.core.mvcc.Compactor;
+import io.replistore.core.mvcc.JumpTarget;
 import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
@@ -92,6 +93,9 @@ public final class MvccStateMachine implements StateMachine {
 
   @Override
   public List<Outcome> apply(List<LogEntry> entries) {
+    if (store.meta().isJumpPending() && !entries.isEmpty()) {
+      store.jumpTo(JumpTarget.at(entries.get(0).term(), store.revision()));
+    }
     List<Outcome> outcomes = new ArrayList<>(entries.size());
     BatchAnswers answers = new BatchAnswers(answerBytesMax);
     MvccWriter writer = store.newWriter();

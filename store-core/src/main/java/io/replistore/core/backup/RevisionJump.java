@@ -4,6 +4,7 @@ import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.OutcomesCodec;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.mvcc.JumpTarget;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;
@@ -13,24 +14,44 @@ import io.replistore.core.storage.Table;
 /**
  * Turns the data of one cluster into the initial state of a new cluster with a fresh log.
  *
- * <p><b>Revisions never decrease.</b> It is unknown how far the old cluster advanced beyond the
- * surviving state, so the new one continues at the next multiple of 2⁴⁴, which no cluster reaches
- * by writing. That revision is also the compact revision: a client that resumes from an earlier one
- * gets a compaction error and reads again.
+ * <p><b>Revisions never decrease.</b> The new cluster continues at a {@link JumpTarget}. That
+ * revision is also the compact revision: a client that resumes from an earlier one gets a
+ * compaction error and reads again.
+ *
+ * <p><b>Restored members must agree</b>, but are restored at different times. Their state therefore
+ * has a provisional revision, and jumps when it applies its first command, by that command's term.
  *
  * <p><b>Keys keep their revisions</b>, as after any compaction. A key and a revision therefore
  * still identify one value across both clusters, the creation order of keys is preserved, and every
  * write in the new cluster is newer.
  */
 public final class RevisionJump {
-  private static final int SHIFT = 44;
   private static final int BATCH_LEASES_MAX = 10_000;
 
   private RevisionJump() {}
 
-  /** The revision at which a store continues after {@code last}. */
+  /**
+   * Makes the restored state in {@code storage} jump at its first command.
+   *
+   * @param last the highest revision that is known to have been issued
+   */
+  public static void defer(OrderedStorage storage, long last) {
+    long provisional = JumpTarget.provisional(last);
+    try (StorageBatch batch = storage.newBatch()) {
+      batch.put(
+          Table.META, StoreMeta.key(), metaOf(storage).restoredAt(provisional, true).encode());
+      storage.commit(batch);
+    }
+  }
+
+  private static StoreMeta metaOf(OrderedStorage storage) {
+    byte[] stored = storage.get(Table.META, StoreMeta.key());
+    return stored == null ? StoreMeta.EMPTY : StoreMeta.decode(stored);
+  }
+
+  /** The next multiple of 2⁴⁴ after {@code last}, which no cluster reaches by writing. */
   public static long after(long last) {
-    return Math.multiplyExact((last >>> SHIFT) + 1, 1L << SHIFT);
+    return JumpTarget.withoutClock(last);
   }
 
   /**
@@ -38,12 +59,12 @@ public final class RevisionJump {
    * entry {@code index}. Leases are reset to their full TTL. The member table and the remembered
    * command outcomes are dropped.
    *
+   * @param firstTerm the term in which the new cluster starts
    * @return the revision at which the store continues
    */
-  public static long make(OrderedStorage storage, long index, long term) {
-    byte[] stored = storage.get(Table.META, StoreMeta.key());
-    StoreMeta old = stored == null ? StoreMeta.EMPTY : StoreMeta.decode(stored);
-    long revision = after(old.revision());
+  public static long make(OrderedStorage storage, long index, long term, long firstTerm) {
+    StoreMeta old = metaOf(storage);
+    long revision = JumpTarget.at(firstTerm, old.revision());
     try (StorageSnapshot snapshot = storage.snapshot()) {
       renewLeases(storage, snapshot, index);
       try (StorageBatch batch = storage.newBatch()) {

@@ -22,6 +22,8 @@ import io.replistore.api.error.CorruptionException;
  * @param size the data size
  * @param alarmQuotaBytes the quota that was exceeded, while the {@code NO_SPACE} alarm is raised;
  *     otherwise 0
+ * @param isJumpPending whether this is a restored state whose revision jumps before the first
+ *     command. Stored as version 2, so that releases that would not jump reject it
  */
 public record StoreMeta(
     long appliedIndex,
@@ -30,7 +32,8 @@ public record StoreMeta(
     long compactRevision,
     long compactedRevision,
     StoreSize size,
-    long alarmQuotaBytes) {
+    long alarmQuotaBytes,
+    boolean isJumpPending) {
 
   /** An empty store: its revision is 1, as in etcd. */
   public static final StoreMeta EMPTY = new StoreMeta(0, 0, 1, -1, -1, StoreSize.EMPTY, 0);
@@ -38,13 +41,35 @@ public record StoreMeta(
   private static final byte[] KEY = "state".getBytes(UTF_8);
   private static final int LENGTH = 1 + 9 * 8;
 
+  private static final byte JUMP_PENDING_VERSION = 2;
+
+  /** The metadata of a store without a pending revision jump. */
+  public StoreMeta(
+      long appliedIndex,
+      long appliedTerm,
+      long revision,
+      long compactRevision,
+      long compactedRevision,
+      StoreSize size,
+      long alarmQuotaBytes) {
+    this(
+        appliedIndex,
+        appliedTerm,
+        revision,
+        compactRevision,
+        compactedRevision,
+        size,
+        alarmQuotaBytes,
+        false);
+  }
+
   public static byte[] key() {
     return KEY.clone();
   }
 
   public byte[] encode() {
     byte[] value = new byte[LENGTH];
-    value[0] = Layout.VERSION;
+    value[0] = isJumpPending ? JUMP_PENDING_VERSION : Layout.VERSION;
     BigEndian.putLong(value, 1, appliedIndex);
     BigEndian.putLong(value, 9, appliedTerm);
     BigEndian.putLong(value, 17, revision);
@@ -58,7 +83,8 @@ public record StoreMeta(
   }
 
   public static StoreMeta decode(byte[] value) {
-    Layout.checkExact(value, LENGTH, "the store metadata");
+    int version = Layout.versionOf(value, JUMP_PENDING_VERSION, "the store metadata");
+    Layout.checkExactLength(value, LENGTH, "the store metadata");
     StoreMeta meta =
         new StoreMeta(
             BigEndian.getLong(value, 1),
@@ -70,7 +96,8 @@ public record StoreMeta(
                 BigEndian.getLong(value, 41),
                 BigEndian.getLong(value, 49),
                 BigEndian.getLong(value, 57)),
-            BigEndian.getLong(value, 65));
+            BigEndian.getLong(value, 65),
+            version == JUMP_PENDING_VERSION);
     if (!meta.isPossible()) {
       throw new CorruptionException("the store metadata is inconsistent: " + meta);
     }
@@ -80,7 +107,20 @@ public record StoreMeta(
   /** A copy that records that old versions were removed up to {@code compacted}. */
   public StoreMeta withCompactedRevision(long compacted) {
     return new StoreMeta(
-        appliedIndex, appliedTerm, revision, compactRevision, compacted, size, alarmQuotaBytes);
+        appliedIndex,
+        appliedTerm,
+        revision,
+        compactRevision,
+        compacted,
+        size,
+        alarmQuotaBytes,
+        isJumpPending);
+  }
+
+  /** A copy at {@code next}, for a restored store, which has no history to compact. */
+  public StoreMeta restoredAt(long next, boolean isPending) {
+    return new StoreMeta(
+        appliedIndex, appliedTerm, next, next, next, size, alarmQuotaBytes, isPending);
   }
 
   /**

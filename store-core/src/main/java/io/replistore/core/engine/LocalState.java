@@ -178,6 +178,12 @@ public final class LocalState implements AutoCloseable {
     }
 
     @Override
+    public void onJump(long revision) {
+      hub.onEmptyJump(revision);
+      onRevision(revision);
+    }
+
+    @Override
     public void onReset(long revision) {
       hub.onReset();
       onRevision(revision);

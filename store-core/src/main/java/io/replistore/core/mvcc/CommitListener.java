@@ -59,6 +59,11 @@ public interface CommitListener {
     onCommit(revision, List.of());
   }
 
+  /** The store has moved to {@code revision} without a change, and compacted all earlier ones. */
+  default void onJump(long revision) {
+    onReset(revision);
+  }
+
   /** All content was replaced; the store is at {@code revision} now. */
   void onReset(long revision);
 

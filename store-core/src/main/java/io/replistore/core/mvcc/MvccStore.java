@@ -295,6 +295,20 @@ public final class MvccStore implements AutoCloseable {
     }
   }
 
+  /** Completes the pending revision jump of a restored store. Apply thread only. */
+  public void jumpTo(long revision) {
+    commitLock.lock();
+    try (StorageBatch batch = storage.newBatch()) {
+      StoreMeta meta = meta().restoredAt(revision, false);
+      batch.put(Table.META, META_KEY, meta.encode());
+      storage.commit(batch);
+      published.publish(meta);
+    } finally {
+      commitLock.unlock();
+    }
+    listener.onJump(revision);
+  }
+
   /**
    * Stores the ages of revisions beside the data. They are not part of the replicated state: each
    * member writes its own, and backups, hashes and older releases ignore them.

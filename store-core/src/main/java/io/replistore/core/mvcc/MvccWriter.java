@@ -344,7 +344,8 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
             compactRevision,
             base.meta().compactedRevision(),
             size.size(),
-            alarmQuotaBytes);
+            alarmQuotaBytes,
+            base.meta().isJumpPending());
     store.commit(batch.last(), meta, changes, events);
   }
 

@@ -230,6 +230,15 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
+   * The store has moved to {@code revision} without a change. Synced watchers continue; those that
+   * start at a skipped revision get {@link WatchSignal.Compacted}. Apply thread only.
+   */
+  public void onEmptyJump(long revision) {
+    lock.runAsStore(() -> registry.moveHead(revision));
+    lanes.dispatch();
+  }
+
+  /**
    * Ends every watcher with {@code cause} after the store has failed. Any thread; does not block.
    */
   public void fail(StoreException cause) {

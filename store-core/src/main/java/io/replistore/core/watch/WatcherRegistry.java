@@ -206,7 +206,7 @@ final class WatcherRegistry {
    * Moves the head. Must be called after all offers, because a reader of the head assumes that all
    * synced watchers have their events up to it.
    */
-  private void moveHead(long revision) {
+  void moveHead(long revision) {
     head = revision;
     for (HubWatcher watcher : parked.takeStartingBy(revision + 1)) {
       if (watcher.next() > revision) {

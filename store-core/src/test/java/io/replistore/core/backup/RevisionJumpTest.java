@@ -10,11 +10,13 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.lease.Lease;
+import io.replistore.core.mvcc.JumpTarget;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,6 +46,20 @@ class RevisionJumpTest {
   }
 
   @Test
+  void at_correctClock_isTheTimeInMicrosecondsAndFitsADouble() {
+    long term = Instant.parse("2250-01-01T00:00:00Z").getEpochSecond();
+
+    assertThat(JumpTarget.at(term, 7)).isEqualTo(term * 1_000_000).isLessThan(1L << 53);
+    assertThat(JumpTarget.at(term + 1, term * 1_000_000 + 7)).isEqualTo((term + 1) * 1_000_000);
+  }
+
+  @Test
+  void at_clockIsBehind_isTheNextMultiple() {
+    assertThat(JumpTarget.at(60, 7)).isEqualTo(JUMP);
+    assertThat(JumpTarget.at(1_700_000_000, 102 * JUMP + 7)).isEqualTo(103 * JUMP);
+  }
+
+  @Test
   void make_dataOfAMember_goesOnWithAllOfIt() {
     InMemoryStorage storage = new InMemoryStorage();
     InMemoryStorage left;
@@ -63,7 +79,7 @@ class RevisionJumpTest {
       left = storage.copy();
     }
 
-    assertThat(RevisionJump.make(left, 5, 2)).isEqualTo(JUMP);
+    assertThat(RevisionJump.make(left, 5, 2, 1)).isEqualTo(JUMP);
 
     try (ReplicatedStore store = open(left)) {
       assertThat(entries(store)).isEqualTo(before).hasSize(20);

@@ -39,10 +39,18 @@ class StoreMetaTest {
   }
 
   @Test
+  void encode_jumpIsPending_hasAVersionThatOlderReleasesReject() {
+    StoreMeta pending = StoreMeta.EMPTY.restoredAt(9, true);
+
+    assertThat(pending.encode()[0]).isEqualTo((byte) 2);
+    assertThat(StoreMeta.decode(pending.encode())).isEqualTo(pending);
+  }
+
+  @Test
   void decode_newerLayout_isRefused() {
-    assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes("02" + VALUE.substring(2) + "0000")))
+    assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes("03" + VALUE.substring(2) + "0000")))
         .isInstanceOf(UnsupportedFormatException.class)
-        .hasMessageContaining("format version 2");
+        .hasMessageContaining("format version 3");
   }
 
   @ParameterizedTest

@@ -70,7 +70,7 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--beyond",
       paramLabel = "N",
-      description = "Continue above this revision. Needed if the lost cluster was itself restored.")
+      description = "Continue above this revision. Needed only if a clock is or was wrong.")
   private @Nullable Long beyond;
 
   @Option(
@@ -90,6 +90,10 @@ final class RestoreCommand implements Callable<Integer> {
     String name = cluster == null ? Backup.open(file).header().cluster() : cluster;
     BackupSummary summary = RaftRecovery.restore(config(name), file, this::options);
     out.line("restored " + summary.keys() + " keys for member " + self + " of cluster " + name);
+    out.line(
+        "initial members: "
+            + String.join(", ", peers.keySet())
+            + "; the member will not start if its configuration lists others");
     return Replistore.DONE;
   }
 

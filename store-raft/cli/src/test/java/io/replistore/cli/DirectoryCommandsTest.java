@@ -51,7 +51,8 @@ class DirectoryCommandsTest {
 
   @Test
   void backup_ofRestoredDirectory_hasTheSameValues() {
-    assertThat(restore().out()).isEqualTo("restored 1 keys for member a of cluster local\n");
+    assertThat(restore().out())
+        .startsWith("restored 1 keys for member a of cluster local\ninitial members: a");
     Path again = root.resolve("again");
 
     assertThat(CommandRun.of("backup", data, again).out()).startsWith(again + ": valid, 1 keys at");

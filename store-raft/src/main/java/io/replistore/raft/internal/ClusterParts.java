@@ -131,6 +131,15 @@ final class ClusterParts {
     membership = new MembershipView(context, changes, requests, arranged);
     Runnable unused = context.leadership().addListener(this::onLeadership);
     Runnable unusedToo = context.members().addListener(this::onTable);
+    Runnable unusedAlso =
+        context.leadership().addListener(view -> completeRestore(view, state, proposer));
+  }
+
+  /** A restored store reaches its revision with the first command, which must not need a client. */
+  private void completeRestore(LeaderTracker.View view, LocalState state, RaftProposer proposer) {
+    if (view.isLeading() && state.store().meta().isJumpPending()) {
+      context.timing().retries().soon(() -> proposeNothing(proposer));
+    }
   }
 
   /** This member's status report. */

@@ -28,6 +28,7 @@ import io.replistore.raft.internal.founding.Bootstrap;
 import io.replistore.raft.internal.founding.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.PeerFoundings;
+import io.replistore.raft.internal.founding.RestoredMembers;
 import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.internal.jraft.JRaftNode;
@@ -212,6 +213,9 @@ final class MemberParts implements AutoCloseable {
     closer.add(this::refuse);
     Runnable unused = clusterParts.health().addListener(snapshots::look);
     int incarnation = incarnationOnDisk();
+    if (incarnation == 0 && disk.base() != 0) {
+      RestoredMembers.check(members.table(), config.peers().keySet());
+    }
     if (incarnation == 0 && isLoneFounder() && !isKnownElsewhere()) {
       incarnation = Incarnation.FIRST;
       logIfAlone();

@@ -90,8 +90,8 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Locks an empty directory, or one left by an interrupted restore, in order to fill it. It cannot
-   * be opened until {@link #finishFilling}.
+   * Locks an empty or unused directory, or one left by an interrupted restore, in order to fill it.
+   * It cannot be opened until {@link #finishFilling}.
    *
    * @throws InvalidConfigException if it contains data or cannot be written
    */
@@ -168,7 +168,7 @@ final class DataDirectory implements AutoCloseable {
     List<Path> all = new ArrayList<>(parts());
     all.add(root.resolve("IDENTITY"));
     if (!Files.exists(mark)) {
-      if (all.stream().anyMatch(Files::exists)) {
+      if (all.stream().anyMatch(Files::exists) && !isUnused()) {
         throw new InvalidConfigException(
             "dataDirectory", root.toString(), "must be empty, but already contains data");
       }
@@ -177,6 +177,13 @@ final class DataDirectory implements AutoCloseable {
     for (Path part : all) {
       DurableFiles.deleteTree(part);
     }
+  }
+
+  /** Whether a member was opened here, but never voted or received any data. */
+  private boolean isUnused() throws IOException {
+    return read(root).filter(found -> !found.hasTakenPart() && found.base() == 0).isPresent()
+        && !hasMeta()
+        && newestSnapshotIndex() == 0;
   }
 
   /** Marks the directory as complete. Its content must already be durable. */

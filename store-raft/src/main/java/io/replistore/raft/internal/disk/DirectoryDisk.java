@@ -85,6 +85,11 @@ public final class DirectoryDisk implements MemberDisk {
     directory.recordBase(base);
   }
 
+  /** Sets the term in which the member of a new cluster starts. */
+  public void seedTerm(long term) throws IOException {
+    VoteFile.seed(directory, term);
+  }
+
   /** Marks the directory as complete. Its content must already be durable. */
   public void finishFilling() throws IOException {
     directory.finishFilling();

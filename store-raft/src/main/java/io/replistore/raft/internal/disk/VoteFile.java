@@ -82,6 +82,12 @@ final class VoteFile implements VoteStorage {
     this.onFailure = onFailure;
   }
 
+  /** Writes the vote file of a closed member that is in {@code term} and has not voted in it. */
+  static void seed(DataDirectory directory, long term) throws IOException {
+    byte[] text = new Vote(term, PeerId.emptyPeer()).text().getBytes(UTF_8);
+    DurableFiles.replace(directory.metaDirectory().resolve(NAME), text);
+  }
+
   @Override
   public boolean init(RaftMetaStorageOptions options) {
     try {

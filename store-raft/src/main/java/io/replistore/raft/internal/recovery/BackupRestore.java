@@ -2,12 +2,15 @@ package io.replistore.raft.internal.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.backup.RevisionJump;
 import io.replistore.core.backup.format.BackupSource;
 import io.replistore.core.engine.StateRestorer;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
@@ -38,11 +41,22 @@ public final class BackupRestore {
         new MemberTable(founders(config.peers()), Set.of(), Optional.empty(), List.of());
     return DirectorySeed.fill(
         config,
-        (state, index, term) ->
-            new StateRestorer(options, config.limits())
-                .load(BackupSource.file(backup), state, index, term),
+        (state, index, term) -> {
+          BackupSummary summary =
+              new StateRestorer(options, config.limits())
+                  .load(BackupSource.file(backup), state, index, term);
+          long known = options.beyond().orElse(Revision.ZERO).value();
+          RevisionJump.defer(state, Math.max(summary.revision().value(), known));
+          return summary;
+        },
         summary ->
-            new DirectorySeed.Beginning(members, Founding.NONE, 0, baseOf(summary, options)));
+            new DirectorySeed.Beginning(
+                members,
+                Founding.NONE,
+                0,
+                baseOf(summary, options),
+                DirectorySeed.termByClock(),
+                ClusterVersion.V0_3));
   }
 
   /**
@@ -62,9 +76,13 @@ public final class BackupRestore {
         .toList();
   }
 
-  /** Identifies the restored content; it must be the same on all initial members. */
+  /**
+   * Identifies the restored content; it must be the same on all initial members. The prefix keeps
+   * them apart from members that 0.2.0 restored, whose revision does not jump by the clock.
+   */
   private static long baseOf(BackupSummary summary, RestoreOptions options) {
-    String all = summary.digest() + options.atRevision() + options.withHeld() + options.beyond();
+    String all =
+        "clock" + summary.digest() + options.atRevision() + options.withHeld() + options.beyond();
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return ByteBuffer.wrap(digest).getLong() | 1;

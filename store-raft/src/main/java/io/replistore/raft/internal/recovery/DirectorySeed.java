@@ -2,6 +2,7 @@ package io.replistore.raft.internal.recovery;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.core.codec.MembersCodec;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
@@ -13,6 +14,7 @@ import io.replistore.raft.internal.founding.Founding;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.function.Function;
 
 /**
@@ -34,8 +36,24 @@ final class DirectorySeed {
    * @param incarnation this member's incarnation; 0 if it must query the other initial members
    *     first
    * @param base identifies the initial state; never 0
+   * @param term the member's first term, which may differ between members
+   * @param oldestReader the oldest release that can open the state
    */
-  record Beginning(MemberTable members, Founding founding, int incarnation, long base) {}
+  record Beginning(
+      MemberTable members,
+      Founding founding,
+      int incarnation,
+      long base,
+      long term,
+      ClusterVersion oldestReader) {}
+
+  /**
+   * A term above those of all earlier clusters; see {@link io.replistore.core.mvcc.JumpTarget}.
+   * etcd clients such as Patroni treat a member with a lower term than they have seen as stale.
+   */
+  static long termByClock() {
+    return Math.max(TERM, Instant.now().getEpochSecond());
+  }
 
   /** Loads data as the state at a given log entry. */
   @FunctionalInterface
@@ -66,6 +84,8 @@ final class DirectorySeed {
         FirstSnapshot.write(
             Path.of(disk.raftPaths().snapshots()), beginning.members(), INDEX, state::checkpoint);
       }
+      disk.seedTerm(beginning.term());
+      disk.recordVersion(beginning.oldestReader());
       disk.record(beginning.founding());
       disk.recordBase(beginning.base());
       if (beginning.incarnation() != 0) {

@@ -154,11 +154,14 @@ public final class LastMember {
     MemberTable table =
         new MemberTable(members, Set.of(), Optional.empty(), List.of(), founding.id());
     long base = RANDOM.nextLong() | 1;
+    long firstTerm = Math.max(DirectorySeed.termByClock(), remains.lastTerm().value() + 1);
     Long unused =
         DirectorySeed.fill(
             config,
-            this::load,
-            loaded -> new DirectorySeed.Beginning(table, founding, incarnation, base));
+            (state, index, term) -> load(state, index, term, firstTerm),
+            loaded ->
+                new DirectorySeed.Beginning(
+                    table, founding, incarnation, base, firstTerm, table.version()));
   }
 
   /** The other members are readmitted as soon as they start with an empty directory. */
@@ -166,13 +169,13 @@ public final class LastMember {
     return new MemberEntry(member.id(), member.address(), false, Incarnation.FIRST, member.voter());
   }
 
-  private long load(OrderedStorage state, long index, long term) {
+  private long load(OrderedStorage state, long index, long term, long firstTerm) {
     Path checkpoint = copy.resolveSibling("checkpoint");
     try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy));
         OrderedStorage old = disk.openState()) {
       old.checkpoint(checkpoint);
     }
     state.restore(checkpoint);
-    return RevisionJump.make(state, index, term);
+    return RevisionJump.make(state, index, term, firstTerm);
   }
 }
