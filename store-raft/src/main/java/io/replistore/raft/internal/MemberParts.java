@@ -30,7 +30,10 @@ import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.PeerFoundings;
 import io.replistore.raft.internal.founding.RestoredMembers;
 import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
+import io.replistore.raft.internal.jraft.AppliedEntry;
+import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.internal.jraft.HistoryGuard;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.NodeParts;
@@ -188,7 +191,19 @@ final class MemberParts implements AutoCloseable {
         leadership,
         new RaftStateMachine.Executors(threads.completer(), snapshotReads),
         snapshots.counts(),
-        state::fail);
+        this::stop);
+  }
+
+  /** Stops this member. A divergence is recorded first, so that a restart cannot forget it. */
+  private void stop(StoreException cause) {
+    try {
+      if (Divergence.isCauseOf(cause)) {
+        disk.recordDivergence(String.valueOf(cause.getMessage()));
+      }
+    } catch (StoreException e) {
+      cause.addSuppressed(e);
+    }
+    state.fail(cause);
   }
 
   private void countApplied(MemberMetrics metrics) {
@@ -353,7 +368,7 @@ final class MemberParts implements AutoCloseable {
           state.machine().appliedIndex(),
           created,
           new JRaftNode.Environment(
-              disk, gate, client, loaded -> onLoaded(loaded, created), node.logListener()));
+              disk, gate, client, loaded -> onLoaded(loaded, created, client), node.logListener()));
     } catch (CorruptionException e) {
       // The state may have the root cause. The node only reports that it did not start.
       StoreException cause = state.serving().failure();
@@ -442,7 +457,12 @@ final class MemberParts implements AutoCloseable {
   }
 
   /** Makes a starting node resume from this member's applied index. */
-  private void onLoaded(NodeParts loaded, GuardedNode created) {
+  private void onLoaded(NodeParts loaded, GuardedNode created, RaftRpcClient client) {
+    HistoryGuard history =
+        new HistoryGuard(
+            () -> AppliedEntry.of(state.store().meta()), loaded, created::currentTerm, this::stop);
+    created.guardHistory(history);
+    client.guardHistory(history);
     founding.onLoaded(
         loaded.foundingLog(created::currentTerm, disk.base() == 0 ? 0 : FoundingGuard.BASE_INDEX),
         !members.founders().isEmpty());

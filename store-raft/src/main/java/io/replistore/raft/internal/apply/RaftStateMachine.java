@@ -13,6 +13,7 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.RaftPort;
+import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.internal.jraft.JRaftPort;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.wire.CommandCodec;
@@ -44,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The state machine keeps its data on disk together with the applied index, which jraft is
  * unaware of. {@code NodeParts#skipApplied} makes jraft resume there if the log allows it;
  * otherwise jraft replays all entries after the last snapshot. So entries that were already applied
- * are skipped here, and a snapshot that is older than the data is not loaded.
+ * are skipped here, and a snapshot that is older than the data is not loaded, provided that their
+ * terms fit the data.
  */
 public final class RaftStateMachine extends StateMachineAdapter {
   /** A batch, which is one storage commit, takes no more entries once it has this many commands. */
@@ -179,6 +181,8 @@ public final class RaftStateMachine extends StateMachineAdapter {
       proposer = closure.listener();
       timings.onLogStep(LogStep.COMMIT, closure.ageNanos());
     }
+    new AppliedEntry(machine.appliedIndex(), machine.appliedTerm())
+        .requireSameLog("the committed log", iterator.getIndex(), iterator.getTerm());
     if (iterator.getIndex() <= machine.appliedIndex()) {
       if (proposer != null) {
         proposer.onUnknown("the entry was already applied");

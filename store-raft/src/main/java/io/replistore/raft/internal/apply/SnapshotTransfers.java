@@ -4,6 +4,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.apply.SnapshotCounts.Step;
+import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
@@ -122,6 +123,9 @@ final class SnapshotTransfers {
     try {
       SnapshotFiles.verifyMeta(reader, meta);
       if (machine.appliedIndex() >= meta.getLastIncludedIndex()) {
+        new AppliedEntry(machine.appliedIndex(), machine.appliedTerm())
+            .requireSameLog(
+                "the snapshot", meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
         return true;
       }
       counts.at(Step.VERIFY);

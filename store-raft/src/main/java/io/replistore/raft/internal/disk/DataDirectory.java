@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * FILLING    present while a restore or recovery is incomplete
  * IDENTITY   the cluster and the member, and what the directory must contain; see Identity
  * log        Raft's log
- * meta       Raft's term and vote
+ * meta       Raft's term and vote, and the markers of Quarantine
  * snapshot   the last snapshot
  * state      the data
  * </pre>
@@ -85,6 +85,7 @@ final class DataDirectory implements AutoCloseable {
         root,
         directory -> {
           directory.identify(cluster, member);
+          Quarantine.check(directory.metaDirectory());
           DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
         });
   }
@@ -140,7 +141,8 @@ final class DataDirectory implements AutoCloseable {
     try (DirectoryLock held = DirectoryLock.take(from);
         Stream<Path> all = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
       // The lock would be lost if this process closed its file.
-      for (Path file : all.filter(path -> !locked.contains(path)).toList()) {
+      for (Path file :
+          all.filter(path -> !locked.contains(path) && !Quarantine.isMarker(path)).toList()) {
         copyFile(file, copy.resolve(from.relativize(file).toString()));
       }
       return Identity.parse(Files.readAllBytes(copy.resolve("IDENTITY")), from);

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.disk;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
@@ -167,6 +168,19 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void recordVersion(ClusterVersion version) {
     directory.recordVersion(version);
+  }
+
+  @Override
+  public void recordDivergence(String reason) {
+    quarantine(Quarantine.DIVERGED, reason);
+  }
+
+  private void quarantine(Quarantine marker, String reason) {
+    try {
+      marker.write(directory.metaDirectory(), reason);
+    } catch (IOException e) {
+      throw new StorageException("cannot write the " + marker + " file", e);
+    }
   }
 
   @Override

@@ -12,6 +12,8 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
@@ -41,6 +43,7 @@ public final class GuardedNode extends NodeImpl {
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
   private volatile Runnable onSnapshotInstalled = () -> {};
+  private volatile Optional<HistoryGuard> history = Optional.empty();
 
   /**
    * Creates the node.
@@ -107,8 +110,32 @@ public final class GuardedNode extends NodeImpl {
     }
   }
 
+  /** Sets the guard once the log is loaded, before this node participates in Raft. */
+  public void guardHistory(HistoryGuard loaded) {
+    history = Optional.of(loaded);
+  }
+
+  Optional<HistoryGuard> history() {
+    return history;
+  }
+
+  private static Message diverged(Message response) {
+    return RpcFactoryHelper.responseFactory()
+        .newResponse(response, RaftError.EINVAL, "The member has a different history.");
+  }
+
+  @Override
+  public Message handleInstallSnapshot(InstallSnapshotRequest request, RpcRequestClosure done) {
+    return history.isPresent() && !history.get().admits(request)
+        ? diverged(InstallSnapshotResponse.getDefaultInstance())
+        : super.handleInstallSnapshot(request, done);
+  }
+
   @Override
   public Message handleAppendEntriesRequest(AppendEntriesRequest request, RpcRequestClosure done) {
+    if (history.isPresent() && !history.get().admits(request)) {
+      return diverged(AppendEntriesResponse.getDefaultInstance());
+    }
     if (isHeartbeat(request)) {
       electionTimeout.onHeartbeat(request.getTerm());
     }

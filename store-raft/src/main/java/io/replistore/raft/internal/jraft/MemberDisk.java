@@ -72,6 +72,14 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
    */
   default void recordVersion(ClusterVersion version) {}
 
+  /**
+   * Records that the cluster has another history, so that this storage is not opened again, if it
+   * outlives the process. Blocks; any thread.
+   *
+   * @throws io.replistore.api.error.StorageException if it cannot be written
+   */
+  default void recordDivergence(String reason) {}
+
   /** Releases the storage. Idempotent. */
   @Override
   void close();

@@ -10,10 +10,12 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ final class ReadIndex {
   private final Executor completer;
   private final Executor patient;
   private final ReadIndexRequest request;
+  private final AtomicBoolean isCheckingLeader = new AtomicBoolean();
 
   /** Listeners waiting for an index to be applied. Guarded by itself. */
   private final NavigableMap<Long, List<ReadListener>> waiting = new TreeMap<>();
@@ -56,6 +59,14 @@ final class ReadIndex {
     parts.whenApplied(this::onApplied);
     // jraft does not notify its applied-index listeners of an installed snapshot.
     node.whenSnapshotInstalled(this::onApplied);
+    node.history().ifPresent(history -> history.whenLeaderIsBehind(this::checkLeader));
+  }
+
+  /** Requests a read index only for {@link HistoryGuard} to check. Never blocks. */
+  private void checkLeader() {
+    if (isCheckingLeader.compareAndSet(false, true)) {
+      askLater(new Question(index -> isCheckingLeader.set(false)));
+    }
   }
 
   /** Stops jraft's read service from polling several times per second for finished reads. */
@@ -97,13 +108,16 @@ final class ReadIndex {
   /** Calls {@code listener} with the read index, or with {@link #NONE}. */
   private void ask(LongConsumer listener) {
     Question question = new Question(listener);
-    if (node.handleAtOnce(0, question::ask)) {
-      return;
+    if (!node.handleAtOnce(0, question::ask)) {
+      askLater(question);
     }
+  }
+
+  private void askLater(Question question) {
     try {
       patient.execute(question::ask);
     } catch (RejectedExecutionException e) {
-      listener.accept(NONE);
+      question.listener.accept(NONE);
     }
   }
 
@@ -129,6 +143,7 @@ final class ReadIndex {
   /** One ReadIndex request and its response. */
   private final class Question extends RpcResponseClosureAdapter<ReadIndexResponse> {
     private final LongConsumer listener;
+    private final Optional<AppliedEntry> before = node.history().map(HistoryGuard::applied);
 
     /** The thread that is sending the request; null afterwards. */
     private volatile @Nullable Thread asking;
@@ -153,11 +168,20 @@ final class ReadIndex {
       }
     }
 
+    private boolean isPlausible(long index) {
+      return before.isEmpty() || node.history().orElseThrow().admitsReadIndex(index, before.get());
+    }
+
     @Override
     public void run(Status status) {
       ReadIndexResponse response = getResponse();
       long index =
-          status.isOk() && response != null && response.getSuccess() ? response.getIndex() : NONE;
+          status.isOk()
+                  && response != null
+                  && response.getSuccess()
+                  && isPlausible(response.getIndex())
+              ? response.getIndex()
+              : NONE;
       if (Thread.currentThread() == asking) {
         // A single member responds synchronously. Starting the next round from here would recurse
         // without bound.

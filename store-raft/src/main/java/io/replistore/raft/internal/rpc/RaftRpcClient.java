@@ -9,6 +9,7 @@ import io.replistore.raft.internal.founding.FoundingTag;
 import io.replistore.raft.internal.founding.PeerFoundings;
 import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.internal.jraft.HistoryGuard;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.transport.CallFailedException;
 import io.replistore.raft.internal.transport.CallListener;
@@ -50,6 +51,7 @@ public final class RaftRpcClient implements RpcClient {
   private final AtOnce atOnce;
   private final HeartbeatAnswers heartbeatAnswers = new HeartbeatAnswers();
   private volatile TimingListener timings = new TimingListener() {};
+  private volatile @Nullable HistoryGuard history;
   private volatile boolean closed;
 
   /** Decides which responses can be handled without blocking. */
@@ -87,6 +89,11 @@ public final class RaftRpcClient implements RpcClient {
   /** Sets the listener for round-trip times. */
   public void tellTimes(TimingListener listener) {
     timings = listener;
+  }
+
+  /** Sets the guard that adds checksums to this member's probes. */
+  public void guardHistory(HistoryGuard loaded) {
+    history = loaded;
   }
 
   @Override
@@ -152,7 +159,9 @@ public final class RaftRpcClient implements RpcClient {
     if (isVote(request) && others.mustLeaveItToOthers()) {
       throw new RemotingException("another member has the cluster's data");
     }
-    byte[] body = FoundingTag.encode((Message) request, others.foundingId());
+    HistoryGuard guard = history;
+    Message message = guard == null ? (Message) request : guard.withChecksum((Message) request);
+    byte[] body = FoundingTag.encode(message, others.foundingId());
     CallListener listener =
         new AnswerListener(
             type,

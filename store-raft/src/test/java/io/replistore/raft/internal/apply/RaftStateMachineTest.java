@@ -17,6 +17,7 @@ import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.RaftPort;
+import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.JRaftPort;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
@@ -52,6 +53,7 @@ class RaftStateMachineTest {
     final List<List<LogEntry>> batches = new ArrayList<>();
     Predicate<LogEntry> breaksAt = entry -> false;
     long applied;
+    long term = 1;
 
     @Override
     public long appliedIndex() {
@@ -60,7 +62,7 @@ class RaftStateMachineTest {
 
     @Override
     public long appliedTerm() {
-      return 1;
+      return term;
     }
 
     @Override
@@ -258,6 +260,17 @@ class RaftStateMachineTest {
     adapter.onApply(new FakeIterator(5, commands(4), List.of()));
 
     assertThat(machine.batches.get(0)).extracting(LogEntry::index).containsExactly(7L, 8L);
+  }
+
+  @Test
+  void onApply_skippedEntryHasAnotherTermThanTheData_stops() {
+    machine.applied = 6;
+    machine.term = 2;
+    adapter.onApply(new FakeIterator(5, commands(4), List.of()));
+
+    assertThat(machine.batches).isEmpty();
+    assertThat(failures).singleElement().matches(Divergence::isCauseOf);
+    assertThat(failures.get(0)).hasMessageContainingAll("term 1 at index 6", "with term 2");
   }
 
   @Test

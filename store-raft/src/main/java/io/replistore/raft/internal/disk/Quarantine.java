@@ -1,0 +1,38 @@
+package io.replistore.raft.internal.disk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.core.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A marker file that keeps a directory from being opened although its files are intact. It holds
+ * the reason as text. Copies for recovery and backup leave it out.
+ */
+enum Quarantine {
+  /** The cluster has another history. */
+  DIVERGED;
+
+  void write(Path meta, String reason) throws IOException {
+    DurableFiles.replace(meta.resolve(name()), reason.getBytes(UTF_8));
+  }
+
+  /** Throws the recorded failure, if there is one. */
+  static void check(Path meta) throws IOException {
+    Path diverged = meta.resolve(DIVERGED.name());
+    if (Files.exists(diverged)) {
+      throw new CorruptionException(reasonIn(diverged));
+    }
+  }
+
+  private static String reasonIn(Path marker) throws IOException {
+    return new String(Files.readAllBytes(marker), UTF_8) + " (recorded in " + marker + ")";
+  }
+
+  static boolean isMarker(Path file) {
+    return file.endsWith(DIVERGED.name());
+  }
+}

@@ -1,0 +1,31 @@
+package io.replistore.raft.internal.jraft;
+
+import io.replistore.api.error.CorruptionException;
+
+/**
+ * Marks a failure as a conflict between this member's history and the cluster's. The files are
+ * intact, so nothing but a record of it keeps a restart from serving them again.
+ */
+public final class Divergence extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private Divergence() {
+    super("the member's history differs from the cluster's", null, false, false);
+  }
+
+  /** The failure that stops a member, given the {@code evidence}. */
+  static CorruptionException failure(String evidence) {
+    return new CorruptionException(
+        "this member's history differs from the cluster's: "
+            + evidence
+            + ". The voters were probably rolled back to disk snapshots. Move the data directory"
+            + " away and open the member with an empty one; it then rejoins the cluster. Keep the"
+            + " old directory, because it may hold the only copy of acknowledged writes",
+        new Divergence());
+  }
+
+  /** Whether {@code failure} reports a divergence. */
+  public static boolean isCauseOf(Throwable failure) {
+    return failure.getCause() instanceof Divergence;
+  }
+}

@@ -1,0 +1,88 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.raft.internal.disk.DirectoryDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The only voter is rolled back to a disk snapshot and repeats its term; a learner is not. */
+class RolledBackVolumesTest {
+  @TempDir Path root;
+
+  private final List<Integer> ports = TcpCluster.freePorts(2);
+
+  private RaftStoreConfig.Builder config(String name, int port) {
+    return RaftStoreConfig.builder()
+        .clusterName("rolled-back")
+        .requestTimeout(Duration.ofMinutes(1))
+        .self(name, address(port))
+        .dataDirectory(root.resolve(name));
+  }
+
+  private String address(int port) {
+    return "127.0.0.1:" + ports.get(port);
+  }
+
+  private ReplicatedStore voter() {
+    return RaftStore.open(config("voter", 0).build());
+  }
+
+  private RaftStoreConfig learner() {
+    return config("learner", 1).join("voter=" + address(0)).build();
+  }
+
+  private static void write(ReplicatedStore store, String value, int times) {
+    for (int i = 0; i < times; i++) {
+      store.kv().put("price", value);
+    }
+  }
+
+  /** Without new writes the voter's log is only shorter; with them it is longer, and different. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 30})
+  void learnerWithNewerData_stopsAndStaysStopped(int newWrites) throws IOException {
+    try (ReplicatedStore learner = RaftStore.open(learner())) {
+      try (ReplicatedStore voter = voter()) {
+        write(voter, "old", 1);
+        voter.cluster().membership().addLearner(MemberId.of("learner"), address(1));
+      }
+      TestFiles.copyAll(root.resolve("voter"), root.resolve("snapshot"));
+      try (ReplicatedStore voter = voter()) {
+        write(voter, "lost", 10);
+        await().until(() -> learner.status().revision().equals(voter.status().revision()));
+      }
+    }
+    TestFiles.deleteAll(root.resolve("voter"));
+    TestFiles.copyAll(root.resolve("snapshot"), root.resolve("voter"));
+
+    try (ReplicatedStore voter = voter()) {
+      write(voter, "new", newWrites);
+      assertThatThrownBy(
+              () -> {
+                try (ReplicatedStore learner = RaftStore.open(learner())) {
+                  await().until(() -> learner.status().failure().isPresent());
+                  assertThat(learner.kv().get("price").utf8()).isNotEqualTo("lost");
+                }
+              })
+          .isInstanceOf(CorruptionException.class)
+          .hasMessageContaining("history differs");
+    }
+
+    assertThatThrownBy(() -> RaftStore.open(learner()))
+        .isInstanceOf(CorruptionException.class)
+        .hasMessageContainingAll("history differs", "DIVERGED");
+    DirectoryDisk.copy(root.resolve("learner"), root.resolve("for-recovery"));
+    assertThat(root.resolve("for-recovery/meta/DIVERGED")).doesNotExist();
+  }
+}
