@@ -2,7 +2,7 @@ package io.replistore.core;
 
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.core.backup.BackupFile;
-import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Stores backups in a directory, which all members may share. It is created if it does not exist.
+ * Only their owner can read the files, so all members must run as the same user.
  *
  * <pre>{@code
  * store.maintenance().scheduleBackups(new BackupFolder(Path.of("/backup")), o -> o);
@@ -41,7 +42,7 @@ public final class BackupFolder implements BackupTarget {
 
   @Override
   public void write(String name, Content content) throws IOException {
-    DurableFiles.createDirectories(directory);
+    OwnerOnly.createDirectory(directory);
     BackupFile.deleteAbandoned(directory);
     BackupFile.write(
         directory.resolve(name),

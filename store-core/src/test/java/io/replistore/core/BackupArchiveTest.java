@@ -14,9 +14,12 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.time.ManualTicker;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster at any moment, from backups and the changes between them. */
@@ -176,6 +181,52 @@ class BackupArchiveTest {
     target.write("local-20300101T000000.000Z.changes", out -> out.write(1));
     assertThatThrownBy(() -> archive.assemble(file)).isInstanceOf(InvalidBackupException.class);
     assertAssembled(history.keySet().stream());
+  }
+
+  @Test
+  void assemble_changesFileIsMissing_reportsTheGap() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      store.kv().put("a", "v" + i);
+      clock.advance(MINUTE);
+    }
+    target.delete("local-19700101T000200.000Z.changes");
+    Path file = directory.resolve("newest");
+
+    assertThatThrownBy(() -> archive.assemble(file))
+        .isInstanceOfSatisfying(
+            InvalidBackupException.class,
+            e -> assertThat(e.problem()).isEqualTo(InvalidBackupException.Problem.INCOMPLETE))
+        .hasMessageContainingAll("revisions 3 to 3 is missing", "assemble revision 2");
+    assertThat(archive.assemble(file, Revision.of(2)).keys()).isOne();
+
+    target.delete("local-19700101T000000.000Z.backup");
+    assertThatThrownBy(() -> archive.assemble(file)).hasMessageContaining("the full backup before");
+  }
+
+  @Test
+  void assemble_newestFullBackupIsDamaged_usesTheChangesInstead() throws Exception {
+    changeFor(65);
+    Path damaged = directory.resolve("kept/local-19700101T010000.001Z.backup");
+    byte[] bytes = Files.readAllBytes(damaged);
+    Files.write(damaged, Arrays.copyOf(bytes, bytes.length - 1));
+
+    assertAssembled(Stream.of(store.status().revision()));
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void files_areReadableByTheOwnerOnly() throws Exception {
+    changeFor(5);
+    archive.assemble(directory.resolve("assembled"));
+    store.maintenance().backup(directory.resolve("manual"));
+
+    try (Stream<Path> paths = Files.walk(directory)) {
+      for (Path path : paths.skip(1).toList()) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+            .as("%s", path)
+            .isEqualTo(Files.isDirectory(path) ? "rwx------" : "rw-------");
+      }
+    }
   }
 
   @Test

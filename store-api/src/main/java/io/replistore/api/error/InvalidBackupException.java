@@ -18,7 +18,9 @@ public final class InvalidBackupException extends RequestException {
     /** The backup is corrupt or was modified. Use another copy, or another backup. */
     CHANGED("was changed after it was written"),
     /** The backup was written by a newer release, in a format that this release cannot read. */
-    NEWER("was written by a newer release");
+    NEWER("was written by a newer release"),
+    /** A file that is needed to assemble the backup is missing from the backup target. */
+    INCOMPLETE("is incomplete");
 
     private final String text;
 

@@ -1,19 +1,17 @@
 package io.replistore.core.backup;
 
 import io.replistore.api.Revision;
+import io.replistore.api.backup.ArchivedCluster;
 import io.replistore.api.backup.BackupHeader;
-import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.error.InvalidBackupException;
-import io.replistore.api.error.StorageException;
+import io.replistore.api.error.InvalidBackupException.Problem;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.backup.format.BackupReader;
-import io.replistore.core.backup.format.BackupSource;
-import io.replistore.core.backup.format.Heading;
-import java.io.IOException;
+import io.replistore.core.backup.Catalog.Unreadable;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,64 +20,61 @@ import java.util.stream.Stream;
 /**
  * The scheduled backup files that share one cluster ID.
  *
- * @param files the readable files, newest first
+ * @param files the files, highest revision first; at least one
  * @param unreadable files that may have the same cluster ID; they cause an error only if needed
  */
-public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
+public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable) {
   /**
-   * A readable file.
+   * Changes that an incremental backup builds on, but that are in no file.
    *
-   * @param time when writing started
-   * @param heading its header
-   * @param source its location
+   * @param after the last revision before the gap; 0 if no file precedes it
+   * @param through the last revision in the gap
+   * @param nextFile the incremental backup that follows the gap
    */
-  public record File(Instant time, Heading heading, BackupSource source) {
-    private Revision revision() {
-      return heading.header().revision();
-    }
-
-    private boolean isWhole() {
-      return heading.after().isEmpty();
+  public record Gap(Revision after, Revision through, String nextFile) {
+    /** Describes the gap. */
+    public String text() {
+      return after.equals(Revision.ZERO)
+          ? "the full backup before " + nextFile + " is missing"
+          : "the file with revisions %s to %s is missing before %s"
+              .formatted(after.next(), through, nextFile);
     }
   }
 
-  /**
-   * A file that is corrupt, or was deleted after it was listed.
-   *
-   * @param time when writing started
-   * @param failure why it cannot be read
-   */
-  public record Unreadable(Instant time, StoreException failure) {}
-
-  /**
-   * Reads the files of {@code cluster} in {@code target} and groups them by cluster ID, the most
-   * recent cluster first.
-   *
-   * @throws StoreException if files exist but none is readable
-   */
-  public static List<ArchiveFiles> read(BackupTarget target, String cluster) throws IOException {
-    List<File> files = new ArrayList<>();
-    List<Unreadable> unreadable = new ArrayList<>();
-    for (BackupName name : BackupName.of(cluster, target.list())) {
-      BackupSource source = BackupSource.of(name.text(), () -> target.read(name.text()));
-      try (BackupReader reader = BackupReader.openAny(source)) {
-        files.add(new File(name.time(), reader.heading(), source));
-      } catch (InvalidBackupException | StorageException e) {
-        unreadable.add(new Unreadable(name.time(), e));
-      }
-    }
-    if (files.isEmpty() && !unreadable.isEmpty()) {
-      throw unreadable.get(0).failure();
-    }
-    Stream<Optional<String>> foundings = files.stream().map(ArchiveFiles::founding).distinct();
-    return foundings
-        .map(one -> files.stream().filter(file -> founding(file).equals(one)).toList())
-        .map(some -> new ArchiveFiles(some, unreadable))
-        .toList();
+  /** Describes the cluster. */
+  public ArchivedCluster summary() {
+    List<ArchiveFile> timeline = timeline();
+    ArchiveFile newest = files.get(0);
+    return new ArchivedCluster(
+        newest.clusterId(),
+        timeline.get(timeline.size() - 1).time(),
+        timeline.get(0).time(),
+        newest.revision(),
+        newest.header().liveBytes());
   }
 
-  private static Optional<String> founding(File file) {
-    return file.heading().header().founding();
+  private List<ArchiveFile> timeline() {
+    return Timeline.of(files, file -> true);
+  }
+
+  /** The revision of the oldest file. */
+  Revision oldest() {
+    return files.get(files.size() - 1).revision();
+  }
+
+  /** Whether this cluster was restored or recovered. No other reaches such revisions. */
+  boolean isRestored() {
+    return oldest().value() >= RevisionJump.after(0);
+  }
+
+  /**
+   * Whether this cluster was restored or recovered, and its history starts after {@code revision}.
+   */
+  public boolean startsAfter(Revision revision) {
+    return isRestored()
+        && files.stream()
+            .allMatch(
+                file -> file.header().compactRevision().filter(revision::isBefore).isPresent());
   }
 
   /**
@@ -88,95 +83,159 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
    * @throws StoreException if a newer file cannot be read
    */
   public Revision newest() {
-    requireReadable(files.get(0).time(), Instant.MAX);
-    return newestRead();
-  }
-
-  private Revision newestRead() {
-    return files.stream().map(File::revision).max(Comparator.naturalOrder()).orElseThrow();
+    requireReadable(timeline().get(0).name().time(), Instant.MAX);
+    return files.get(0).revision();
   }
 
   /** Throws if an unreadable file was started after {@code from} and no later than {@code to}. */
   private void requireReadable(Instant from, Instant to) {
     for (Unreadable file : unreadable) {
-      if (file.time().isAfter(from) && !file.time().isAfter(to)) {
+      if (file.name().time().isAfter(from) && !file.name().time().isAfter(to)) {
         throw file.failure();
       }
     }
   }
 
   /**
-   * The revision of the last file started at or before {@code time}.
-   *
-   * @throws StoreException if that file is unreadable
+   * The last file started at or before {@code time}. Files whose timestamps contradict the order of
+   * revisions, or lie in the future, are skipped.
    */
-  public Optional<Revision> revisionAt(Instant time) {
-    Optional<File> last = files.stream().filter(file -> !file.time().isAfter(time)).findFirst();
-    last.ifPresent(file -> requireReadable(file.time(), time));
-    return last.map(File::revision);
+  public Optional<ArchiveFile> lastAt(Instant time, Instant now) {
+    Instant limit = time.isAfter(now) ? time : now;
+    return Timeline.of(files, file -> !file.time().isAfter(limit)).stream()
+        .filter(file -> !file.time().isAfter(time))
+        .findFirst();
+  }
+
+  /**
+   * The revision of {@link #lastAt}, which must be present.
+   *
+   * @throws StoreException if a later file before {@code time} is unreadable
+   */
+  public Revision revisionAt(Instant time, Instant now) {
+    ArchiveFile last = lastAt(time, now).orElseThrow();
+    requireReadable(last.name().time(), time);
+    return last.revision();
+  }
+
+  /** The gaps before incremental backups, oldest first. */
+  public List<Gap> gaps() {
+    List<Gap> gaps = new ArrayList<>();
+    Revision reached = Revision.ZERO;
+    for (ArchiveFile file : byStart()) {
+      if (!file.isFull() && start(file).isAfter(reached)) {
+        gaps.add(new Gap(reached, start(file), file.name().text()));
+      }
+      reached = Collections.max(List.of(reached, file.revision()));
+    }
+    return gaps;
+  }
+
+  /** The files in the order in which they build on each other. */
+  private List<ArchiveFile> byStart() {
+    return files.stream()
+        .sorted(Comparator.comparing(ArchiveFiles::start).thenComparing(file -> !file.isFull()))
+        .toList();
+  }
+
+  private static Revision start(ArchiveFile file) {
+    return file.heading().after().orElse(file.revision());
   }
 
   /**
    * The full backup and the incremental backups needed to restore {@code revision}.
    *
    * @throws FutureRevisionException if the revision is newer than all files
-   * @throws CompactedException if the files do not contain the revision, or no longer do
+   * @throws InvalidBackupException if a required file is missing
+   * @throws CompactedException if the revision was not archived, or is no longer retained
    * @throws StoreException if a required file is unreadable
    */
-  public List<File> partsOf(Revision revision) {
-    if (revision.isAfter(newestRead())) {
+  public List<ArchiveFile> partsOf(Revision revision) {
+    if (revision.isAfter(files.get(0).revision())) {
       throw new FutureRevisionException(revision, newest());
     }
-    List<File> backups = files.stream().filter(File::isWhole).toList();
-    for (File backup : backups) {
-      List<File> parts = partsAfter(backup, revision);
-      if (!parts.isEmpty()) {
-        return parts;
-      }
+    List<ArchiveFile> parts = findParts(revision);
+    if (!parts.isEmpty()) {
+      return parts;
     }
     requireReadable(Instant.MIN, Instant.MAX); // The revision may be in an unreadable file.
+    requireNoGap(revision);
     Revision next =
-        backups.stream()
-            .map(backup -> backup.heading().header())
+        fullBackups()
+            .map(ArchiveFile::header)
             .map(header -> header.compactRevision().orElse(header.revision()))
             .filter(revision::isBefore)
             .min(Comparator.naturalOrder())
-            .orElse(newestRead());
+            .orElse(files.get(0).revision());
     throw new CompactedException(revision, next);
+  }
+
+  /** Throws at the first gap between {@code revision} and the full backup before it. */
+  private void requireNoGap(Revision revision) {
+    Revision base =
+        fullBackups()
+            .map(ArchiveFile::revision)
+            .filter(revision::isAfter)
+            .findFirst()
+            .orElse(Revision.ZERO);
+    for (Gap gap : gaps()) {
+      if (!gap.after().isBefore(base) && gap.after().isBefore(revision)) {
+        String remedy =
+            gap.after().equals(Revision.ZERO) ? "" : ", or assemble revision " + gap.after();
+        throw new InvalidBackupException(
+            "of revision " + revision,
+            Problem.INCOMPLETE,
+            gap.text() + "; put it back into the target" + remedy);
+      }
+    }
+  }
+
+  /** These files without the damaged one called {@code name}, if {@code revision} needs no more. */
+  public Optional<ArchiveFiles> without(String name, Revision revision) {
+    List<ArchiveFile> rest = files.stream().filter(it -> !it.source().name().equals(name)).toList();
+    return Optional.of(new ArchiveFiles(rest, unreadable))
+        .filter(others -> rest.size() < files.size() && !others.findParts(revision).isEmpty());
   }
 
   /**
    * The files that hold the leases of {@code revision}: the last at or before it and the first at
    * or after it. Only a lease that was granted and ended between the two is in neither.
    */
-  public List<File> around(Revision revision) {
-    Comparator<File> order = Comparator.comparing(File::revision);
-    Optional<File> before =
+  public List<ArchiveFile> around(Revision revision) {
+    Comparator<ArchiveFile> order = Comparator.comparing(ArchiveFile::revision);
+    Optional<ArchiveFile> before =
         files.stream().filter(file -> !file.revision().isAfter(revision)).max(order);
-    Optional<File> after =
+    Optional<ArchiveFile> after =
         files.stream().filter(file -> !file.revision().isBefore(revision)).min(order);
     return Stream.of(before, after).flatMap(Optional::stream).distinct().toList();
+  }
+
+  private List<ArchiveFile> findParts(Revision revision) {
+    return fullBackups()
+        .map(backup -> partsAfter(backup, revision))
+        .filter(parts -> !parts.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /**
    * The chain of files that starts with {@code backup}; empty if it does not reach {@code
    * revision}.
    */
-  private List<File> partsAfter(File backup, Revision revision) {
-    BackupHeader header = backup.heading().header();
+  private List<ArchiveFile> partsAfter(ArchiveFile backup, Revision revision) {
+    BackupHeader header = backup.header();
     if (header.isReadableAt(revision)) {
       return List.of(backup);
     }
     if (header.revision().isAfter(revision)) {
       return List.of();
     }
-    List<File> parts = new ArrayList<>(List.of(backup));
+    List<ArchiveFile> parts = new ArrayList<>(List.of(backup));
     Revision reached = header.revision();
-    for (File changes : changes()) {
-      boolean isNext = !changes.heading().after().orElseThrow().isAfter(reached);
-      if (isNext && changes.revision().isAfter(reached)) {
-        parts.add(changes);
-        reached = changes.revision();
+    for (ArchiveFile file : byStart()) {
+      if (!file.isFull() && !start(file).isAfter(reached) && file.revision().isAfter(reached)) {
+        parts.add(file);
+        reached = file.revision();
       }
       if (!reached.isBefore(revision)) {
         return parts;
@@ -185,10 +244,7 @@ public record ArchiveFiles(List<File> files, List<Unreadable> unreadable) {
     return List.of();
   }
 
-  private List<File> changes() {
-    return files.stream()
-        .filter(file -> !file.isWhole())
-        .sorted(Comparator.comparing(File::revision))
-        .toList();
+  private Stream<ArchiveFile> fullBackups() {
+    return files.stream().filter(ArchiveFile::isFull);
   }
 }

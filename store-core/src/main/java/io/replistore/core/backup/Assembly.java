@@ -4,7 +4,6 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.backup.BackupSummary;
-import io.replistore.core.backup.ArchiveFiles.File;
 import io.replistore.core.backup.format.BackedUpLease;
 import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BackupHeaders;
@@ -42,9 +41,10 @@ public record Assembly(Collection<BackedUpLease> leases, List<BackupReader> part
    * @param around the files that hold the leases of that revision
    */
   public static BackupSummary write(
-      List<File> files, List<File> around, Revision revision, OutputStream out) throws IOException {
-    BackupHeader first = files.get(0).heading().header();
-    BackupHeader last = files.get(files.size() - 1).heading().header();
+      List<ArchiveFile> files, List<ArchiveFile> around, Revision revision, OutputStream out)
+      throws IOException {
+    BackupHeader first = files.get(0).header();
+    BackupHeader last = files.get(files.size() - 1).header();
     BackupHeader header = BackupHeaders.spanning(first.compactRevision(), revision, last);
     List<BackupReader> parts = new ArrayList<>();
     try {
@@ -57,9 +57,9 @@ public record Assembly(Collection<BackedUpLease> leases, List<BackupReader> part
   }
 
   /** The leases that any of {@code files} holds. */
-  private static Collection<BackedUpLease> leases(List<File> files) {
+  private static Collection<BackedUpLease> leases(List<ArchiveFile> files) {
     SortedMap<Long, BackedUpLease> leases = new TreeMap<>(Long::compareUnsigned);
-    for (File file : files) {
+    for (ArchiveFile file : files) {
       try (BackupReader reader = BackupReader.openAny(file.source())) {
         for (BackedUpLease next = reader.nextLease(); next != null; next = reader.nextLease()) {
           leases.put(next.id(), next);

@@ -1,6 +1,7 @@
 package io.replistore.core.backup;
 
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -13,11 +14,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 
 /**
  * Replaces a file atomically. The content is written to a temporary file ending in {@code .part},
- * which is renamed once complete.
+ * which is renamed once complete. Only the owner can read it, because backups hold password hashes.
  */
 public final class BackupFile {
   /** The suffix of an incomplete file. */
@@ -57,7 +59,10 @@ public final class BackupFile {
     try {
       T result;
       try (FileChannel channel =
-          FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+          FileChannel.open(
+              part,
+              Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+              OwnerOnly.file(part))) {
         result = content.writeTo(new SyncedOutput(channel));
         channel.force(true);
       }

@@ -32,7 +32,8 @@ public record BackupName(String cluster, Instant time, boolean isWhole) {
     return cluster + "-" + TIME.format(time) + (isWhole ? ".backup" : ".changes");
   }
 
-  private static Optional<BackupName> parse(String text) {
+  /** Empty if {@code text} is not the name of a scheduled backup. */
+  public static Optional<BackupName> parse(String text) {
     Matcher matcher = NAME.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();
@@ -45,7 +46,7 @@ public record BackupName(String cluster, Instant time, boolean isWhole) {
     }
   }
 
-  /** The files of {@code cluster} among {@code names}, the newest first. */
+  /** The files of {@code cluster} among {@code names}, the latest timestamp first. */
   public static List<BackupName> of(String cluster, Collection<String> names) {
     return names.stream()
         .flatMap(name -> parse(name).stream())

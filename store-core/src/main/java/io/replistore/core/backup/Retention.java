@@ -1,7 +1,7 @@
 package io.replistore.core.backup;
 
+import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupSchedule;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
@@ -15,28 +15,30 @@ public final class Retention {
   private Retention() {}
 
   /**
-   * Selects the expired files from {@code files}, which is sorted newest first. Incremental backups
-   * are kept as long as they follow one of the newest {@code keepLast} full backups.
+   * Selects the expired files from {@code files}; both lists have the highest revision first.
+   * Incremental backups are kept as long as they follow one of the newest {@code keepLast} full
+   * backups. A backup with a wrong date counts as a day and a week of its own, and expires in turn.
    */
-  public static List<BackupName> toDelete(List<BackupName> files, BackupSchedule schedule) {
-    List<BackupName> backups = files.stream().filter(BackupName::isWhole).toList();
-    List<BackupName> newest = backups.subList(0, Math.min(schedule.keepLast(), backups.size()));
-    Set<BackupName> kept = new HashSet<>(newest);
-    if (!newest.isEmpty()) {
-      Instant oldest = newest.get(newest.size() - 1).time();
-      files.stream().filter(file -> !file.time().isBefore(oldest)).forEach(kept::add);
+  public static List<ArchiveFile> toDelete(List<ArchiveFile> files, BackupSchedule schedule) {
+    List<ArchiveFile> backups = files.stream().filter(ArchiveFile::isFull).toList();
+    List<ArchiveFile> newest = backups.subList(0, Math.min(schedule.keepLast(), backups.size()));
+    if (newest.isEmpty()) {
+      return List.of();
     }
+    Revision oldest = newest.get(newest.size() - 1).revision();
+    Set<ArchiveFile> kept = new HashSet<>(newest);
+    files.stream().filter(file -> file.revision().isAfter(oldest)).forEach(kept::add);
     kept.addAll(lastOfEach(backups, Retention::day, schedule.keepDaily()));
     kept.addAll(lastOfEach(backups, Retention::week, schedule.keepWeekly()));
     return files.stream().filter(file -> !kept.contains(file)).toList();
   }
 
   /** The last backup of each of the newest {@code count} periods that have any. */
-  private static Set<BackupName> lastOfEach(
-      List<BackupName> backups, Function<LocalDate, Long> period, int count) {
+  private static Set<ArchiveFile> lastOfEach(
+      List<ArchiveFile> backups, Function<LocalDate, Long> period, int count) {
     Set<Long> seen = new HashSet<>();
-    Set<BackupName> last = new HashSet<>();
-    for (BackupName backup : backups) {
+    Set<ArchiveFile> last = new HashSet<>();
+    for (ArchiveFile backup : backups) {
       LocalDate date = LocalDate.ofInstant(backup.time(), ZoneOffset.UTC);
       if (seen.size() < count && seen.add(period.apply(date))) {
         last.add(backup);

@@ -8,15 +8,14 @@ import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.BackupName;
 import io.replistore.core.backup.CheckedFiles;
-import io.replistore.core.backup.Retention;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +63,7 @@ final class BackupJob implements ScheduledBackups {
   /** Written by the running task. */
   private volatile BackupProgress progress = BackupProgress.NONE;
 
-  // Confined to the running task, down to "lastTime".
+  // Confined to the running task, down to "hasFailed".
   private final ChangesJob changes;
   private final OwnFiles ownFiles;
 
@@ -75,7 +74,6 @@ final class BackupJob implements ScheduledBackups {
   private @Nullable CompletableFuture<Void> check;
 
   private long checkDeadlineNanos;
-  private Instant lastTime = Instant.MIN;
   private volatile Ticker.@Nullable Timer next;
   private volatile boolean isClosed;
 
@@ -100,8 +98,8 @@ final class BackupJob implements ScheduledBackups {
     this.schedule = schedule;
     this.executor = executor;
     this.whenClosed = whenClosed;
+    this.ownFiles = new OwnFiles(target, maker, cluster);
     this.changes = new ChangesJob(maker, ticker, target, schedule, () -> newName(false));
-    this.ownFiles = new OwnFiles(target, maker::founding);
     this.interval =
         Stream.of(
                 schedule.every().dividedBy(LOOKS_PER_BACKUP).plusNanos(1),
@@ -167,6 +165,7 @@ final class BackupJob implements ScheduledBackups {
       }
     } catch (IOException | RuntimeException | Error e) {
       onFailure(e);
+      freeSpace();
     } finally {
       isRunning.set(false);
     }
@@ -186,6 +185,7 @@ final class BackupJob implements ScheduledBackups {
       return isNeeded;
     } catch (IOException | RuntimeException | Error e) {
       note(e, progress.dueNanos());
+      freeSpace();
       return false;
     }
   }
@@ -218,59 +218,34 @@ final class BackupJob implements ScheduledBackups {
     hasFailed = false;
     long now = ticker.nanos();
     progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
-    List<BackupName> files = files();
-    List<BackupName> recent = sinceWhole(files);
-    changes.goOnAfter(recent);
+    List<ArchiveFile> files = ownFiles.list();
+    changes.goOnAfter(files);
     Optional<Instant> newest =
-        recent.stream().filter(BackupName::isWhole).findFirst().map(BackupName::time);
+        files.stream().filter(ArchiveFile::isFull).findFirst().map(ArchiveFile::time);
     Duration age = newest.map(time -> age(time, schedule.every())).orElse(Duration.ZERO);
     progress = progress.inCharge(now, newest, age, schedule.every());
   }
 
-  /** This cluster's newest full backup and the incremental backups since, newest first. */
-  private List<BackupName> sinceWhole(List<BackupName> files) {
-    List<BackupName> recent = new ArrayList<>();
-    for (BackupName file : files) {
-      if (ownFiles.contains(file)) {
-        recent.add(file);
-        if (file.isWhole()) {
-          break;
-        }
-      }
-    }
-    return recent;
-  }
-
-  /** The age of a backup, clamped because the clock of the member that took it may be wrong. */
+  /**
+   * The age of a backup, at most {@code longest}. A backup dated far in the future counts as old;
+   * otherwise every new leader would postpone the next one.
+   */
   private Duration age(Instant begun, Duration longest) {
-    Duration age = Duration.between(begun, time());
-    return age.isNegative() ? Duration.ZERO : age.compareTo(longest) < 0 ? age : longest;
+    Duration age = Duration.between(begun, time()).abs();
+    return age.compareTo(longest) < 0 ? age : longest;
   }
 
   private Instant time() {
     return Instant.ofEpochMilli(ticker.epochMillis());
   }
 
-  /** Lists the target's files, newest first. New files get later timestamps than all of these. */
-  private List<BackupName> files() throws IOException {
-    List<BackupName> files = BackupName.of(cluster.name(), target.list());
-    lastTime = files.stream().findFirst().map(BackupName::time).orElse(Instant.MIN);
-    return files;
-  }
-
-  /**
-   * A name with a later timestamp than all others, even if another member's clock was ahead.
-   * Otherwise the newest backup would look old and be deleted.
-   */
   private BackupName newName(boolean isWhole) {
-    Instant now = time();
-    lastTime = now.isAfter(lastTime) ? now : lastTime.plusMillis(1);
-    return new BackupName(cluster.name(), lastTime, isWhole);
+    return ownFiles.newName(time(), isWhole);
   }
 
   private void makeOne() throws IOException {
     long begun = ticker.nanos();
-    files(); // Listing may have failed when this member became leader.
+    ownFiles.listNames(); // Listing may have failed when this member became leader.
     BackupName name = newName(true);
     BackupSummary made =
         CheckedFiles.write(
@@ -278,19 +253,28 @@ final class BackupJob implements ScheduledBackups {
     progress = progress.succeeded(begun, name.time(), schedule.every());
     changes.onBackup(made.revision());
     log.info("backup completed name={} revision={}", name.text(), made.revision());
-    deleteOld();
+    deleteOld(name);
   }
 
   /** A failure here does not affect the new backup; deletion is retried after the next one. */
-  private void deleteOld() {
+  private void deleteOld(BackupName made) {
     try {
-      for (BackupName old : Retention.toDelete(ownFiles.among(files()), schedule)) {
-        target.delete(old.text());
-      }
+      ownFiles.deleteExpired(schedule, made);
     } catch (IOException | RuntimeException e) {
       if (!isClosed) {
         log.warn("cannot delete old backups cluster={}", cluster.name(), e);
       }
+    }
+  }
+
+  /** Runs after any failure, because targets have no common way to report that they are full. */
+  private void freeSpace() {
+    try {
+      if (!isClosed) {
+        ownFiles.deleteExpired(schedule);
+      }
+    } catch (IOException | RuntimeException e) {
+      log.debug("cannot delete old backups after a failure cluster={}", cluster.name(), e);
     }
   }
 

@@ -4,6 +4,7 @@ import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.backup.ScheduledBackups;
+import io.replistore.core.backup.TimedTarget;
 import io.replistore.core.threads.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,6 +12,9 @@ import java.util.concurrent.ExecutorService;
 
 /** The scheduled backups of a member. */
 final class BackupJobs implements AutoCloseable {
+  /** Each call that is stalled and ignores interrupts occupies one thread until it returns. */
+  private static final int TARGET_THREADS = 8;
+
   private final LocalState state;
   private final BackupMaker maker;
   private final ClusterState cluster;
@@ -38,20 +42,23 @@ final class BackupJobs implements AutoCloseable {
     return job;
   }
 
-  /** A target may block indefinitely, so each job has its own thread. */
+  /** A target may block indefinitely, so each job has its own threads. */
   private BackupJob withThread(BackupTarget target, BackupSchedule schedule) {
     ExecutorService pool = DaemonThreads.pool("replistore-scheduled-backup", 1);
+    ExecutorService calls = DaemonThreads.pool("replistore-scheduled-backup-io", TARGET_THREADS);
     return new BackupJob(
         maker,
         cluster,
         state.ticker(),
-        target,
+        new TimedTarget(target, calls, TimedTarget.timeoutFor(schedule.every())),
         schedule,
         pool,
         () -> {
           jobs.removeIf(BackupJob::isClosed);
           pool.shutdownNow();
           DaemonThreads.close(pool);
+          calls.shutdownNow();
+          DaemonThreads.close(calls);
         });
   }
 

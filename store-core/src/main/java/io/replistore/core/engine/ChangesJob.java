@@ -1,15 +1,13 @@
 package io.replistore.core.engine;
 
 import io.replistore.api.Revision;
-import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.CompactedException;
+import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.BackupName;
 import io.replistore.core.backup.CheckedFiles;
 import io.replistore.core.backup.StoredChanges;
-import io.replistore.core.backup.format.BackupReader;
-import io.replistore.core.backup.format.BackupSource;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,26 +58,14 @@ final class ChangesJob {
   }
 
   /** Resumes after {@code found}, sorted newest first, which another member may have written. */
-  void goOnAfter(List<BackupName> found) {
-    kept = found.stream().filter(name -> isWanted()).findFirst().flatMap(this::endOf);
-    files = (int) found.stream().takeWhile(name -> !name.isWhole()).count();
+  void goOnAfter(List<ArchiveFile> found) {
+    kept = found.stream().findFirst().map(ArchiveFile::revision);
+    files = (int) found.stream().takeWhile(file -> !file.isFull()).count();
     dueNanos = ticker.nanos();
   }
 
   private boolean isWanted() {
     return schedule.changesEvery().isPresent();
-  }
-
-  /**
-   * The last revision in {@code name}; empty if it has another cluster ID and so unrelated
-   * revisions.
-   */
-  private Optional<Revision> endOf(BackupName name) {
-    BackupHeader header =
-        BackupReader.headerOf(BackupSource.of(name.text(), () -> target.read(name.text())));
-    return Optional.of(header)
-        .filter(found -> found.founding().equals(maker.founding()))
-        .map(BackupHeader::revision);
   }
 
   /** A full backup was taken at {@code revision}. */

@@ -1,59 +1,127 @@
 package io.replistore.core.engine;
 
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.StorageException;
+import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.BackupName;
-import io.replistore.core.backup.format.BackupReader;
-import io.replistore.core.backup.format.BackupSource;
+import io.replistore.core.backup.Retention;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Distinguishes this cluster's backup files from those of other clusters with the same name, such
- * as a lost cluster or a trial one. Their backups may be the only copies. Not thread-safe.
+ * Lists, names and deletes this cluster's files in a backup target. The files of other clusters
+ * with the same name, such as a lost cluster or a trial one, are never touched: they may be the
+ * only copies. Not thread-safe.
  */
 final class OwnFiles {
   private static final Logger log = LoggerFactory.getLogger(OwnFiles.class);
 
   private final BackupTarget target;
-  private final Supplier<Optional<String>> founding;
+  private final BackupMaker maker;
+  private final ClusterState cluster;
 
-  /** Cached results, because rereading every file could be slow. */
-  private final Map<BackupName, Boolean> known = new HashMap<>();
+  /** Cached headers, because rereading every file could be slow. Empty if damaged. */
+  private final Map<BackupName, Optional<ArchiveFile>> known = new HashMap<>();
 
-  /** Selects the files in {@code target} that have the cluster ID {@code founding}. */
-  OwnFiles(BackupTarget target, Supplier<Optional<String>> founding) {
+  /** The timestamps in the names of all files, including those of other clusters. */
+  private final Set<Instant> taken = new HashSet<>();
+
+  OwnFiles(BackupTarget target, BackupMaker maker, ClusterState cluster) {
     this.target = target;
-    this.founding = founding;
+    this.maker = maker;
+    this.cluster = cluster;
   }
 
-  /** This cluster's files among {@code files}, which must be the complete listing. */
-  List<BackupName> among(List<BackupName> files) {
-    known.keySet().retainAll(files);
-    return files.stream().filter(this::contains).toList();
+  /**
+   * This cluster's files, highest revision first. A file that is ahead of the store comes from
+   * another history even if the cluster ID matches, as it does for all stores that have none.
+   */
+  List<ArchiveFile> list() throws IOException {
+    List<BackupName> names = listNames();
+    known.keySet().retainAll(Set.copyOf(names));
+    names.stream().filter(name -> !known.containsKey(name)).forEach(this::read);
+    Optional<String> id = maker.founding();
+    Revision revision = maker.revision();
+    return known.values().stream()
+        .flatMap(Optional::stream)
+        .filter(file -> file.header().founding().equals(id) && !file.revision().isAfter(revision))
+        .sorted(ArchiveFile.NEWEST_FIRST)
+        .toList();
   }
 
-  boolean contains(BackupName file) {
-    return Boolean.TRUE.equals(known.computeIfAbsent(file, this::isOwn));
+  /** Lists all files with this cluster's name, so that {@link #newName} avoids them. */
+  List<BackupName> listNames() throws IOException {
+    List<BackupName> names = BackupName.of(cluster.name(), target.list());
+    taken.clear();
+    names.forEach(name -> taken.add(name.time()));
+    return names;
   }
 
-  /** Null if the file cannot be read at the moment. */
-  private @Nullable Boolean isOwn(BackupName file) {
-    BackupSource source = BackupSource.of(file.text(), () -> target.read(file.text()));
+  private void read(BackupName name) {
     try {
-      return BackupReader.headerOf(source).founding().equals(founding.get());
+      known.put(name, Optional.of(ArchiveFile.read(target, name)));
     } catch (InvalidBackupException e) {
-      return false; // The owner is unknown.
+      known.put(name, Optional.empty()); // The owner is unknown.
     } catch (StorageException e) {
-      log.debug("cannot read a file in the backup target", e);
-      return null;
+      log.warn("retention skips a backup that cannot be read: {}", e.getMessage());
+    }
+  }
+
+  /** An unused name for a file that is started {@code now}. */
+  BackupName newName(Instant now, boolean isWhole) {
+    Instant time = now;
+    while (!taken.add(time)) {
+      time = time.plusMillis(1);
+    }
+    return new BackupName(cluster.name(), time, isWhole);
+  }
+
+  /** Applies retention after the backup {@code verified} was written and read back. */
+  void deleteExpired(BackupSchedule schedule, BackupName verified) throws IOException {
+    for (ArchiveFile file : Retention.toDelete(list(), schedule)) {
+      if (!file.name().equals(verified)) {
+        target.delete(file.name().text());
+      }
+    }
+  }
+
+  /**
+   * Applies retention without a new backup, to free space in a target that may be full. Nothing is
+   * deleted until a full backup that is retained has been verified.
+   */
+  void deleteExpired(BackupSchedule schedule) throws IOException {
+    List<ArchiveFile> files = new ArrayList<>(list());
+    for (ArchiveFile newest : files.stream().filter(ArchiveFile::isFull).toList()) {
+      List<ArchiveFile> expired = Retention.toDelete(files, schedule);
+      if (expired.isEmpty() || isIntact(newest)) {
+        for (ArchiveFile file : expired) {
+          target.delete(file.name().text());
+        }
+        return;
+      }
+      files.remove(newest);
+    }
+  }
+
+  private boolean isIntact(ArchiveFile file) {
+    try {
+      file.verify();
+      return true;
+    } catch (InvalidBackupException e) {
+      log.warn("retention skips a damaged backup: {}", e.getMessage());
+      return false;
     }
   }
 }

@@ -2,24 +2,47 @@ package io.replistore.core.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.backup.BackupSchedule;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.backup.format.BackupSource;
+import io.replistore.core.backup.format.Heading;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RetentionTest {
   /** Those that are left after a backup every 6 hours until {@code end}, for {@code days} days. */
   private static List<String> kept(Instant end, int days, BackupSchedule schedule) {
-    List<String> names = new ArrayList<>();
+    List<ArchiveFile> files = new ArrayList<>();
     for (int i = days * 4; i >= 0; i--) {
-      Instant time = end.minus(Duration.ofHours(6L * i));
-      names.add(new BackupName("orders", time, true).text());
-      Retention.toDelete(BackupName.of("orders", names), schedule)
-          .forEach(old -> names.remove(old.text()));
+      files.add(0, backup(end.minus(Duration.ofHours(6L * i)), 1000 - i));
+      files.removeAll(Retention.toDelete(files, schedule));
     }
-    return names;
+    return files.stream().map(file -> file.name().text()).sorted().toList();
+  }
+
+  private static ArchiveFile backup(Instant time, long revision) {
+    BackupHeader header =
+        new BackupHeader(
+            1,
+            "orders",
+            Optional.empty(),
+            MemberId.of("a"),
+            Revision.of(revision),
+            Optional.empty(),
+            0,
+            time,
+            "test");
+    return new ArchiveFile(
+        new BackupName("orders", time, true),
+        Heading.of(header),
+        BackupSource.of("unread", InputStream::nullInputStream));
   }
 
   @Test

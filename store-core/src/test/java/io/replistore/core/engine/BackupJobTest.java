@@ -20,14 +20,19 @@ import io.replistore.core.time.ManualTicker;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,6 +178,91 @@ class BackupJobTest {
     String newest = target.list().get(0);
     assertThat(Backup.open(newest, () -> target.read(newest)).get("a").orElseThrow().valueUtf8())
         .isEqualTo("new");
+  }
+
+  @Test
+  void schedule_oneBackupDatedInTheFuture_keepsDailyBackupsAndTrueNames() throws Exception {
+    try (ReplicatedStore ahead = InMemoryStore.create()) {
+      target.write(
+          "local-20300101T000000.000Z.backup", out -> ahead.maintenance().backup(out, o -> o));
+    }
+    store
+        .maintenance()
+        .scheduleBackups(
+            target, o -> o.every(HOUR.multipliedBy(12)).keepLast(1).keepDaily(3).keepWeekly(0));
+
+    for (int i = 0; i < 7; i++) {
+      store.kv().put("a", "v" + i);
+      clock.advance(HOUR.multipliedBy(12));
+    }
+
+    assertThat(target.list())
+        .containsExactly(
+            "local-19700102T120000.000Z.backup",
+            "local-19700103T120000.000Z.backup",
+            "local-19700104T120000.000Z.backup");
+  }
+
+  @Test
+  void schedule_ofAnEmptyStore_keepsTheBackupsOfTheLostOne() throws Exception {
+    String lost = "local-19690101T000000.000Z.backup";
+    try (ReplicatedStore earlier = InMemoryStore.create()) {
+      earlier.kv().put("a", "1");
+      target.write(lost, out -> earlier.maintenance().backup(out, o -> o));
+    }
+
+    start();
+    clock.advance(HOUR.multipliedBy(5));
+
+    assertThat(target.list()).hasSize(4).contains(lost);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void schedule_fullTarget_deletesExpiredBackupsButNotTheLastGoodOne(boolean isNewestDamaged)
+      throws Exception {
+    ScheduledBackups first = start();
+    clock.advance(HOUR.multipliedBy(2));
+    first.close();
+    List<String> before = target.list();
+    if (isNewestDamaged) {
+      Path newest = directory.resolve("new/backups").resolve(before.get(2));
+      byte[] bytes = Files.readAllBytes(newest);
+      Files.write(newest, Arrays.copyOf(bytes, bytes.length - 1));
+    }
+    target.isFull = true;
+
+    store.maintenance().scheduleBackups(target, o -> o.keepLast(1).keepDaily(0).keepWeekly(0));
+    clock.advance(HOUR.multipliedBy(3));
+
+    assertThat(target.list()).isEqualTo(before.subList(isNewestDamaged ? 1 : 2, 3));
+    assertThat(alarms()).containsExactly(Alarm.NO_BACKUP);
+  }
+
+  @Test
+  @Tag("slow")
+  void schedule_oneUploadHangs_backupsContinue() {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    BackupTarget hanging =
+        Proxies.of(
+            BackupTarget.class,
+            null,
+            (method, args) -> {
+              if (method.getName().equals("write") && isFirst.getAndSet(false)) {
+                released.join();
+              }
+              return method.invoke(target.folder, args);
+            });
+    try (ReplicatedStore threaded = InMemoryStore.create()) {
+      ScheduledBackups backups =
+          threaded.maintenance().scheduleBackups(hanging, o -> o.every(Duration.ofSeconds(1)));
+
+      await().until(() -> backups.status().made() > 0);
+
+      assertThat(backups.status().failed()).isPositive();
+      released.complete(null);
+    }
   }
 
   @Test

@@ -2,8 +2,10 @@ package io.replistore.cli;
 
 import io.replistore.api.Revision;
 import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.error.AmbiguousBackupException;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -19,7 +21,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Builds one backup from a folder of scheduled backups.",
       "By default it contains the latest state. With incremental backups, it can contain the"
-          + " state at an earlier time or revision."
+          + " state at an earlier time or revision.",
+      "If the folder has several clusters with this name, they are listed, and --cluster-id is"
+          + " required. A restored cluster is chosen over those that it replaced."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class AssembleCommand implements Callable<Integer> {
@@ -36,12 +40,20 @@ final class AssembleCommand implements Callable<Integer> {
       description = "The name of the cluster.")
   private String cluster;
 
+  @Option(
+      names = "--cluster-id",
+      paramLabel = "ID",
+      description = "The cluster to use if several have this name; see 'inspect FOLDER'.")
+  private @Nullable String clusterId;
+
   @ArgGroup private @Nullable Moment moment;
 
   private final Output out;
+  private final PrintWriter errors;
 
-  AssembleCommand(Output out) {
+  AssembleCommand(Output out, PrintWriter errors) {
     this.out = out;
+    this.errors = errors;
   }
 
   /** The point in time to restore. */
@@ -58,8 +70,18 @@ final class AssembleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    VerifyCommand.print(file, assemble(new BackupArchive(new BackupFolder(folder), cluster)), out);
-    return Replistore.DONE;
+    BackupArchive all = new BackupArchive(new BackupFolder(folder), cluster);
+    try {
+      VerifyCommand.print(file, assemble(clusterId == null ? all : all.clusterId(clusterId)), out);
+      return Replistore.DONE;
+    } catch (AmbiguousBackupException e) {
+      errors.println(
+          Replistore.message(
+              "%s has backups of %s clusters named \"%s\"; choose one with --cluster-id:"
+                  .formatted(folder, e.clusters().size(), cluster)));
+      e.clusters().forEach(one -> errors.println("  " + ByteText.ofMessage(one.toString())));
+      return Replistore.FAILED;
+    }
   }
 
   private BackupSummary assemble(BackupArchive archive) {

@@ -21,20 +21,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the contents of a backup, or the state of a data directory. */
+/** Shows the contents of a backup or a backup folder, or the state of a data directory. */
 @Command(
     name = "inspect",
     description = {
-      "Shows the contents of a backup, or the state of a data directory.",
+      "Shows the contents of a backup or a backup folder, or the state of a data directory.",
       "For a backup, prints its header, one key or a list of keys. For the data directory of"
-          + " a stopped member, prints its last log entry and the membership.",
+          + " a stopped member, prints its last log entry and the membership. For a folder of"
+          + " scheduled backups, lists its clusters, files and gaps.",
       "Each line has the key, a tab and the value. Non-printable bytes are escaped as \\xff,"
           + " \\n or \\t, and a backslash as \\\\. Keys in arguments use the same escapes.",
       "The exit status is 1 if KEY does not exist."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class InspectCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FILE", description = "A backup or a data directory.")
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "A backup, a folder of scheduled backups, or a data directory.")
   private Path file;
 
   @Parameters(
@@ -112,7 +116,12 @@ final class InspectCommand implements Callable<Integer> {
   private int inspectDirectory() {
     if (key != null || listed != null) {
       throw new InvalidArgumentException(
-          "FILE", file.toString(), "is a directory; run 'backup' on it to see its keys");
+          "FILE",
+          file.toString(),
+          "is a directory; run 'backup' or 'assemble' on it to see its keys");
+    }
+    if (FolderReport.hasBackups(file)) {
+      return inspectFolder();
     }
     Remains remains = RaftRecovery.inspect(file);
     if (form.json) {
@@ -127,6 +136,16 @@ final class InspectCommand implements Callable<Integer> {
     remains
         .members()
         .forEach(one -> row(one.voter() ? "voter" : "learner", one.id() + " at " + one.address()));
+    return Replistore.DONE;
+  }
+
+  private int inspectFolder() {
+    FolderReport report = FolderReport.read(file, false);
+    if (form.json) {
+      out.json(report);
+    } else {
+      report.print(out);
+    }
     return Replistore.DONE;
   }
 

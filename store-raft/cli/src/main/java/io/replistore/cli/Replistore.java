@@ -92,7 +92,7 @@ public final class Replistore {
         .addSubcommand(new InspectCommand(out, errors))
         .addSubcommand(new DiffCommand(out))
         .addSubcommand(new BackupCommand(out))
-        .addSubcommand(new AssembleCommand(out))
+        .addSubcommand(new AssembleCommand(out, errors))
         .addSubcommand(new RestoreCommand(out))
         .addSubcommand(new RecoverCommand(out))
         .registerConverter(Bytes.class, ByteText::parse)

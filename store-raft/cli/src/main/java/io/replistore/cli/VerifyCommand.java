@@ -5,6 +5,7 @@ import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.Backup;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,17 +19,21 @@ import picocli.CommandLine.Parameters;
     description = {
       "Checks the integrity of backups.",
       "Reads each file completely. Also accepts the .changes files of incremental backups.",
-      "The exit status is 1 if a file is corrupt."
+      "For a folder of scheduled backups, checks every file and reports gaps between them.",
+      "The exit status is 1 if a file is corrupt or missing from a folder."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class VerifyCommand implements Callable<Integer> {
   /** The file name suffix of incremental backups. */
   private static final String CHANGES = ".changes";
 
-  @Option(names = "--json", description = "Print one line of JSON per valid backup.")
+  @Option(names = "--json", description = "Print one line of JSON per valid backup, or per folder.")
   private boolean asJson;
 
-  @Parameters(paramLabel = "FILE", arity = "1..*", description = "The backups.")
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = "Backups, or folders of scheduled backups.")
   private List<Path> files;
 
   private final Output out;
@@ -49,6 +54,9 @@ final class VerifyCommand implements Callable<Integer> {
 
   private int verify(Path file) {
     try {
+      if (Files.isDirectory(file)) {
+        return verifyFolder(file);
+      }
       if (file.toString().endsWith(CHANGES)) {
         printChanges(file, Backup.verifyChanges(file));
       } else {
@@ -60,6 +68,22 @@ final class VerifyCommand implements Callable<Integer> {
       errors.println(Replistore.message(e));
       return e instanceof InvalidBackupException ? Replistore.NO : Replistore.FAILED;
     }
+  }
+
+  private int verifyFolder(Path folder) {
+    if (!FolderReport.hasBackups(folder)) {
+      out.flush();
+      errors.println(Replistore.message("the directory " + folder + " has no scheduled backups"));
+      return Replistore.FAILED;
+    }
+    FolderReport report = FolderReport.read(folder, true);
+    if (asJson) {
+      out.json(report);
+    } else {
+      report.print(out);
+      out.line(ByteText.ofMessage(report.verdict()));
+    }
+    return report.status();
   }
 
   private void print(Path file, BackupSummary summary) {

@@ -54,10 +54,10 @@ public final class BackupReader implements KeysAt.Closing {
     return reader;
   }
 
-  /** Reads the header of the full or incremental backup in {@code source}. */
-  public static BackupHeader headerOf(BackupSource source) {
-    try (BackupReader reader = openAny(source)) {
-      return reader.header();
+  /** Reads only the header of the full or incremental backup in {@code source}. */
+  public static Heading headingOf(BackupSource source) {
+    try (BackupInput in = BackupInput.open(source)) {
+      return HeaderCodec.read(in);
     }
   }
 

@@ -12,6 +12,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.OwnerOnly;
 import io.replistore.raft.internal.founding.Founding;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -97,6 +98,11 @@ final class DataDirectory implements AutoCloseable {
    * @throws InvalidConfigException if it contains data or cannot be written
    */
   static DataDirectory fill(Path root, String cluster, MemberId member) {
+    try {
+      OwnerOnly.createDirectory(root); // It will hold everything that the backup holds.
+    } catch (IOException e) {
+      throw unusable(root, e);
+    }
     return take(
         root,
         directory -> {
@@ -124,9 +130,13 @@ final class DataDirectory implements AutoCloseable {
         throw e;
       }
     } catch (IOException e) {
-      throw new InvalidConfigException(
-          "dataDirectory", root.toString(), "cannot be used, " + StoreException.describe(e));
+      throw unusable(root, e);
     }
+  }
+
+  private static InvalidConfigException unusable(Path root, IOException cause) {
+    return new InvalidConfigException(
+        "dataDirectory", root.toString(), "cannot be used, " + StoreException.describe(cause));
   }
 
   /**
