@@ -25,6 +25,9 @@ final class KnownFlags {
           tls-min-version tls-max-version cipher-suites
           peer-cert-allowed-cn peer-cert-allowed-hostname
           client-cert-allowed-cn client-cert-allowed-hostname
+          corrupt-check-time compact-hash-check-time feature-gates
+          experimental-corrupt-check-time experimental-compact-hash-check-time
+          experimental-initial-corrupt-check experimental-compact-hash-check-enabled
           """);
 
   /** Rejected, because ignoring them would be dangerous: users rely on their effect. */
@@ -47,8 +50,8 @@ final class KnownFlags {
           enable-pprof metrics logger log-outputs log-output log-format log-package-levels debug
           enable-log-rotation log-rotation-config-json warning-apply-duration
           warning-unary-request-duration snapshot-catchup-entries compaction-batch-limit
-          compaction-sleep-interval downgrade-check-time max-learners corrupt-check-time
-          compact-hash-check-time feature-gates enable-v2 enable-grpc-gateway proxy
+          compaction-sleep-interval downgrade-check-time max-learners
+          enable-v2 enable-grpc-gateway proxy
           distributed-tracing-address distributed-tracing-service-name
           distributed-tracing-instance-id distributed-tracing-sampling-rate memory-mlock
           discovery-dial-timeout discovery-request-timeout discovery-keepalive-time

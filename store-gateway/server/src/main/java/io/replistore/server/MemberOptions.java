@@ -80,6 +80,7 @@ final class MemberOptions {
             .electionTimeout(electionTimeout())
             .limits(limits())
             .autoCompaction(autoCompaction());
+    CorruptCheckFlags.interval(flags).ifPresent(builder::corruptionCheckInterval);
     long entries = flags.number("snapshot-count", 0);
     if (entries < 0) {
       throw Flags.invalid("snapshot-count", Long.toString(entries), "at least 0");

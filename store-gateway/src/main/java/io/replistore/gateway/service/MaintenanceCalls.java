@@ -86,6 +86,12 @@ final class MaintenanceCalls {
               .setAlarm(AlarmType.NOSPACE));
       fullAt.set(request.getAction() == AlarmAction.GET ? revision : NEVER);
     }
+    if (status.alarms().contains(Alarm.CORRUPT) && request.getAlarm() != AlarmType.NOSPACE) {
+      answer.addAlarms(
+          AlarmMember.newBuilder()
+              .setMemberID(home.identity().selfId())
+              .setAlarm(AlarmType.CORRUPT));
+    }
     return CompletableFuture.completedFuture(answer.build());
   }
 
@@ -120,6 +126,9 @@ final class MaintenanceCalls {
     }
     if (status.alarms().contains(Alarm.NO_SPACE)) {
       errors.add("alarm:NOSPACE");
+    }
+    if (status.alarms().contains(Alarm.CORRUPT)) {
+      errors.add("alarm:CORRUPT");
     }
     return errors;
   }

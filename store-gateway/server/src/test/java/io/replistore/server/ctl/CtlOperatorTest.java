@@ -4,21 +4,32 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.StorageBatch;
+import io.replistore.core.storage.Table;
+import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.gateway.GatewayConfig;
 import io.replistore.gateway.GatewayLimits;
 import io.replistore.raft.testing.TestCluster;
+import io.replistore.raft.testing.TestClusterOptions;
 import io.replistore.raft.testing.TestMember;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The commands with which somebody looks at a store and after its members. */
 class CtlOperatorTest {
@@ -104,6 +115,28 @@ class CtlOperatorTest {
       assertThat(status).endsWith("alarm:NOSPACE\n");
       String id = Long.toUnsignedString(Long.parseUnsignedLong(status.get(1), 16));
       assertThat(run(gateway, 0, "alarm", "list")).isEqualTo("memberID:" + id + " alarm:NOSPACE\n");
+    }
+  }
+
+  @Test
+  void alarm_membersHoldDifferentData_isListed_alsoInTheStatus(@TempDir Path root) {
+    UnaryOperator<TestClusterOptions> options =
+        o -> o.size(2).directory(root).config(c -> c.corruptionCheckInterval(Duration.ofSeconds(1)));
+    try (TestCluster cluster = TestCluster.open(options)) {
+      cluster.leader().store().kv().put("k", "v");
+      cluster.members().forEach(member -> member.store().kv().get("k"));
+    }
+    try (OrderedStorage storage =
+            RocksDbStorage.open(root.resolve("b/state"), RocksDbOptions.DEFAULT);
+        StorageBatch batch = storage.newBatch()) {
+      batch.delete(Table.INDEX, LatestCodec.key(Bytes.utf8("k")));
+      storage.commit(batch);
+      storage.flush();
+    }
+    try (TestCluster cluster = TestCluster.open(options);
+        EtcdGateway gateway = gateway(cluster.leader().store())) {
+      await().until(() -> run(gateway, 0, "alarm", "list").endsWith(" alarm:CORRUPT\n"));
+      assertThat(status(gateway)).endsWith("alarm:CORRUPT\n");
     }
   }
 
