@@ -32,10 +32,12 @@ spec:
   isCA: true
   commonName: orders-authority
   secretName: orders-authority
+  duration: 87600h # 10 years; the default of 90 days could expire before a certificate that it signed
   issuerRef:
     name: self-signed
   privateKey:
     algorithm: ECDSA
+    rotationPolicy: Never # with a new key, members reject each other until all have the new ca.crt
 ---
 apiVersion: cert-manager.io/v1
 kind: Issuer

@@ -57,6 +57,7 @@ spec:
         part: voter
     spec:
       terminationGracePeriodSeconds: 30
+      enableServiceLinks: false # a service named "store" would set STORE_PORT to a URL
       topologySpreadConstraints: # losing a node should cost at most one voter
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1

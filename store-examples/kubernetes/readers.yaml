@@ -1,10 +1,13 @@
 # Diskless learners. Each replicates all data and serves reads and writes, but never votes.
+# A StatefulSet, because only its pods have a DNS name in the service with every DNS provider.
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
   name: orders-reader
 spec:
+  serviceName: orders-store
   replicas: 2
+  podManagementPolicy: Parallel
   selector:
     matchLabels:
       app: orders
@@ -16,6 +19,7 @@ spec:
         part: reader
     spec:
       terminationGracePeriodSeconds: 30
+      enableServiceLinks: false # a service named "store" would set STORE_PORT to a URL
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001

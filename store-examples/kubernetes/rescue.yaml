@@ -5,6 +5,7 @@ metadata:
   name: orders-rescue
 spec:
   terminationGracePeriodSeconds: 0
+  enableServiceLinks: false
   securityContext:
     runAsNonRoot: true
     runAsUser: 10001

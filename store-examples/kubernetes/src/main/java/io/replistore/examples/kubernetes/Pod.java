@@ -33,22 +33,18 @@ record Pod(UnaryOperator<String> environment) {
     return text("STORE_VOTERS", "").isEmpty() ? voter(builder) : reader(builder);
   }
 
-  /** A pod of the StatefulSet: orders-0 to orders-2 found the cluster. */
+  /** A pod with a volume: orders-0 to orders-2 found the cluster. */
   private RaftStoreConfig voter(RaftStoreConfig.Builder builder) {
     return builder.self(name(), address(name())).build();
   }
 
-  /** A pod of the Deployment, which has no disk, and in the DNS only its IP address as a name. */
+  /** A pod without a volume, which joins again after each restart. */
   private RaftStoreConfig reader(RaftStoreConfig.Builder builder) {
     String[] voters =
         Stream.of(required("STORE_VOTERS").split(","))
             .map(voter -> voter + "=" + address(voter))
             .toArray(String[]::new);
-    return builder
-        .self(name(), address(ip().replaceAll("[.:]", "-")))
-        .join(voters)
-        .neverVotes()
-        .build();
+    return builder.self(name(), address(name())).join(voters).neverVotes().build();
   }
 
   private String address(String pod) {

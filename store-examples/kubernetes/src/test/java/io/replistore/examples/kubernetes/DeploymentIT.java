@@ -103,14 +103,14 @@ class DeploymentIT {
         });
   }
 
-  /** Each new pod has another name, and nothing of what the one before had. */
+  /** Each new pod has the name, but nothing else of what the one before had. */
   @Test
   void readers_updated_haveAllOrders() throws Exception {
     runIfFull(
         (kubernetes, orders) -> {
-          kubernetes.startReaders("orders-reader-a1", "orders-reader-a2");
-          kubernetes.startReaders("orders-reader-b1", "orders-reader-b2");
-          kubernetes.stop("orders-reader-a1", "orders-reader-a2");
+          kubernetes.startReaders("orders-reader-0", "orders-reader-1");
+          kubernetes.stop("orders-reader-0", "orders-reader-1");
+          kubernetes.startReaders("orders-reader-0", "orders-reader-1");
         });
   }
 

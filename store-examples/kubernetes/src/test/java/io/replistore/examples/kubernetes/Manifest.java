@@ -68,7 +68,7 @@ record Manifest(Object yaml) {
     return texts;
   }
 
-  /** The container of the pods that a StatefulSet or Deployment starts. */
+  /** The container of the pods that a StatefulSet starts. */
   Manifest container() {
     return at("spec", "template", "spec", "containers", "orders");
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
-import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Service;
@@ -14,6 +13,7 @@ import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,6 @@ class ManifestTest {
         case "v1 Service" -> V1Service.validateJsonElement(json);
         case "v1 Pod" -> V1Pod.validateJsonElement(json);
         case "apps/v1 StatefulSet" -> V1StatefulSet.validateJsonElement(json);
-        case "apps/v1 Deployment" -> V1Deployment.validateJsonElement(json);
         case "policy/v1 PodDisruptionBudget" -> V1PodDisruptionBudget.validateJsonElement(json);
         default -> throw new AssertionError("no schema for " + object);
       }
@@ -44,10 +43,9 @@ class ManifestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"orders.yaml,StatefulSet,orders-1", "readers.yaml,Deployment,orders-reader-5d9-x1z"})
-  void environment_ofAPod_isWhatTheProgramReads(String file, String kind, String pod)
-      throws IOException {
-    Manifest set = Manifest.read(file, kind);
+  @CsvSource({"orders.yaml,orders-1", "readers.yaml,orders-reader-1"})
+  void environment_ofAPod_isWhatTheProgramReads(String file, String pod) throws IOException {
+    Manifest set = Manifest.read(file, "StatefulSet");
     Map<String, String> environment = set.environment(pod, IP);
     Set<String> read = new HashSet<>(Set.of("POD_NAMESPACE", "JDK_JAVA_OPTIONS"));
     Pod program =
@@ -72,6 +70,42 @@ class ManifestTest {
     assertThat(config.selfAddress()).matches(names.replace("*", "[^.]+") + ":7400");
   }
 
+  /** Other names of a pod, such as one made of its IP address, depend on the DNS provider. */
+  @ParameterizedTest
+  @ValueSource(strings = {"orders.yaml", "readers.yaml"})
+  void address_ofAPod_isTheNameThatKubernetesSpecifies(String file) throws IOException {
+    Manifest set = Manifest.read(file, "StatefulSet");
+    Manifest service = Manifest.read("orders.yaml", "Service");
+    String pod = set.text("metadata", "name") + "-0";
+
+    assertThat(service.text("spec", "clusterIP")).isEqualTo("None");
+    assertThat(set.text("spec", "serviceName")).isEqualTo(service.text("metadata", "name"));
+    assertThat(Pod.of(set.environment(pod, IP)).config().selfAddress())
+        .isEqualTo(pod + "." + set.text("spec", "serviceName") + ".default.svc:7400");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders.yaml", "readers.yaml"})
+  void environment_ofAPod_hasNoVariablesOfServices(String file) throws IOException {
+    Manifest pod = Manifest.read(file, "StatefulSet").at("spec", "template", "spec");
+    assertThat(pod.text("enableServiceLinks")).isEqualTo("false");
+  }
+
+  @Test
+  void ca_whenRenewed_keepsItsKey_andLastsForYears() throws IOException {
+    Manifest ca =
+        Manifest.read("certificate.yaml").stream()
+            .filter(object -> object.text("kind").equals("Certificate"))
+            .filter(object -> object.text("metadata", "name").equals("orders-authority"))
+            .findFirst()
+            .orElseThrow()
+            .at("spec");
+
+    assertThat(ca.text("isCA")).isEqualTo("true");
+    assertThat(ca.text("privateKey", "rotationPolicy")).isEqualTo("Never");
+    assertThat(Duration.parse("PT" + ca.text("duration"))).isGreaterThan(Duration.ofDays(5 * 365));
+  }
+
   private static int port(Manifest container, String name) {
     return container.number("ports", name, "containerPort");
   }
@@ -81,7 +115,7 @@ class ManifestTest {
     Manifest set = Manifest.read("orders.yaml", "StatefulSet");
     RaftStoreConfig voter = Pod.of(set.environment("orders-1", IP)).config();
     RaftStoreConfig reader =
-        Pod.of(Manifest.read("readers.yaml", "Deployment").environment("orders-reader-a1", IP))
+        Pod.of(Manifest.read("readers.yaml", "StatefulSet").environment("orders-reader-0", IP))
             .config();
 
     assertThat(voter.peers()).hasSize(set.number("spec", "replicas"));
@@ -94,9 +128,9 @@ class ManifestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"orders.yaml,StatefulSet", "readers.yaml,Deployment"})
-  void selectors_ofServicesAndBudget_findThePods(String file, String kind) throws IOException {
-    Manifest set = Manifest.read(file, kind);
+  @ValueSource(strings = {"orders.yaml", "readers.yaml"})
+  void selectors_ofServicesAndBudget_findThePods(String file) throws IOException {
+    Manifest set = Manifest.read(file, "StatefulSet");
     Map<String, String> labels = set.texts("spec", "template", "metadata", "labels");
     assertThat(set.texts("spec", "selector", "matchLabels")).isEqualTo(labels);
     for (Manifest object : Manifest.read("orders.yaml")) {
@@ -105,15 +139,16 @@ class ManifestTest {
       }
       if (object.text("kind").equals("PodDisruptionBudget")) {
         assertThat(object.texts("spec", "selector", "matchLabels").equals(labels))
-            .isEqualTo(kind.equals("StatefulSet"));
+            .isEqualTo(file.equals("orders.yaml"));
       }
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"orders.yaml,StatefulSet", "readers.yaml,Deployment"})
-  void user_ofThePods_isThatOfTheImage(String file, String kind) throws IOException {
-    Manifest user = Manifest.read(file, kind).at("spec", "template", "spec", "securityContext");
+  @ValueSource(strings = {"orders.yaml", "readers.yaml"})
+  void user_ofThePods_isThatOfTheImage(String file) throws IOException {
+    Manifest user =
+        Manifest.read(file, "StatefulSet").at("spec", "template", "spec", "securityContext");
     assertThat(Files.readAllLines(Path.of("Dockerfile")))
         .contains("USER " + user.text("runAsUser") + ":" + user.text("runAsGroup"));
     assertThat(user.text("fsGroup")).isEqualTo(user.text("runAsGroup"));
@@ -135,7 +170,7 @@ class ManifestTest {
   @Test
   void readers_apartFromTheirRole_areAsTheVoters() throws IOException {
     Manifest voter = Manifest.read("orders.yaml", "StatefulSet").container();
-    Manifest reader = Manifest.read("readers.yaml", "Deployment").container();
+    Manifest reader = Manifest.read("readers.yaml", "StatefulSet").container();
     for (String same : List.of("image", "ports", "resources", "readinessProbe", "volumeMounts")) {
       assertThat(reader.at(same)).isEqualTo(voter.at(same));
     }

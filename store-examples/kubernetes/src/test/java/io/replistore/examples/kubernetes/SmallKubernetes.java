@@ -45,7 +45,7 @@ final class SmallKubernetes implements AutoCloseable {
   private final Path root;
   private final Containers containers;
   private final Manifest voters = Manifest.read("orders.yaml", "StatefulSet");
-  private final Manifest readers = Manifest.read("readers.yaml", "Deployment");
+  private final Manifest readers = Manifest.read("readers.yaml", "StatefulSet");
   private final Map<String, RunningPod> pods = new ConcurrentSkipListMap<>();
   private final int storePort = freePort();
   private final int httpPort = freePort();
@@ -84,9 +84,12 @@ final class SmallKubernetes implements AutoCloseable {
     }
   }
 
-  /** Starts pods of the Deployment, which have no volumes. */
+  /** Starts readers, which have no volumes and so begin with an empty directory. */
   void startReaders(String... names) throws IOException {
     for (String name : names) {
+      if (Files.exists(volume(name))) {
+        loseVolume(name);
+      }
       start(name, readers);
     }
     awaitReady(names);
@@ -127,12 +130,11 @@ final class SmallKubernetes implements AutoCloseable {
     return "-XX:MaxRAM=" + memory + " -XX:TieredStopAtLevel=1 -Dsun.net.inetaddr.ttl=1";
   }
 
-  /** As in a cluster, a pod has its own name if it belongs to a StatefulSet, and its address. */
+  /** Only the records that Kubernetes specifies: one for each pod of a StatefulSet. */
   private void writeHosts() throws IOException {
     List<String> lines = new ArrayList<>();
     for (RunningPod pod : pods.values()) {
-      String label = pod.manifest() == voters ? pod.name() : pod.ip().replace('.', '-');
-      lines.add(pod.ip() + " " + label + "." + SERVICE);
+      lines.add(pod.ip() + " " + pod.name() + "." + SERVICE);
     }
     Path next = Files.write(root.resolve("etc/next"), lines);
     Path hosts = root.resolve("etc/hosts");

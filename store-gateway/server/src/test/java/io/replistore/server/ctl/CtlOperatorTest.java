@@ -121,7 +121,8 @@ class CtlOperatorTest {
   @Test
   void alarm_membersHoldDifferentData_isListed_alsoInTheStatus(@TempDir Path root) {
     UnaryOperator<TestClusterOptions> options =
-        o -> o.size(2).directory(root).config(c -> c.corruptionCheckInterval(Duration.ofSeconds(1)));
+        o ->
+            o.size(2).directory(root).config(c -> c.corruptionCheckInterval(Duration.ofSeconds(1)));
     try (TestCluster cluster = TestCluster.open(options)) {
       cluster.leader().store().kv().put("k", "v");
       cluster.members().forEach(member -> member.store().kv().get("k"));
