@@ -3,6 +3,7 @@ package io.replistore.raft;
 import io.replistore.api.backup.BackupOptions;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.BackupFailedException;
 import io.replistore.api.error.CompactedException;
@@ -14,6 +15,7 @@ import io.replistore.api.error.MajorityAliveException;
 import io.replistore.raft.internal.recovery.BackupRestore;
 import io.replistore.raft.internal.recovery.LastMember;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -79,7 +81,9 @@ public final class RaftRecovery {
   }
 
   /**
-   * Summarizes the data directory of a member, which must not be open.
+   * Summarizes the data directory of a member, which must not be open. If its log is damaged, this
+   * and the other methods use its state and the readable entries that follow it; see {@link
+   * Remains#findings}.
    *
    * @throws InvalidConfigException if there is no data
    */
@@ -97,16 +101,31 @@ public final class RaftRecovery {
    * <p>The new cluster starts with the member in {@code config} alone. The other members rejoin
    * under their names when they are opened with empty directories.
    *
-   * @param config the configuration of the new member; its data directory must be empty
-   * @param left the data directory of the surviving member, which must be closed; it is not
-   *     modified
-   * @return a summary of the data in {@code left}
-   * @throws MajorityAliveException if a majority responds with its data, a more up-to-date member
+   * <p>Another member counts as lost only if it responds without data, or nothing listens at its
+   * address. See also {@link RaftStoreConfig.Builder#forceNewCluster}.
+   *
+   * @param config the configuration of the new member; its data directory must be empty, or be
+   *     {@code left}, whose old content is then kept in the subdirectory {@code before-recovery}
+   * @param left the data directory of the surviving member, which must be closed; otherwise it is
+   *     not modified
+   * @return a summary of the data in {@code left}, and of what may be missing
+   * @throws MajorityAliveException if a majority has or may have its data, a more up-to-date member
    *     responds, or a new cluster has already been bootstrapped
    * @throws InvalidConfigException if the directory in {@code config} has data, or {@code left} has
    *     none
    */
   public static Remains foundAnew(RaftStoreConfig config, Path left) {
-    return LastMember.foundAnew(config, left);
+    return foundAnew(config, left, Set.of());
+  }
+
+  /**
+   * Like {@link #foundAnew(RaftStoreConfig, Path)}, when machines are gone and connections to them
+   * time out.
+   *
+   * @param assumedLost the members that count as lost if they do not respond. If they are only
+   *     partitioned, two clusters accept writes
+   */
+  public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
+    return LastMember.foundAnew(config, left, Set.copyOf(assumedLost));
   }
 }

@@ -13,6 +13,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.raft.internal.ClusterName;
 import io.replistore.raft.internal.RaftMember;
+import io.replistore.raft.internal.recovery.ForcedRecovery;
 import java.util.Optional;
 
 /**
@@ -52,6 +53,7 @@ public final class RaftStore {
    *     loaded; the message names the directory and the remedy
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
+    ForcedRecovery.applyTo(config);
     return RaftMember.open(config);
   }
 

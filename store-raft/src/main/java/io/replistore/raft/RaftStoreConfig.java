@@ -4,6 +4,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.raft.internal.founding.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -64,6 +65,7 @@ public final class RaftStoreConfig {
   private final boolean neverVotes;
   private final int learnersMax;
   private final boolean neverFounds;
+  private final Optional<String> forceNewCluster;
 
   private RaftStoreConfig(
       Builder builder, MemberId self, String selfAddress, Founders.Origin origin) {
@@ -94,6 +96,7 @@ public final class RaftStoreConfig {
     this.neverVotes = builder.neverVotes;
     this.learnersMax = builder.learnersMax;
     this.neverFounds = builder.neverFounds;
+    this.forceNewCluster = builder.forceNewCluster;
   }
 
   /** A builder with the default of every option. */
@@ -240,6 +243,11 @@ public final class RaftStoreConfig {
     return learnersMax;
   }
 
+  /** The member, cluster ID and log index from which a new cluster is forced, if any. */
+  public Optional<String> forceNewCluster() {
+    return forceNewCluster;
+  }
+
   /** Whether this member never bootstraps a cluster, except from a restored backup. */
   public boolean neverFounds() {
     return neverFounds;
@@ -277,6 +285,7 @@ public final class RaftStoreConfig {
             "zone=" + zone,
             "neverVotes=" + neverVotes,
             "learnersMax=" + learnersMax,
+            "forceNewCluster=" + forceNewCluster.orElse("none"),
             "neverFounds=" + neverFounds)
         + "]";
   }
@@ -290,6 +299,7 @@ public final class RaftStoreConfig {
     private List<String> contacts = List.of();
     private List<String> founders = List.of();
     private boolean neverFounds;
+    private Optional<String> forceNewCluster = Optional.empty();
     private @Nullable Path dataDirectory;
     private Optional<Discovery> discovery = Optional.empty();
     private Optional<String> bindHost = Optional.empty();
@@ -426,6 +436,23 @@ public final class RaftStoreConfig {
      */
     public Builder neverFounds() {
       neverFounds = true;
+      return this;
+    }
+
+    /**
+     * Recovers from the permanent loss of a majority when this member is opened, as {@link
+     * RaftRecovery#foundAnew(RaftStoreConfig, Path)} does. <b>Writes that only the lost members had
+     * are gone.</b> The option is safe to set on all members and to leave set: it is ignored on
+     * other members, once the cluster has recovered or regained its quorum, and while a majority
+     * may have its data.
+     *
+     * @param point {@code member:clusterId:lastIndex}, as the surviving member reports it in its
+     *     log and in {@code NoLeaderException}
+     */
+    public Builder forceNewCluster(String point) {
+      forceNewCluster =
+          Optional.of(
+              RecoveryPoint.parse(ConfigChecks.require("forceNewCluster", point)).toString());
       return this;
     }
 

@@ -90,7 +90,10 @@ class RaftRecoveryTest {
 
     Path old = cluster.directory("c");
     Path kept = Files.move(old, root.resolve("c-before"));
-    assertThat(RaftRecovery.foundAnew(cluster.config("c").build(), kept)).isEqualTo(remains);
+    assertThat(RaftRecovery.foundAnew(cluster.config("c").build(), kept))
+        .usingRecursiveComparison()
+        .ignoringFields("findings")
+        .isEqualTo(remains);
     assertGoesOn(cluster.start("c"));
 
     for (String member : List.of("a", "b")) {

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
-import io.replistore.raft.internal.disk.DirectoryDisk;
+import io.replistore.raft.internal.disk.ClosedDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +82,9 @@ class RolledBackVolumesTest {
     assertThatThrownBy(() -> RaftStore.open(learner()))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContainingAll("history differs", "DIVERGED");
-    DirectoryDisk.copy(root.resolve("learner"), root.resolve("for-recovery"));
+    try (ClosedDirectory closed = ClosedDirectory.lock(root.resolve("learner"))) {
+      closed.copyTo(root.resolve("for-recovery"));
+    }
     assertThat(root.resolve("for-recovery/meta/DIVERGED")).doesNotExist();
   }
 }

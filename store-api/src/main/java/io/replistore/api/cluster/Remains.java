@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param lastTerm the term of its last log entry
  * @param lastIndex the index of its last log entry
  * @param revision the revision of its data after applying that entry
+ * @param findings what may be missing, as sentences for the operator: damage in the directory, and
+ *     after a recovery the state of each other member
  */
 public record Remains(
     String cluster,
@@ -26,9 +28,23 @@ public record Remains(
     List<Member> members,
     Term lastTerm,
     long lastIndex,
-    Revision revision) {
-  /** Stores an unmodifiable copy of {@code members}. */
+    Revision revision,
+    List<String> findings) {
+  /** Stores unmodifiable copies of the lists. */
   public Remains {
     members = List.copyOf(members);
+    findings = List.copyOf(findings);
+  }
+
+  /** A summary without findings. */
+  public Remains(
+      String cluster,
+      MemberId member,
+      Optional<String> founding,
+      List<Member> members,
+      Term lastTerm,
+      long lastIndex,
+      Revision revision) {
+    this(cluster, member, founding, members, lastTerm, lastIndex, revision, List.of());
   }
 }

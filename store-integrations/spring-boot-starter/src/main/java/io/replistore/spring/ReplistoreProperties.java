@@ -30,6 +30,8 @@ import org.springframework.util.unit.DataSize;
  *     voter. By default the membership changes only through explicit calls.
  * @param founders Names of the instances that bootstrap the cluster when discover is used. By
  *     default the names that end in 0, 1 and so on, one for each voter.
+ * @param forceNewCluster Recovers from the permanent loss of a majority, with the value that the
+ *     surviving member reports. Writes that only the lost members had are gone. Safe to leave set.
  * @param dataDirectory Directory for the data of this instance.
  * @param bindHost Host name or address to listen on, if it differs from the advertised one.
  * @param bindPort Port to listen on, if it differs from the advertised one.
@@ -61,6 +63,7 @@ record ReplistoreProperties(
     @Nullable String discover,
     @Nullable Integer voters,
     @DefaultValue List<String> founders,
+    @Nullable String forceNewCluster,
     @Nullable Path dataDirectory,
     @Nullable String bindHost,
     @Nullable Integer bindPort,

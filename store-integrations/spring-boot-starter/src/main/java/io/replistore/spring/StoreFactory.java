@@ -203,6 +203,10 @@ final class StoreFactory {
     if (!properties.founders().isEmpty()) {
       config.founders(properties.founders().toArray(String[]::new));
     }
+    String forced = properties.forceNewCluster();
+    if (forced != null && !forced.isEmpty()) {
+      config.forceNewCluster(forced);
+    }
     if (properties.bindHost() != null) {
       config.bindHost(properties.bindHost());
     }

@@ -127,6 +127,7 @@ class PropertiesTest {
           history          | -1h              | negative
           history          | a day            | such as 500ms
           request-timeout  | 5                | 5 milliseconds
+          force-new-cluster | true            | member:clusterId:lastIndex
           election-timeout | 5m               | must be from
           corruption-check-interval | 31d     | must be from
           quota            | 2                | 2 bytes; write 2MB or 2GB

@@ -2,6 +2,7 @@ package io.replistore.cli;
 
 import io.replistore.raft.RaftRecovery;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,8 +42,10 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    List<String> findings = RaftRecovery.inspect(directory).findings();
     VerifyCommand.print(
         file, RaftRecovery.backup(directory, file, o -> presentOnly ? o.presentOnly() : o), out);
+    findings.forEach(finding -> out.line("warning: " + ByteText.ofMessage(finding)));
     return Replistore.DONE;
   }
 }

@@ -136,6 +136,7 @@ final class InspectCommand implements Callable<Integer> {
     remains
         .members()
         .forEach(one -> row(one.voter() ? "voter" : "learner", one.id() + " at " + one.address()));
+    remains.findings().forEach(finding -> row("warning", finding));
     return Replistore.DONE;
   }
 

@@ -1,13 +1,17 @@
 package io.replistore.cli;
 
 import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -23,21 +27,31 @@ import picocli.CommandLine.Parameters;
           + " only the lost members had are lost, even if they were acknowledged. If several"
           + " members survive, choose the one with the highest term and index (see 'inspect').",
       "The command first contacts the other members, in plaintext or with TLS, and fails if"
-          + " a majority still has its data."
+          + " a majority has or may have its data. It prints what it found."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RecoverCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "SOURCE",
-      description = "The data directory of the stopped survivor. It is not modified.")
+      description = "The data directory of the stopped survivor.")
   private Path source;
 
   @Parameters(
       index = "1",
+      arity = "0..1",
       paramLabel = "DIRECTORY",
-      description = "The empty data directory to start the member with afterwards.")
-  private Path directory;
+      description =
+          "An empty data directory for the new member. Default: SOURCE, whose old content is kept in SOURCE/before-recovery.")
+  private @Nullable Path directory;
+
+  @Option(
+      names = "--assume-lost",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Members that count as lost if they do not respond. If they are only partitioned, two clusters accept writes.")
+  private List<String> assumedLost = List.of();
 
   @ArgGroup(multiplicity = "1")
   private Connection connection;
@@ -86,13 +100,20 @@ final class RecoverCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Remains remains = RaftRecovery.inspect(source);
-    RaftRecovery.foundAnew(config(remains), source);
+    Set<MemberId> lost = assumedLost.stream().map(MemberId::of).collect(Collectors.toSet());
+    RaftRecovery.foundAnew(config(remains), source, lost)
+        .findings()
+        .forEach(finding -> out.line(ByteText.ofMessage(finding)));
     out.line(
         "recovered cluster " + remains.cluster() + " at revision " + remains.revision().value());
     out.line(
         "Start %s on %s, then the other members with empty data directories."
-            .formatted(remains.member(), directory));
+            .formatted(remains.member(), target()));
     return Replistore.DONE;
+  }
+
+  private Path target() {
+    return directory == null ? source : directory;
   }
 
   private RaftStoreConfig config(Remains remains) {
@@ -115,7 +136,7 @@ final class RecoverCommand implements Callable<Integer> {
             .self(remains.member().name(), address)
             // Responses arrive on outgoing connections, so no reachable port is needed.
             .bindHost("127.0.0.1")
-            .dataDirectory(directory);
+            .dataDirectory(target());
     Files tls = connection.tls;
     return tls == null
         ? builder.allowPlaintextOutsideLoopback().build()

@@ -98,10 +98,16 @@ class DocumentedCommandsTest {
       assertThat(run("backup", "orders.backup trial", cluster, "node-a"))
           .contains("restored 1 keys", "cluster     orders\n", "member      trial\n");
 
+      cluster.serving("node-c").close();
+      CommandRun plaintext = CommandRun.of("recover", cluster.directory("node-c"), "--plaintext");
+      assertThat(plaintext.errors()).contains("a majority may still have the data", "voter node-a");
+
       cluster.closeAll();
       lose(cluster.directory("node-a"));
       lose(cluster.directory("node-b"));
-      cluster.release("node-c"); // the command binds its port
+      for (String name : NAMES) {
+        cluster.release(name); // the command binds one port, and must find the others closed
+      }
       assertThat(run(RECOVERY, "replistore recover", cluster, "node-c"))
           .contains("recovered cluster orders");
       cluster.open(NAMES);

@@ -35,6 +35,10 @@ record Pod(UnaryOperator<String> environment) {
 
   /** A pod with a volume: orders-0 to orders-2 found the cluster. */
   private RaftStoreConfig voter(RaftStoreConfig.Builder builder) {
+    String forced = text("STORE_FORCE_NEW_CLUSTER", "");
+    if (!forced.isEmpty()) {
+      builder.forceNewCluster(forced);
+    }
     return builder.self(name(), address(name())).build();
   }
 

@@ -19,13 +19,15 @@ public final class FirstSnapshot {
    * Writes the snapshot into the snapshot directory of a closed member.
    *
    * @param members the first Raft configuration
-   * @param index the index, and also the term, of the log entry that the snapshot represents
+   * @param index the index of the log entry that the snapshot represents
+   * @param term the term of that entry
    * @param state copies the state into the given directory
    */
-  public static void write(Path directory, MemberTable members, long index, Consumer<Path> state)
+  public static void write(
+      Path directory, MemberTable members, long index, long term, Consumer<Path> state)
       throws IOException {
     SnapshotMeta.Builder about =
-        SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(index);
+        SnapshotMeta.newBuilder().setLastIncludedIndex(index).setLastIncludedTerm(term);
     for (MemberEntry member : members.members()) {
       String peer = PeerIds.of(member.present()).toString();
       SnapshotMeta.Builder unused = member.voter() ? about.addPeers(peer) : about.addLearners(peer);

@@ -15,14 +15,12 @@ import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OwnerOnly;
 import io.replistore.raft.internal.founding.Founding;
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,12 +37,14 @@ import java.util.stream.Stream;
  * snapshot   the last snapshot
  * state      the data
  * </pre>
+ *
+ * <p>A recovery in place adds the subdirectories of {@link DirectoryReplacement}.
  */
 final class DataDirectory implements AutoCloseable {
   private static final long IDENTITY_BYTES_MAX = 4_096;
 
   /** A marker file that exists while the content is incomplete. */
-  private static final String FILLING = "FILLING";
+  static final String FILLING = "FILLING";
 
   /** jraft's directory name for a complete snapshot. */
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot_([0-9]{1,19})");
@@ -54,6 +54,9 @@ final class DataDirectory implements AutoCloseable {
    * leftovers, but only after the state is opened, which may need the space.
    */
   private static final String UNFINISHED = "temp";
+
+  /** The names of the subdirectories and files with a member's data; IDENTITY is the last. */
+  static final List<String> CONTENT = List.of("log", "meta", "snapshot", "state", "IDENTITY");
 
   private final Path root;
   private final DirectoryLock lock;
@@ -122,6 +125,7 @@ final class DataDirectory implements AutoCloseable {
       DurableFiles.createDirectories(root);
       DataDirectory directory = new DataDirectory(root, DirectoryLock.take(root));
       try {
+        DirectoryReplacement.complete(root);
         identification.accept(directory);
         directory.createParts();
         return directory;
@@ -137,42 +141,6 @@ final class DataDirectory implements AutoCloseable {
   private static InvalidConfigException unusable(Path root, IOException cause) {
     return new InvalidConfigException(
         "dataDirectory", root.toString(), "cannot be used, " + StoreException.describe(cause));
-  }
-
-  /**
-   * Copies a directory that is not open, hard-linking immutable files. Follows symbolic links,
-   * because operators may move the log to a dedicated disk.
-   */
-  static Identity copy(Path from, Path copy) throws IOException {
-    if (!Files.exists(from.resolve("IDENTITY"))) {
-      throw new InvalidConfigException("directory", from.toString(), "contains no member data");
-    }
-    Set<Path> locked = DirectoryLock.files(from);
-    try (DirectoryLock held = DirectoryLock.take(from);
-        Stream<Path> all = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
-      // The lock would be lost if this process closed its file.
-      for (Path file :
-          all.filter(path -> !locked.contains(path) && !Quarantine.isMarker(path)).toList()) {
-        copyFile(file, copy.resolve(from.relativize(file).toString()));
-      }
-      return Identity.parse(Files.readAllBytes(copy.resolve("IDENTITY")), from);
-    }
-  }
-
-  private static void copyFile(Path file, Path to) throws IOException {
-    if (Files.isDirectory(file)) {
-      Files.createDirectories(to);
-      return;
-    }
-    if (file.toString().endsWith(".sst")) {
-      try {
-        Files.createLink(to, file);
-        return;
-      } catch (IOException | UnsupportedOperationException e) {
-        // Hard links do not work across file systems; fall back to copying.
-      }
-    }
-    Files.copy(file, to);
   }
 
   private void clearForFilling() throws IOException {
@@ -362,6 +330,11 @@ final class DataDirectory implements AutoCloseable {
     if (!identity.with(version).equals(identity)) {
       record(identity.with(version));
     }
+  }
+
+  /** Stops requiring the entries that this member has acknowledged; see {@link LogSalvage}. */
+  synchronized void forgetIndex() {
+    record(identity.withoutIndex());
   }
 
   private synchronized void record(Identity next) {

@@ -42,8 +42,22 @@ public final class DirectoryDisk implements MemberDisk {
    *
    * @param cluster the cluster name
    * @param member the member
+   * @param founding the cluster ID; 0 if there is none
+   * @param index a log index that the member has reached
    */
-  public record Owner(String cluster, MemberId member) {}
+  public record Owner(String cluster, MemberId member, long founding, long index) {}
+
+  /** The owner of {@code directory}; empty if it has never been used. */
+  public static Optional<Owner> ownerOf(Path directory) throws IOException {
+    return DataDirectory.read(directory)
+        .map(
+            found ->
+                new Owner(
+                    found.cluster(),
+                    MemberId.of(found.member()),
+                    found.founding().id(),
+                    found.index()));
+  }
 
   /**
    * The name of the cluster that the member in {@code directory} has joined; empty if it has not
@@ -62,18 +76,6 @@ public final class DirectoryDisk implements MemberDisk {
     }
   }
 
-  /**
-   * Copies the directory of a member that is not open to {@code copy}, which does not exist.
-   * Immutable files are hard-linked.
-   *
-   * @throws InvalidConfigException if there is no data in {@code from}
-   * @throws io.replistore.api.error.DataDirectoryInUseException if the member is open
-   */
-  public static Owner copy(Path from, Path copy) throws IOException {
-    Identity identity = DataDirectory.copy(from, copy);
-    return new Owner(identity.cluster(), MemberId.of(identity.member()));
-  }
-
   /** Locks an empty directory in order to fill it; see {@link DataDirectory#fill}. */
   public static DirectoryDisk fill(RaftStoreConfig config) {
     return new DirectoryDisk(
@@ -89,6 +91,18 @@ public final class DirectoryDisk implements MemberDisk {
   /** Sets the term in which the member of a new cluster starts. */
   public void seedTerm(long term) throws IOException {
     VoteFile.seed(directory, term);
+  }
+
+  /**
+   * Replaces the log with the readable entries after {@code index} of {@code term}, and drops the
+   * vote. Only for a copy of a directory; see {@link LogSalvage}.
+   *
+   * @return the index at which the log now ends
+   */
+  public long salvageLog(long index, long term) throws IOException {
+    directory.forgetIndex();
+    VoteFile.seed(directory, Math.max(term, directory.identity().term()));
+    return new LogSalvage(index, term).rewrite(directory.logDirectory());
   }
 
   /** Marks the directory as complete. Its content must already be durable. */

@@ -6,7 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,11 +72,6 @@ final class DirectoryLock implements AutoCloseable {
       throw new DataDirectoryInUseException(root);
     }
     return channel;
-  }
-
-  /** The files in {@code root} that must not be opened while it is locked. */
-  static Set<Path> files(Path root) {
-    return Set.of(root.resolve(PROCESSES), root.resolve(JVM));
   }
 
   /** Releases the lock. Idempotent. */

@@ -184,6 +184,11 @@ record Identity(
         isFormat3);
   }
 
+  /** A copy that does not require any log entry. */
+  Identity withoutIndex() {
+    return new Identity(cluster, member, term, 0, founding, incarnation, base, isFormat3);
+  }
+
   /** A copy with another cluster ID. */
   Identity with(Founding other) {
     return new Identity(cluster, member, term, index, other, incarnation, base, isFormat3);

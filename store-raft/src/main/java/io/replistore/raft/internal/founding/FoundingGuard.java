@@ -85,6 +85,12 @@ public final class FoundingGuard {
     return storage.base();
   }
 
+  /** The last index in this member's log; 0 until it is loaded. */
+  long lastIndex() {
+    Log present = log;
+    return present == null ? 0 : present.lastIndex();
+  }
+
   /** Whether this member has log entries. */
   boolean hasEntries() {
     Log present = log;

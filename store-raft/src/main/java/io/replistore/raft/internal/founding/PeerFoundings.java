@@ -251,11 +251,20 @@ public final class PeerFoundings {
             ? "a majority of the cluster has lost its data: "
                 + lost
                 + " restarted with empty directories. Bring back one of the original directories, or see RaftRecovery"
+                + howToForce()
             : "no quorum: "
                 + silent
                 + " unreachable"
                 + (lost.isEmpty() ? "" : ", and " + lost + " restarted with empty directories")
                 + ". Start the members that have data, or fix the network");
+  }
+
+  private String howToForce() {
+    return guard.hasEntries()
+        ? ". To continue with this member's data and lose any later writes, restart it with forceNewCluster="
+            + new RecoveryPoint(
+                members.self().name(), Founding.text(foundingId()), guard.lastIndex())
+        : "";
   }
 
   private boolean isSilent(MemberId id) {

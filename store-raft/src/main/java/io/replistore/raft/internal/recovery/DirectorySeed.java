@@ -82,7 +82,11 @@ final class DirectorySeed {
         beginning = begins.apply(loaded);
         put(beginning.members(), state);
         FirstSnapshot.write(
-            Path.of(disk.raftPaths().snapshots()), beginning.members(), INDEX, state::checkpoint);
+            Path.of(disk.raftPaths().snapshots()),
+            beginning.members(),
+            INDEX,
+            TERM,
+            state::checkpoint);
       }
       disk.seedTerm(beginning.term());
       disk.recordVersion(beginning.oldestReader());

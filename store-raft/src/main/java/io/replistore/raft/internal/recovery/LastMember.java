@@ -5,7 +5,9 @@ import io.replistore.api.Term;
 import io.replistore.api.backup.BackupOptions;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Remains;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.backup.RevisionJump;
@@ -19,6 +21,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.MemberEnvironment;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.disk.ClosedDirectory;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.founding.Founding;
 import io.replistore.raft.internal.transport.InProcessNetwork;
@@ -31,19 +34,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replays a closed member's entire log and bootstraps a new cluster from the result. The member
  * runs on a copy of its directory, isolated from the network.
  */
 public final class LastMember {
+  private static final Logger log = LoggerFactory.getLogger(LastMember.class);
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  private final ClosedDirectory source;
   private final DirectoryDisk.Owner owner;
   private final Path copy;
   private final Remains remains;
 
-  private LastMember(DirectoryDisk.Owner owner, Path copy, Remains remains) {
+  private LastMember(
+      ClosedDirectory source, DirectoryDisk.Owner owner, Path copy, Remains remains) {
+    this.source = source;
     this.owner = owner;
     this.copy = copy;
     this.remains = remains;
@@ -51,14 +61,14 @@ public final class LastMember {
 
   /** See {@code RaftRecovery.inspect}. */
   public static Remains inspect(Path directory) {
-    return with(directory, directory, last -> last.remains);
+    return with(directory, () -> beside(directory), last -> last.remains);
   }
 
   /** See {@code RaftRecovery.backup}. */
   public static BackupSummary backup(Path directory, Path file, BackupOptions options) {
     return with(
         directory,
-        directory,
+        () -> beside(directory),
         last -> {
           try (DirectoryDisk disk = DirectoryDisk.open(configOf(last.owner, last.copy));
               OrderedStorage state = disk.openState()) {
@@ -69,18 +79,46 @@ public final class LastMember {
   }
 
   /** See {@code RaftRecovery.foundAnew}. */
-  public static Remains foundAnew(RaftStoreConfig config, Path left) {
+  public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
+    return foundAnew(config, left, assumedLost, Long.MAX_VALUE).orElseThrow();
+  }
+
+  /** Like the above, but does nothing if the log in {@code left} goes beyond {@code indexMax}. */
+  static Optional<Remains> foundAnew(
+      RaftStoreConfig config, Path left, Set<MemberId> assumedLost, long indexMax) {
+    Path target = config.dataDirectory();
+    boolean isInPlace =
+        left.toAbsolutePath().normalize().equals(target.toAbsolutePath().normalize());
     return with(
         left,
-        config.dataDirectory(),
+        isInPlace ? () -> emptied(left.resolve("recovery.tmp")) : () -> beside(target),
         last -> {
-          try (DirectoryDisk disk = DirectoryDisk.open(configOf(last.owner, last.copy))) {
-            new OtherMembers(config, last.remains)
-                .requireLost(MemberEnvironment.real(config).network(), disk);
+          if (last.remains.lastIndex() > indexMax) {
+            return Optional.empty();
           }
-          last.found(config);
-          return last.remains;
+          List<String> findings = last.askOthers(config, assumedLost);
+          if (isInPlace) {
+            Path next = last.copy.resolveSibling("next");
+            last.found(config, next);
+            last.source.replaceWith(next);
+          } else {
+            last.found(config, target);
+          }
+          return Optional.of(withFindings(last.remains, findings));
         });
+  }
+
+  private List<String> askOthers(RaftStoreConfig config, Set<MemberId> assumedLost) {
+    if (!config.clusterName().equals(owner.cluster())) {
+      throw new InvalidConfigException(
+          "clusterName",
+          config.clusterName(),
+          "must match the cluster name in the data, " + owner.cluster());
+    }
+    try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy))) {
+      return new OtherMembers(config, remains, assumedLost)
+          .requireLost(MemberEnvironment.real(config).network(), disk);
+    }
   }
 
   @FunctionalInterface
@@ -88,33 +126,71 @@ public final class LastMember {
     T apply(LastMember last) throws IOException;
   }
 
-  /**
-   * Runs {@code use} on a temporary copy of {@code directory}.
-   *
-   * @param near the path next to which the copy is created
-   */
-  private static <T> T with(Path directory, Path near, Use<T> use) {
-    Path place = near.toAbsolutePath();
+  /** Creates an empty temporary directory. */
+  @FunctionalInterface
+  private interface Workspace {
+    Path create() throws IOException;
+  }
+
+  private static Path beside(Path directory) throws IOException {
+    Path place = directory.toAbsolutePath();
     Path parent = place.getParent() == null ? place : place.getParent();
-    try {
-      Path temporary = Files.createTempDirectory(parent, place.getFileName() + ".copy");
+    return Files.createTempDirectory(parent, place.getFileName() + ".copy");
+  }
+
+  private static Path emptied(Path directory) throws IOException {
+    DurableFiles.deleteTree(directory);
+    return Files.createDirectory(directory);
+  }
+
+  /** Runs {@code use} on a temporary copy of {@code directory}, which stays locked meanwhile. */
+  private static <T> T with(Path directory, Workspace workspace, Use<T> use) {
+    try (ClosedDirectory source = ClosedDirectory.lock(directory)) {
+      Path temporary = workspace.create();
       try {
         Path copy = temporary.resolve("member");
-        DirectoryDisk.Owner owner = DirectoryDisk.copy(directory, copy);
-        return use.apply(new LastMember(owner, copy, replay(owner, copy)));
+        DirectoryDisk.Owner owner = source.copyTo(copy);
+        return use.apply(new LastMember(source, owner, copy, replayOrSalvage(owner, copy)));
       } finally {
         DurableFiles.deleteTree(temporary);
       }
     } catch (IOException e) {
-      throw new StorageException("cannot copy the data directory " + directory, e);
+      throw new StorageException("cannot copy or replace the data directory " + directory, e);
     }
   }
 
+  private static Remains replayOrSalvage(DirectoryDisk.Owner owner, Path copy) throws IOException {
+    try {
+      return replay(owner, copy);
+    } catch (CorruptionException damage) {
+      String finding = Salvage.rebuild(configOf(owner, copy), owner.index(), damage);
+      Remains remains = withFindings(replay(owner, copy), List.of(finding));
+      log.warn("{} store={} member={}", finding, owner.cluster(), owner.member());
+      return remains;
+    }
+  }
+
+  private static Remains withFindings(Remains remains, List<String> more) {
+    return new Remains(
+        remains.cluster(),
+        remains.member(),
+        remains.founding(),
+        remains.members(),
+        remains.lastTerm(),
+        remains.lastIndex(),
+        remains.revision(),
+        Stream.concat(remains.findings().stream(), more.stream()).toList());
+  }
+
   private static RaftStoreConfig configOf(DirectoryDisk.Owner owner, Path copy) {
+    return configOf(owner.cluster(), owner.member(), copy);
+  }
+
+  private static RaftStoreConfig configOf(String cluster, MemberId member, Path directory) {
     return RaftStoreConfig.builder()
-        .clusterName(owner.cluster())
-        .self(owner.member().name(), "127.0.0.1:1")
-        .dataDirectory(copy)
+        .clusterName(cluster)
+        .self(member.name(), "127.0.0.1:1")
+        .dataDirectory(directory)
         .build();
   }
 
@@ -135,14 +211,10 @@ public final class LastMember {
     }
   }
 
-  /** Seeds the directory in {@code config} with the data, as a cluster with one voter. */
-  private void found(RaftStoreConfig config) {
-    if (!config.clusterName().equals(owner.cluster())) {
-      throw new InvalidConfigException(
-          "clusterName",
-          config.clusterName(),
-          "must match the cluster name in the data, " + owner.cluster());
-    }
+  /**
+   * Seeds {@code directory} with the data, as a cluster whose only voter is that of {@code config}.
+   */
+  private void found(RaftStoreConfig config, Path directory) {
     int incarnation = Incarnation.newNumber(RANDOM);
     Founding founding = new Founding(Founding.ofNewCluster(RANDOM).id(), true);
     List<MemberEntry> members = new ArrayList<>();
@@ -157,7 +229,7 @@ public final class LastMember {
     long firstTerm = Math.max(DirectorySeed.termByClock(), remains.lastTerm().value() + 1);
     Long unused =
         DirectorySeed.fill(
-            config,
+            configOf(owner.cluster(), config.self(), directory),
             (state, index, term) -> load(state, index, term, firstTerm),
             loaded ->
                 new DirectorySeed.Beginning(

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.recovery;
 
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
@@ -22,38 +23,67 @@ import io.replistore.raft.internal.transport.RequestHandler;
 import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Checks whether other members still have the cluster's data, before a new cluster is forced. */
+/**
+ * Checks whether other members still have the cluster's data, before a new cluster is forced. A
+ * member counts as lost only on evidence: it responds without data, or nothing listens at its
+ * address. After a timeout or a failed handshake it may be running.
+ */
 final class OtherMembers {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final RaftStoreConfig config;
   private final Remains left;
+  private final Set<MemberId> assumedLost;
+
+  private enum State {
+    HAS_DATA,
+    LOST,
+    UNKNOWN
+  }
+
+  /** The result of querying a member; {@code committed} is 0 unless it has data. */
+  private record Finding(Member member, State state, long committed, String detail) {
+    @Override
+    public String toString() {
+      return (member.voter() ? "voter " : "learner ")
+          + member.id()
+          + " at "
+          + member.address()
+          + " "
+          + detail;
+    }
+  }
 
   /**
    * Creates the check.
    *
    * @param left the state of the surviving member
+   * @param assumedLost the members that count as lost if their state is unknown
    */
-  OtherMembers(RaftStoreConfig config, Remains left) {
+  OtherMembers(RaftStoreConfig config, Remains left, Set<MemberId> assumedLost) {
     this.config = config;
     this.left = left;
+    this.assumedLost = assumedLost;
   }
 
   /**
    * Queries all other members over {@code network}.
    *
    * @param disk the disk of {@link #left}
+   * @return the state of each member and what may be missing, for the operator
    * @throws MajorityAliveException if a new cluster must not be bootstrapped from it
    */
-  void requireLost(Network network, MemberDisk disk) {
+  List<String> requireLost(Network network, MemberDisk disk) {
     Map<MemberId, String> addresses =
         left.members().stream().collect(toMap(Member::id, Member::address));
     addresses.putIfAbsent(left.member(), config.selfAddress());
@@ -75,51 +105,101 @@ final class OtherMembers {
       PeerFoundings others = new PeerFoundings(members, new FoundingGuard(disk), ticker);
       RpcCalls calls = new RpcCalls(members, others, Runnable::run, Runnable::run);
       calls.connect(peers);
-      Map<MemberId, CompletableFuture<OptionalLong>> asked = new TreeMap<>();
-      members.others().forEach(id -> asked.put(id, committedAt(id, calls)));
-      Map<MemberId, Long> alive = new TreeMap<>();
-      asked.forEach((id, answer) -> answer.join().ifPresent(index -> alive.put(id, index)));
-      check(alive, others);
+      List<CompletableFuture<Finding>> asked =
+          left.members().stream()
+              .filter(member -> !member.id().equals(left.member()))
+              .map(
+                  member ->
+                      calls
+                          .call(
+                              member.id(),
+                              RpcCodec.Kind.REPORT,
+                              RpcCodec.encodeMember(left.member()),
+                              TIMEOUT)
+                          .handle(
+                              (answer, error) ->
+                                  answer != null
+                                      ? ofResponse(member, answer, others)
+                                      : ofFailure(member, error, peers)))
+              .toList();
+      List<Finding> findings = asked.stream().map(CompletableFuture::join).toList();
+      others.strangers().ifPresent(OtherMembers::rejectBesideStranger);
+      check(findings);
+      return Stream.concat(findings.stream().map(Finding::toString), Stream.of(whatMayBeMissing()))
+          .toList();
     }
   }
 
-  /** The commit index of a member with the same cluster ID, if it responds. */
-  private CompletableFuture<OptionalLong> committedAt(MemberId id, RpcCalls calls) {
-    return calls
-        .call(id, RpcCodec.Kind.REPORT, RpcCodec.encodeMember(left.member()), TIMEOUT)
-        .handle(
-            (answer, error) ->
-                answer instanceof RpcCodec.Answer.Done done
-                    ? OptionalLong.of(
-                        HealthCodec.decodeResponse(done.payload().bytes())
-                            .report()
-                            .committedIndex())
-                    : OptionalLong.empty());
+  private static Finding ofResponse(Member member, RpcCodec.Answer answer, PeerFoundings others) {
+    if (!(answer instanceof RpcCodec.Answer.Done done)) {
+      return new Finding(member, State.UNKNOWN, 0, "is running, but did not report its state");
+    }
+    if (!others.mayHaveData(member.id())) {
+      return new Finding(member, State.LOST, 0, "is running without data");
+    }
+    long committed = HealthCodec.decodeResponse(done.payload().bytes()).report().committedIndex();
+    return new Finding(
+        member, State.HAS_DATA, committed, "has data, committed up to index " + committed);
   }
 
-  private void check(Map<MemberId, Long> alive, PeerFoundings others) {
-    others
-        .strangers()
-        .ifPresent(
-            reason -> {
-              throw new MajorityAliveException(
-                  Set.of(),
-                  reason + ": join that cluster with an empty directory, or stop it first");
-            });
-    alive.keySet().removeIf(id -> !others.mayHaveData(id));
-    alive.forEach(this::checkNoMore);
-    Set<MemberId> present = alive.keySet();
-    long voters = left.members().stream().filter(Member::voter).count();
-    long able =
-        left.members().stream()
-            .filter(Member::voter)
-            .filter(member -> present.contains(member.id()) || member.id().equals(left.member()))
-            .count();
-    if (able > voters / 2) {
+  private Finding ofFailure(Member member, Throwable error, Peers peers) {
+    String name = member.id().name();
+    Optional<String> rejection = peers.rejection(name);
+    if (rejection.isPresent()) {
+      return new Finding(
+          member,
+          State.UNKNOWN,
+          0,
+          "is running, but the handshake failed (" + rejection.get() + ")");
+    }
+    String reason = " (" + Objects.requireNonNullElse(error.getCause(), error).getMessage() + ")";
+    if (peers.isNotRunning(name)) {
+      return new Finding(member, State.LOST, 0, "is not running" + reason);
+    }
+    return assumedLost.contains(member.id())
+        ? new Finding(member, State.LOST, 0, "did not respond and is assumed lost" + reason)
+        : new Finding(member, State.UNKNOWN, 0, "did not respond" + reason);
+  }
+
+  private static void rejectBesideStranger(String reason) {
+    throw new MajorityAliveException(
+        Set.of(), reason + ": join that cluster with an empty directory, or stop it first");
+  }
+
+  private void check(List<Finding> findings) {
+    Set<MemberId> present =
+        findings.stream()
+            .filter(finding -> finding.state() == State.HAS_DATA)
+            .map(finding -> finding.member().id())
+            .collect(toSet());
+    if (isMajorityWithout(findings, state -> state != State.HAS_DATA)) {
       throw new MajorityAliveException(
           present,
-          "a majority still has the data: start this member unchanged and the cluster will resume");
+          "a majority still has the data: start this member unchanged and the cluster will resume; "
+              + findings);
     }
+    findings.forEach(finding -> checkNoMore(finding.member().id(), finding.committed()));
+    if (isMajorityWithout(findings, state -> state == State.LOST)) {
+      throw new MajorityAliveException(
+          present,
+          "a majority may still have the data: "
+              + findings
+              + ". Use the cluster's TLS settings and network; if a machine is gone for good, name its member in 'replistore recover --assume-lost'");
+    }
+  }
+
+  /** Whether the voters that are not {@code excluded}, this one included, are a majority. */
+  private boolean isMajorityWithout(List<Finding> findings, Predicate<State> excluded) {
+    long voters = left.members().stream().filter(Member::voter).count();
+    long gone =
+        findings.stream().filter(one -> one.member().voter() && excluded.test(one.state())).count();
+    return voters - gone - (isDamagedVoter() ? 1 : 0) > voters / 2;
+  }
+
+  /** A survivor that had to be salvaged cannot start, so it is not part of any majority. */
+  private boolean isDamagedVoter() {
+    return !left.findings().isEmpty()
+        && left.members().stream().anyMatch(one -> one.voter() && one.id().equals(left.member()));
   }
 
   private void checkNoMore(MemberId id, long committed) {
@@ -134,6 +214,14 @@ final class OtherMembers {
               + left.lastIndex()
               + ": stop it and recover from its directory");
     }
+  }
+
+  private String whatMayBeMissing() {
+    return "any writes after revision "
+        + left.revision().value()
+        + " (log index "
+        + left.lastIndex()
+        + ") are lost, even if they were acknowledged";
   }
 
   /** Rejects all requests, because this is not a running member. */

@@ -106,9 +106,10 @@ class DataDirectoryTest {
     Files.createSymbolicLink(root().resolve("log"), log);
     Path link = Files.createSymbolicLink(temp.resolve("link"), root());
 
-    Identity identity = DataDirectory.copy(link, temp.resolve("copy"));
+    try (ClosedDirectory closed = ClosedDirectory.lock(link)) {
+      assertThat(closed.copyTo(temp.resolve("copy")).member().name()).isEqualTo("node-a");
+    }
 
-    assertThat(identity.member()).isEqualTo("node-a");
     assertThat(temp.resolve("copy/log/CURRENT")).hasContent("MANIFEST-1");
     assertThat(temp.resolve("copy/log")).isDirectory().matches(each -> !Files.isSymbolicLink(each));
   }

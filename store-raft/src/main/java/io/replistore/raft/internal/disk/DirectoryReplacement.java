@@ -1,0 +1,55 @@
+package io.replistore.raft.internal.disk;
+
+import io.replistore.core.storage.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * Replaces the content of a locked data directory, which may be a mount point and cannot be
+ * renamed. Renaming the new content to {@code recovery.committed} commits the replacement; after a
+ * crash, the next holder of the lock completes it. The old content is kept in {@code
+ * before-recovery} until the next replacement.
+ */
+final class DirectoryReplacement {
+  private static final String NEW = "recovery.committed";
+  private static final String OLD = "before-recovery";
+
+  private DirectoryReplacement() {}
+
+  static void commit(Path root, Path next) throws IOException {
+    DurableFiles.deleteTree(root.resolve(OLD));
+    Files.move(next, root.resolve(NEW), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.syncDirectory(root);
+  }
+
+  static boolean isPending(Path root) {
+    return Files.isDirectory(root.resolve(NEW));
+  }
+
+  /** Completes a committed replacement, if there is one. */
+  static void complete(Path root) throws IOException {
+    if (!isPending(root)) {
+      return;
+    }
+    DurableFiles.createDirectories(root.resolve(OLD));
+    for (String name : DataDirectory.CONTENT) {
+      if (Files.exists(root.resolve(NEW).resolve(name))) {
+        if (Files.exists(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+          move(name, root, root.resolve(OLD));
+        }
+        move(name, root.resolve(NEW), root);
+      }
+    }
+    DurableFiles.deleteTree(root.resolve(NEW));
+    DurableFiles.syncDirectory(root);
+  }
+
+  private static void move(String name, Path from, Path to) throws IOException {
+    Files.move(from.resolve(name), to.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.syncDirectory(to);
+    DurableFiles.syncDirectory(from);
+  }
+}

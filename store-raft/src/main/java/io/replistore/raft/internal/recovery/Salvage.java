@@ -1,0 +1,75 @@
+package io.replistore.raft.internal.recovery;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.core.codec.MembersCodec;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.Table;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.apply.FirstSnapshot;
+import io.replistore.raft.internal.disk.DirectoryDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Makes the copy of a directory openable whose state is intact, but whose log, vote or snapshot is
+ * damaged. They are rebuilt from the state and from the readable entries that follow it.
+ */
+final class Salvage {
+  private Salvage() {}
+
+  /**
+   * Rebuilds the copy in {@code config}.
+   *
+   * @param reached a log index that the member is known to have reached
+   * @param damage why the copy cannot be opened; thrown if nothing can be salvaged
+   * @return what may be missing, for the operator
+   */
+  static String rebuild(RaftStoreConfig config, long reached, StoreException damage)
+      throws IOException {
+    try (DirectoryDisk disk = DirectoryDisk.open(config);
+        OrderedStorage state = disk.openState()) {
+      byte[] stored = state.get(Table.META, StoreMeta.key());
+      StoreMeta meta = stored == null ? StoreMeta.EMPTY : StoreMeta.decode(stored);
+      long index = Math.max(meta.appliedIndex(), disk.newestSnapshotIndex());
+      if (index > 0 && index == meta.appliedIndex()) {
+        Path snapshots = Path.of(disk.raftPaths().snapshots());
+        DurableFiles.deleteTree(snapshots);
+        FirstSnapshot.write(
+            snapshots, membersOf(state, config), index, meta.appliedTerm(), state::checkpoint);
+      }
+      long last = disk.salvageLog(index, meta.appliedTerm());
+      if (last == 0) {
+        throw damage;
+      }
+      return "the data directory is damaged ("
+          + describe(damage, config)
+          + "); its data is intact up to log index "
+          + last
+          + ", and any later writes are missing"
+          + (reached > last ? "; the member had reached at least index " + reached : "");
+    }
+  }
+
+  /** Omits the path of the temporary copy, and the remedy, which assumes a running cluster. */
+  private static String describe(StoreException damage, RaftStoreConfig config) {
+    return String.valueOf(damage.getMessage())
+        .replace(config.dataDirectory().toString(), ".")
+        .split(";", 2)[0];
+  }
+
+  private static MemberTable membersOf(OrderedStorage state, RaftStoreConfig config) {
+    byte[] stored = state.get(Table.META, MembersCodec.key());
+    if (stored != null) {
+      return MembersCodec.decode(stored);
+    }
+    MemberEntry self = new MemberEntry(config.self(), config.selfAddress(), true);
+    return new MemberTable(List.of(self), Set.of(), Optional.empty(), List.of());
+  }
+}

@@ -1,0 +1,146 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Remains;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.MajorityAliveException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class QuorumLossTest {
+  @TempDir Path root;
+  private TcpCluster cluster;
+
+  @BeforeEach
+  void open() {
+    cluster = TcpCluster.open(root, 3);
+    cluster.get("a").kv().put("kept", "1");
+    cluster.all().forEach(each -> each.kv().get("kept"));
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private ReplicatedStore openForced(String member, String point) {
+    return RaftStore.open(cluster.config(member).forceNewCluster(point).build());
+  }
+
+  private Remains inspect(String member) {
+    return RaftRecovery.inspect(cluster.directory(member));
+  }
+
+  private static String pointOf(Remains remains, long index) {
+    return remains.member() + ":" + remains.founding().orElseThrow() + ":" + index;
+  }
+
+  @Test
+  @Tag("slow")
+  void forceNewCluster_valueFromTheError_recoversOnceAndTheRunningMembersRejoin()
+      throws IOException {
+    for (String lost : List.of("a", "b")) {
+      cluster.stop(lost);
+      TestFiles.deleteAll(cluster.directory(lost));
+    }
+    cluster.start("a");
+    cluster.start("b");
+    ReplicatedStore survivor = cluster.get("c");
+    String error =
+        await()
+            .until(
+                () ->
+                    catchThrowable(
+                            () -> survivor.kv().get("kept", o -> o.timeout(Duration.ofSeconds(1))))
+                        .toString(),
+                text -> text.contains("forceNewCluster="));
+    String point = error.replaceAll("(?s).*forceNewCluster=(c:\\w+:\\d+).*", "$1");
+    cluster.stop("c");
+
+    try (ReplicatedStore recovered = openForced("c", point)) {
+      await().until(() -> cluster.all().stream().allMatch(s -> s.status().role() == Role.FOLLOWER));
+      recovered.kv().put("new", "1");
+      assertThat(cluster.get("a").kv().get("kept").exists()).isTrue();
+    }
+    cluster.close();
+    Remains after = inspect("c");
+    openForced("c", point).close();
+
+    assertThat(inspect("c").founding()).as("left set").isEqualTo(after.founding());
+    Remains before = RaftRecovery.inspect(cluster.directory("c").resolve("before-recovery"));
+    assertThat(before.founding()).isNotEqualTo(after.founding());
+    assertThat(after.lastTerm()).isGreaterThan(before.lastTerm());
+  }
+
+  @Test
+  void forceNewCluster_majorityRunsOrLogAdvancedOrOtherMember_isIgnored() {
+    cluster.stop("c");
+    Remains before = inspect("c");
+    try (ReplicatedStore store = openForced("c", pointOf(before, before.lastIndex()))) {
+      store.kv().put("later", "1");
+    }
+    cluster.close();
+
+    openForced("c", pointOf(before, before.lastIndex())).close();
+    openForced("a", pointOf(before, 1_000_000)).close();
+
+    assertThat(inspect("c").founding()).isEqualTo(before.founding());
+    assertThat(inspect("a").founding()).isEqualTo(before.founding());
+  }
+
+  @Test
+  void foundAnew_memberDoesNotRespond_isRejectedUnlessAssumedLost() throws IOException {
+    cluster.close();
+    RaftStoreConfig config = cluster.config("c").build();
+    Path data = cluster.directory("c");
+    int port = Addresses.portOf(cluster.address("a"));
+    try (ServerSocket silent = new ServerSocket(port, 5, InetAddress.getByName("127.0.0.1"))) {
+      assertThatThrownBy(() -> RaftRecovery.foundAnew(config, data))
+          .isInstanceOf(MajorityAliveException.class)
+          .hasMessageContainingAll(
+              silent.getLocalPort() + " did not respond", "is not running", "--assume-lost");
+
+      List<String> findings =
+          RaftRecovery.foundAnew(config, data, Set.of(MemberId.of("a"))).findings();
+
+      assertThat(findings.toString())
+          .contains("voter a", "assumed lost", "voter b", "writes after revision 2");
+    }
+    assertThat(cluster.start("c").kv().get("kept").exists()).isTrue();
+  }
+
+  @Test
+  void open_crashWhileTheRecoveredDataWasMovedIn_completesTheRecovery() throws IOException {
+    cluster.close();
+    Path data = cluster.directory("c");
+    Path next = data.resolve("recovery.committed");
+    RaftRecovery.foundAnew(cluster.config("c").dataDirectory(root.resolve("next")).build(), data);
+    Files.move(root.resolve("next"), next);
+    Path old = Files.createDirectory(data.resolve("before-recovery"));
+    Files.move(data.resolve("log"), old.resolve("log"));
+    Files.move(next.resolve("log"), data.resolve("log"));
+    Files.move(data.resolve("meta"), old.resolve("meta"));
+
+    assertThat(cluster.start("c").kv().get("kept").exists()).isTrue();
+
+    assertThat(next).doesNotExist();
+    assertThat(RaftRecovery.inspect(old).members()).allMatch(member -> member.voter());
+  }
+}
