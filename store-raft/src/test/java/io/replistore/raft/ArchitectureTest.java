@@ -37,6 +37,7 @@ class ArchitectureTest {
           entry("tls", Set.of()),
           entry("transport", Set.of()),
           entry("context", Set.of("wire")),
+          entry("clones", Set.of("context", "wire")),
           entry("founding", Set.of("context", "wire")),
           entry("propose", Set.of("context", "wire")),
           entry("verify", Set.of("context", "wire")),

@@ -32,6 +32,9 @@ final class MemberConnections implements AutoCloseable {
   /** Handles messages on the network thread; null if that is not allowed. */
   private volatile @Nullable JRaftNode direct;
 
+  /** Guarded by this. */
+  private boolean closed;
+
   /**
    * Opens the connections. Raft requests are rejected until the node is connected.
    *
@@ -96,9 +99,22 @@ final class MemberConnections implements AutoCloseable {
     incoming.connect(null);
   }
 
+  /**
+   * Closes the port of a clone that the original's cluster could discover, and would then use in
+   * place of the original. Other clones keep rejecting requests, which exposes their peers.
+   */
+  void onClone() {
+    if (context.config().discovery().isPresent()) {
+      context.timing().retries().soon(this::close);
+    }
+  }
+
   @Override
-  public void close() {
-    peers.close();
+  public synchronized void close() {
+    if (!closed) {
+      closed = true;
+      peers.close();
+    }
   }
 
   /** Resolves member names to addresses for the connections. */

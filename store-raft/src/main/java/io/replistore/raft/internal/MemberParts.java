@@ -18,6 +18,7 @@ import io.replistore.raft.internal.apply.RaftStateMachine;
 import io.replistore.raft.internal.apply.RefusedSnapshots;
 import io.replistore.raft.internal.apply.SnapshotCounts;
 import io.replistore.raft.internal.apply.SnapshotReads;
+import io.replistore.raft.internal.clones.CloneCheck;
 import io.replistore.raft.internal.cluster.ClusterView;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
@@ -140,11 +141,18 @@ final class MemberParts implements AutoCloseable {
               clusterParts.attributes(),
               threads.events());
       state.whenFailed(this::onFailure);
+      CloneCheck clones = new CloneCheck(context, disk::recordClone);
       MemberConnections connections =
           new MemberConnections(context, others, handler, threads, environment.network());
       closer.add(connections::close);
       calls.connect(connections.peers());
       start(connections);
+      closer.add(clones::close);
+      clones.start(
+          failure -> {
+            state.fail(failure);
+            connections.onClone();
+          });
       closer.add(LeaderAges.start(context, state.ages())::close);
       SpaceKeeper space = startSpaceKeeper();
       closer.add(space::close);

@@ -28,6 +28,15 @@ public interface LeaderCalls {
     return call(target, kind, payload, timeout);
   }
 
+  /**
+   * Like {@link #callAt}, but also sent during {@link Isolation}. The response does not change what
+   * this member knows about {@code target}.
+   */
+  default CompletableFuture<RpcCodec.Answer> probe(
+      String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
+    return callAt(address, target, kind, payload, timeout);
+  }
+
   /** Whether {@code member} is known not to be running, rather than just unreachable. */
   default boolean isNotRunning(MemberId member) {
     return false;

@@ -81,7 +81,7 @@ public final class MemberAddresses {
   }
 
   /** Whether {@code address} is a placeholder, which need not be tried. */
-  static boolean isNowhere(String address) {
+  public static boolean isNowhere(String address) {
     return address.endsWith(NOWHERE);
   }
 

@@ -27,6 +27,7 @@ public final class Members {
   private final MemberAddresses addresses =
       new MemberAddresses(
           id -> table().get(id).map(MemberEntry::address).orElse(""), this::addressesOf);
+  private final Isolation isolation = new Isolation();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile boolean isRemoved;
   private volatile boolean joins;
@@ -243,6 +244,11 @@ public final class Members {
    */
   public boolean isAtKnownAddress() {
     return table().get(self).map(MemberEntry::address).filter(selfAddress::equals).isPresent();
+  }
+
+  /** Whether this member may communicate from its address. */
+  public Isolation isolation() {
+    return isolation;
   }
 
   /** Where the members may be reached. */

@@ -189,6 +189,11 @@ public final class DirectoryDisk implements MemberDisk {
     quarantine(Quarantine.DIVERGED, reason);
   }
 
+  @Override
+  public void recordClone(String reason) {
+    quarantine(Quarantine.CLONED, reason);
+  }
+
   private void quarantine(Quarantine marker, String reason) {
     try {
       marker.write(directory.metaDirectory(), reason);

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,9 @@ import java.nio.file.Path;
  */
 enum Quarantine {
   /** The cluster has another history. */
-  DIVERGED;
+  DIVERGED,
+  /** The directory is a copy of one that is in use. */
+  CLONED;
 
   void write(Path meta, String reason) throws IOException {
     DurableFiles.replace(meta.resolve(name()), reason.getBytes(UTF_8));
@@ -22,6 +25,12 @@ enum Quarantine {
 
   /** Throws the recorded failure, if there is one. */
   static void check(Path meta) throws IOException {
+    Path cloned = meta.resolve(CLONED.name());
+    if (Files.exists(cloned)) {
+      // Not a corruption: rejoining with an empty directory would displace the original.
+      throw new InvalidConfigException(
+          "dataDirectory", String.valueOf(meta.getParent()), reasonIn(cloned));
+    }
     Path diverged = meta.resolve(DIVERGED.name());
     if (Files.exists(diverged)) {
       throw new CorruptionException(reasonIn(diverged));
@@ -33,6 +42,6 @@ enum Quarantine {
   }
 
   static boolean isMarker(Path file) {
-    return file.endsWith(DIVERGED.name());
+    return file.endsWith(DIVERGED.name()) || file.endsWith(CLONED.name());
   }
 }

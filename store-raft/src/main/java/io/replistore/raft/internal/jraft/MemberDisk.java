@@ -80,6 +80,9 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
    */
   default void recordDivergence(String reason) {}
 
+  /** Like {@link #recordDivergence}, for a copy of a storage that is in use. */
+  default void recordClone(String reason) {}
+
   /** Releases the storage. Idempotent. */
   @Override
   void close();

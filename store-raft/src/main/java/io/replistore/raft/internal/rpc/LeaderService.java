@@ -176,10 +176,15 @@ public final class LeaderService {
           handlers
               .changeMembers(MemberChangeCodec.decode(payload), timeout)
               .thenApply(MembersCodec::encode);
-      case REPORT ->
-          CompletableFuture.completedFuture(
-              HealthCodec.encode(
-                  handlers.report(RpcCodec.decodeMember(payload), asker), isExtended));
+      case REPORT -> {
+        MemberId sender = RpcCodec.decodeMember(payload);
+        if (sender.equals(members.isolation().prober())) {
+          throw new UnavailableException("the probe has reached its own sender");
+        }
+        yield CompletableFuture.completedFuture(
+            HealthCodec.encode(handlers.report(sender, asker), isExtended));
+      }
+      case ADDRESS -> CompletableFuture.completedFuture(addressOf(RpcCodec.decodeMember(payload)));
       case HEALTH -> handlers.health().thenApply(health -> HealthCodec.encode(health, isExtended));
       case ANNOUNCE ->
           handlers
@@ -203,6 +208,14 @@ public final class LeaderService {
         yield CompletableFuture.completedFuture(new byte[0]);
       }
     };
+  }
+
+  private byte[] addressOf(MemberId id) {
+    return members
+        .table()
+        .get(id)
+        .map(member -> RpcCodec.encodeAddress(id, member.address()))
+        .orElseThrow(() -> new UnavailableException("there is no member " + id));
   }
 
   private CompletableFuture<byte[]> proposeAll(List<byte[]> commands, Duration timeout) {

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.MessageHeader;
@@ -108,6 +109,7 @@ public final class RaftRequests implements RequestHandler {
     // A cluster ID that is not certain may have to be written to disk too.
     if (running == null
         || runner == null
+        || members.isolation().isOn()
         || body.length > AppendAtOnce.BYTES_MAX
         || !founding.own().isCertain()) {
       return false;
@@ -156,6 +158,10 @@ public final class RaftRequests implements RequestHandler {
 
   @Override
   public void handle(int type, byte[] body, Reply reply) {
+    if (members.isolation().isOn()) {
+      reply.refuse(Isolation.rejection(members.self()));
+      return;
+    }
     if (type == MessageType.LEADER_CALL || type == MessageType.CALL_WITH_HEADER) {
       answer(type, body, reply);
       return;

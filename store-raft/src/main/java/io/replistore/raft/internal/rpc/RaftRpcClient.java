@@ -3,6 +3,7 @@ package io.replistore.raft.internal.rpc;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.raft.internal.context.Distance;
+import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.founding.FoundingTag;
@@ -151,6 +152,9 @@ public final class RaftRpcClient implements RpcClient {
                 () -> new RemotingException("unsupported request type: " + request.getClass()));
     if (closed) {
       throw new RemotingException("closed");
+    }
+    if (members.isolation().isOn()) {
+      throw new RemotingException(Isolation.rejection(members.self()));
     }
     MemberId target = PeerIds.memberAt(endpoint);
     if (!members.mayContain(target)) {

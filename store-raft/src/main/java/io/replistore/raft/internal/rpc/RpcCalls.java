@@ -2,6 +2,7 @@ package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.threads.Tasks;
+import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.founding.MessageHeader;
@@ -54,7 +55,7 @@ public final class RpcCalls implements LeaderCalls {
   @Override
   public CompletableFuture<RpcCodec.Answer> call(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
-    Call call = new Call(question(target, kind, payload, timeout), timeout, null);
+    Call call = new Call(question(target, kind, payload, timeout), timeout, null, false);
     // Reports are polled continuously and always try the header, which detects an upgrade.
     call.send(kind != RpcCodec.Kind.REPORT && others.runsOlderRelease(target));
     return call.future;
@@ -63,7 +64,15 @@ public final class RpcCalls implements LeaderCalls {
   @Override
   public CompletableFuture<RpcCodec.Answer> callAt(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
-    Call call = new Call(question(target, kind, payload, timeout), timeout, address);
+    Call call = new Call(question(target, kind, payload, timeout), timeout, address, false);
+    call.send(false);
+    return call.future;
+  }
+
+  @Override
+  public CompletableFuture<RpcCodec.Answer> probe(
+      String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
+    Call call = new Call(question(target, kind, payload, timeout), timeout, address, true);
     call.send(false);
     return call.future;
   }
@@ -107,7 +116,10 @@ public final class RpcCalls implements LeaderCalls {
     /** The destination; null if the target is a member, which has its own connection. */
     private final @Nullable String address;
 
-    Call(RpcCodec.Question question, Duration timeout, @Nullable String address) {
+    private final boolean isProbe;
+
+    Call(RpcCodec.Question question, Duration timeout, @Nullable String address, boolean isProbe) {
+      this.isProbe = isProbe;
       this.question = question;
       this.timeout = timeout;
       this.address = address;
@@ -119,6 +131,11 @@ public final class RpcCalls implements LeaderCalls {
       if (connected == null || (address == null && !members.mayContain(question.target()))) {
         String reason = connected == null ? "not started" : "not a member";
         future.completeExceptionally(new NotSentException(new IOException(reason)));
+        return;
+      }
+      if (!isProbe && members.isolation().isOn()) {
+        IOException reason = new IOException(Isolation.rejection(members.self()));
+        future.completeExceptionally(new NotSentException(reason));
         return;
       }
       String target = question.target().name();
@@ -206,7 +223,7 @@ public final class RpcCalls implements LeaderCalls {
     private void readClaimed(byte[] body) {
       byte[] answer = MessageHeader.rest(body);
       Optional<String> refusal =
-          address == null || isReport(answer)
+          address == null || (!isProbe && isReport(answer))
               ? others.onHeader(question.target(), MessageHeader.of(body))
               : Optional.empty();
       if (answer.length > 0) {

@@ -35,7 +35,8 @@ public final class RpcCodec {
               Kind.ARRANGEMENT,
               Kind.ATTRIBUTES,
               Kind.KEEP_ALIVE_ALL,
-              Kind.CORRUPTION_CHECK));
+              Kind.CORRUPTION_CHECK,
+              Kind.ADDRESS));
 
   private RpcCodec() {}
 
@@ -64,6 +65,12 @@ public final class RpcCodec {
     PROPOSE_ALL,
     /** The payload holds a member and its new address. Need not be the leader. */
     MOVED,
+
+    /**
+     * Report the table's address of the member in the payload. Need not be the leader. Releases up
+     * to 0.2.0 reject it as unreadable.
+     */
+    ADDRESS,
 
     /**
      * The payload holds an instance's settings; the response is whether it is a member. An instance

@@ -50,9 +50,10 @@ class LeaderServiceTest {
   private CompletableFuture<Outcome> result = CompletableFuture.completedFuture(OUTCOME);
   private BiFunction<Command, Duration, CompletableFuture<Outcome>> propose =
       (command, timeout) -> note("propose " + command + " " + timeout);
+  private final Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:7400"));
   private final LeaderService service =
       new LeaderService(
-          new Members("test", SELF, Map.of(SELF, "127.0.0.1:7400")),
+          members,
           new LeaderService.Handlers() {
             @Override
             public List<CompletableFuture<Outcome>> propose(
@@ -154,6 +155,17 @@ class LeaderServiceTest {
 
   private static Throwable failureOf(RpcCodec.Answer answer) {
     return ((RpcCodec.Answer.Failed) answer).reason();
+  }
+
+  /** Otherwise a member whose old address still leads to it would take itself for its original. */
+  @Test
+  void answer_ownProbe_isRejected() {
+    byte[] sender = RpcCodec.encodeMember(members.isolation().prober());
+
+    assertThat(ask(RpcCodec.Kind.REPORT, sender))
+        .isInstanceOfSatisfying(
+            RpcCodec.Answer.Failed.class,
+            failed -> assertThat(failed.reason()).hasMessageContaining("its own sender"));
   }
 
   @Test
