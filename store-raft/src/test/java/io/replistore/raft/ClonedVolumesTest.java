@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ class ClonedVolumesTest {
   }
 
   @Test
+  @Tag("slow")
   void clone_originalHasMovedSince_isRejected() {
     List<String> moved = List.of(ALL.get(6), PRODUCTION.get(1), PRODUCTION.get(2));
     ReplicatedStore b = original(1, PRODUCTION);

@@ -87,7 +87,7 @@ class ReusedAddressTest {
     newcomer = join("d");
 
     awaitMembers("a", "b", "d");
-    assertThat(members()).allMatch(Member::voter);
+    await().untilAsserted(() -> assertThat(members()).allMatch(Member::voter));
   }
 
   @Test

@@ -25,12 +25,14 @@ import java.util.function.Predicate;
  *                                                   otherwise demote one: a permanent learner, then
  *                                                   one that responds only intermittently, then the
  *                                                   last by {@link Preference}
- * a voter is leaving, has become a permanent        promote the learner; the row above then removes
+ * an odd number of voters, one is unreachable for   forget the voter; the learner is promoted next
+ *   the patience, and a learner is ready
+ * a voter is leaving, has become a permanent        promote the learner; the first row then removes
  *   learner, or is unreachable for the patience;      the other voter
  *   a learner is ready
  * a voter is leaving, and no learner will be ready  forget it
- * too few voters, and enough ready learners to      promote them, one at a time
- *   make their number odd
+ * too few voters, and enough ready learners to      promote them, one at a time; to an odd number
+ *   make their number odd                             only while all voters are reachable
  * stable for the patience, but a learner is better  promote that learner
  *   than a voter by {@link Preference}
  * ------------------------------------------------  -----------------------------------------------
@@ -42,7 +44,8 @@ import java.util.function.Predicate;
  * </pre>
  *
  * <p>A <em>pause</em> is 1/15 of the patience. A learner is <em>ready</em> when it has caught up,
- * has responded for a pause, and may vote.
+ * has responded for a pause, and may vote. An even number of voters below the target does not wait
+ * for the pause, because one more voter leaves its quorum as it is.
  *
  * <p>While a member that has just started waits for an unreachable voter to be replaced, a rolling
  * update is waiting too. A pause is then at most 10 seconds, and is all the patience that voters
@@ -50,9 +53,10 @@ import java.util.function.Predicate;
  * tolerance.
  *
  * <p>It <b>never</b> acts without a quorum of reachable voters, both before and after the step.
- * Apart from the case above, an unreachable voter is only removed once it has been replaced, or
- * harmless failures would add up to a fatal one. The number of live members does not determine the
- * target number of voters.
+ * Apart from the case above, an unreachable voter is only removed if its replacement is ready, and
+ * from an even number only once that votes, or harmless failures would add up to a fatal one. From
+ * an odd number it is removed first: a promotion would raise the quorum, which would then depend on
+ * the new voter. The number of live members does not determine the target number of voters.
  */
 public final class Arranger {
   private static final Comparator<Known> LONGEST_FIRST =
@@ -117,13 +121,16 @@ public final class Arranger {
             "only " + answering + " of " + after + " voters would be reachable without " + changed);
   }
 
+  private boolean isEven() {
+    return voters.size() % 2 == 0;
+  }
+
   private Step stepOfVoters() {
-    boolean isEven = voters.size() % 2 == 0;
-    if (!isEven && isShorter(now.sinceVotersChanged(), now.pause())) {
+    if (!isEven() && isShorter(now.sinceVotersChanged(), now.pause())) {
       return rest("the leader or the voters have just changed");
     }
     boolean hasUselessVoter =
-        isEven && now.isUpdateWaiting() && !voters.stream().allMatch(Known::answers);
+        isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::answers);
     if (voters.size() > now.votersWanted() || hasUselessVoter) {
       return oneVoterLess();
     }
@@ -149,7 +156,9 @@ public final class Arranger {
     if (leaving.isPresent()) {
       return new Step.Forget(leaving.get().id(), "it is leaving");
     }
-    List<Known> lastFirst = new ArrayList<>(Preference.sort(voters));
+    // The same order as in improve(), or a swap could undo itself.
+    List<Known> lastFirst = new ArrayList<>(candidates());
+    lastFirst.retainAll(voters);
     Collections.reverse(lastFirst);
     Known last =
         first(lastFirst, one -> !one.isEligible())
@@ -165,6 +174,10 @@ public final class Arranger {
   private Optional<Step> replaceVoter() {
     Optional<Known> silent =
         voters.stream().filter(one -> one.isSilentFor(now.voterPatience())).min(LONGEST_FIRST);
+    if (silent.isPresent() && !isEven() && bestReady().isPresent()) {
+      String reason = "it is unreachable, and " + bestReady().get().id() + " will replace it";
+      return Optional.of(new Step.Forget(silent.get().id(), reason));
+    }
     Optional<Known> replaced =
         first(voters, one -> one.wish() == Wish.LEAVES)
             .or(() -> silent)
@@ -199,9 +212,12 @@ public final class Arranger {
       return Optional.empty();
     }
     int ready = now.readyLearners().size();
-    int needed = voters.size() % 2 == 0 ? 1 : 2;
+    int needed = isEven() ? 1 : 2;
     String reason =
         "the target is " + now.votersWanted() + " voters, but there are only " + voters.size();
+    if (!isEven() && !voters.stream().allMatch(Known::answers)) {
+      return Optional.of(rest(reason + "; a voter is unreachable, so the quorum must not grow"));
+    }
     return Optional.of(
         ready >= needed
             ? new Step.Promote(bestReady().orElseThrow().id(), reason)
@@ -215,16 +231,18 @@ public final class Arranger {
     if (!isCalm) {
       return Optional.empty();
     }
-    List<Known> able =
-        now.members().stream()
-            .filter(one -> one.votes() || now.readyLearners().contains(one))
-            .filter(one -> one.isSteadyFor(now.patience()))
-            .toList();
-    return Preference.sort(able).stream()
+    return candidates().stream()
         .limit(now.votersWanted())
         .filter(one -> !one.votes())
         .findFirst()
         .map(better -> new Step.Promote(better.id(), "this improves the spread of the voters"));
+  }
+
+  /** The voters, and the ready learners that have responded for the patience; the best first. */
+  private List<Known> candidates() {
+    List<Known> able = new ArrayList<>(voters);
+    now.readyLearners().stream().filter(one -> one.isSteadyFor(now.patience())).forEach(able::add);
+    return Preference.sortForVotes(able, now);
   }
 
   /** Learners do not count toward a quorum, so their steps only wait for a free slot. */

@@ -137,10 +137,12 @@ public record Situation(
 
   /** Learners that can be given a vote now. */
   List<Known> readyLearners() {
+    int voters = voters().size();
+    Duration steady = voters % 2 == 0 && voters < votersWanted ? Duration.ZERO : pause();
     return learners().stream()
         .filter(Known::isEligible)
         .filter(one -> one.progress() == Progress.CAUGHT_UP)
-        .filter(one -> one.isSteadyFor(pause()))
+        .filter(one -> one.isSteadyFor(steady))
         .toList();
   }
 }

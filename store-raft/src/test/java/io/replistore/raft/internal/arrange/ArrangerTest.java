@@ -149,20 +149,76 @@ class ArrangerTest {
 
     members.remove(3);
     voter("c", false, ten);
+    assertForgets("c");
+  }
+
+  /** With four voters, of which one is down, a failure of d would cost the quorum. */
+  @Test
+  void next_voterSilentForThePatience_isRemovedBeforeTheLearnerIsPromoted() {
+    voters("a", "b");
+    voter("c", false, LONG);
+    learner("d");
+    assertForgets("c");
+
+    members.remove(2);
+    sinceVotersChanged = Duration.ZERO;
+    assertPromotes("d");
+  }
+
+  /** A new leader has observed no learner for long. */
+  @Test
+  void next_failoverBetweenRemovalAndPromotion_promotesAtOnce() {
+    voters("a", "b");
+    learner("d", true, Duration.ZERO);
+    sinceVotersChanged = Duration.ZERO;
     assertPromotes("d");
   }
 
   @Test
-  void next_voterSilentForThePatience_firstAnotherGetsAVote() {
+  void next_tooFewVotersAndOneIsDown_doesNotRaiseTheQuorum() {
+    wanted = 5;
     voters("a", "b");
-    voter("c", false, LONG);
+    voter("c", false, MINUTES);
     learner("d");
-    assertPromotes("d");
+    learner("e");
+    assertRests("the quorum must not grow");
+  }
+
+  private void inZone(String name, String zone, boolean votes) {
+    members.add(
+        new Known(id(name), votes, Wish.MAY_VOTE, zone, true, LONG, Progress.CAUGHT_UP, false));
+  }
+
+  @Test
+  void next_onlyHighOrdinalsAreInOtherZones_theyGetAMinority() {
+    inZone("n-0", "a", true);
+    inZone("n-1", "a", true);
+    inZone("n-2", "a", false);
+    inZone("n-3", "b", true);
+    inZone("n-4", "c", false);
+    assertRests("no change is needed");
+  }
+
+  @Test
+  void next_highOrdinalsHaveTheMajority_aLowOneGetsItsVoteBack() {
+    inZone("n-0", "a", true);
+    inZone("n-3", "b", true);
+    inZone("n-4", "c", true);
+    inZone("n-1", "a", false);
+    assertPromotes("n-1");
 
     members.remove(3);
-    voters("d");
-    sinceVotersChanged = Duration.ZERO;
-    assertForgets("c");
+    inZone("n-1", "a", true);
+    assertDemotes("n-4");
+  }
+
+  @Test
+  void next_namesAreNotNumberedFromZero_zonesAloneDecide() {
+    inZone("n-1", "a", true);
+    inZone("n-2", "a", true);
+    inZone("n-4", "b", true);
+    inZone("n-7", "c", false);
+    assertPromotes("n-7");
   }
 
   /** Otherwise there would be five voters. */

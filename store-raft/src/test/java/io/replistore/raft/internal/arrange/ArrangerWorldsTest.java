@@ -25,10 +25,42 @@ class ArrangerWorldsTest {
 
   @Test
   void next_anyWorld_comesToTheWishedVotersInSafeSteps() {
-    Long one = Long.getLong("replistore.seed");
-    LongStream seeds = one == null ? LongStream.rangeClosed(1, WORLDS) : LongStream.of(one);
-    long steps = seeds.parallel().map(ArrangerWorldsTest::run).sum();
+    long steps = seeds().parallel().map(ArrangerWorldsTest::run).sum();
     assertThat(steps).isPositive();
+  }
+
+  private static LongStream seeds() {
+    Long one = Long.getLong("replistore.seed");
+    return one == null ? LongStream.rangeClosed(1, WORLDS) : LongStream.of(one);
+  }
+
+  @Test
+  void next_scaledUpInAnyZonesAndBack_keepsTheQuorum() {
+    seeds().limit(WORLDS / 5).parallel().forEach(ArrangerWorldsTest::scaleUpAndBack);
+  }
+
+  private static void scaleUpAndBack(long seed) {
+    World world = new World(seed);
+    if (!world.isNumbered) {
+      return;
+    }
+    int size = world.wanted + 1 + world.random.nextInt(5);
+    while (world.instances.size() < size) {
+      world.arrive();
+    }
+    world.instances.values().stream()
+        .filter(one -> one.ordinal() < world.wanted)
+        .forEach(one -> one.place = Place.VOTER);
+    settle(world);
+
+    world.instances.values().forEach(one -> one.isUp = one.ordinal() < world.wanted);
+
+    assertThat(world.hasQuorum()).as("-Dreplistore.seed=%s: %s", seed, world).isTrue();
+    settle(world);
+    assertThat(world.at(Place.VOTER))
+        .as("-Dreplistore.seed=%s: %s", seed, world)
+        .hasSize(world.wanted)
+        .allMatch(one -> one.isUp);
   }
 
   private static long run(long seed) {
@@ -92,12 +124,19 @@ class ArrangerWorldsTest {
         members.stream().filter(one -> one.isUp && one.wish == Wish.MAY_VOTE).toList();
     if (able.size() >= world.wanted) {
       assertThat(voters).as("%s", world).hasSize(world.wanted).allMatch(able::contains);
-      assertThat(zones(voters)).as("%s", world).isEqualTo(Math.min(world.wanted, zones(able)));
+      assertThat(zones(voters)).as("%s", world).isGreaterThanOrEqualTo(zonesDue(world, able));
     } else {
       assertThat(voters).as("%s", world).hasSizeLessThanOrEqualTo(world.wanted);
       assertThat(voters).as("all that can: %s", world).containsAll(voteable(able, voters));
     }
     assertThat(world.at(Place.LEARNER)).as("%s", world).allMatch(one -> one.isUp);
+  }
+
+  /** A numbered set adds only as many zones to those of its low ordinals as a minority can. */
+  private static long zonesDue(World world, List<Instance> able) {
+    long all = Math.min(world.wanted, zones(able));
+    List<Instance> low = able.stream().filter(one -> one.ordinal() < world.wanted).toList();
+    return world.isNumbered ? Math.min(all, zones(low) + world.wanted / 2) : all;
   }
 
   private static long zones(List<Instance> instances) {

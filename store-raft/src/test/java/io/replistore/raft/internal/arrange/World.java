@@ -24,6 +24,10 @@ final class World {
 
   final Random random;
   final int wanted;
+
+  /** Whether the names are those of a StatefulSet: i-0, i-1 and so on. */
+  final boolean isNumbered;
+
   final TreeMap<String, Instance> instances = new TreeMap<>();
   private final int learnersMax;
   private final LeaderWatch watch = new LeaderWatch(ROUND.multipliedBy(2));
@@ -54,6 +58,14 @@ final class World {
       this.zone = zone;
     }
 
+    boolean canVote() {
+      return isUp && copyLeft == 0 && wish == Wish.MAY_VOTE;
+    }
+
+    int ordinal() {
+      return Integer.parseInt(id.name().replaceAll("\\D", ""));
+    }
+
     boolean isVoter() {
       return place == Place.VOTER;
     }
@@ -62,6 +74,7 @@ final class World {
   World(long seed) {
     random = new Random(seed);
     wanted = 1 + 2 * random.nextInt(4);
+    isNumbered = random.nextBoolean();
     learnersMax = 1 + random.nextInt(10);
     int founders = 1 + random.nextInt(wanted + 2);
     for (int i = 0; i < founders; i++) {
@@ -70,7 +83,7 @@ final class World {
   }
 
   Instance arrive() {
-    String name = "i-" + instances.size();
+    String name = (isNumbered ? "i-" : "i") + instances.size();
     Instance instance = new Instance(name, "z" + random.nextInt(3));
     instance.copyLeft = random.nextInt(10);
     instances.put(name, instance);
@@ -170,14 +183,25 @@ final class World {
       require(learner.wish == Wish.MAY_VOTE, step);
       after.add(learner);
       require(after.size() <= wanted + 1, step);
+      // The new voter may fail at once. That risk is unavoidable only for a sole voter, and for one
+      // that gives up its vote.
+      boolean survives = before.stream().filter(one -> one.isUp).count() > after.size() / 2;
+      require(
+          survives
+              || before.size() == 1
+              || before.stream().anyMatch(one -> one.wish != Wish.MAY_VOTE),
+          step);
     } else if (step instanceof Step.Demote demote) {
       require(get(demote.member()).isVoter() && before.size() > wanted, step);
       after.remove(get(demote.member()));
     } else if (step instanceof Step.Forget forget) {
       Instance gone = get(forget.member());
       require(gone.place != Place.NONE && (!gone.isUp || gone.wish == Wish.LEAVES), step);
-      // Nobody who may return loses a vote before another one is in that place.
-      require(!gone.isVoter() || before.size() > wanted || gone.wish == Wish.LEAVES, step);
+      // Removals must not add up: a voter that may return needs a replacement.
+      boolean isReplaced =
+          before.size() > wanted
+              || (before.size() % 2 == 1 && at(Place.LEARNER).stream().anyMatch(Instance::canVote));
+      require(!gone.isVoter() || isReplaced || gone.wish == Wish.LEAVES, step);
       after.remove(gone);
     } else if (step instanceof Step.TakeIn in) {
       require(get(in.member()).place == Place.NONE, step);
