@@ -27,6 +27,11 @@ public final class BackupFolder implements BackupTarget {
     this.directory = directory;
   }
 
+  /** The directory that holds the backups. */
+  public Path directory() {
+    return directory;
+  }
+
   @Override
   public List<String> list() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * only a hint, and may be wrong or incomplete: it never changes the membership. An address is
  * attributed to a member only when that member responds there with its name.
  *
+ * <p>Before initial members bootstrap a cluster, they ask every discovered address whether one with
+ * their cluster name already exists, and join it if so.
+ *
  * <pre>{@code
  * RaftStoreConfig.builder().discover(Discovery.dns("orders-store.prod.svc", 7400))
  * }</pre>

@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
@@ -66,6 +67,7 @@ public final class RaftStoreConfig {
   private final int learnersMax;
   private final boolean neverFounds;
   private final Optional<String> forceNewCluster;
+  private final Optional<BackupTarget> restoreFrom;
 
   private RaftStoreConfig(
       Builder builder, MemberId self, String selfAddress, Founders.Origin origin) {
@@ -97,6 +99,7 @@ public final class RaftStoreConfig {
     this.learnersMax = builder.learnersMax;
     this.neverFounds = builder.neverFounds;
     this.forceNewCluster = builder.forceNewCluster;
+    this.restoreFrom = builder.restoreFrom;
   }
 
   /** A builder with the default of every option. */
@@ -253,6 +256,11 @@ public final class RaftStoreConfig {
     return neverFounds;
   }
 
+  /** The backups from which a new cluster starts; empty if it starts without data. */
+  public Optional<BackupTarget> restoreFrom() {
+    return restoreFrom;
+  }
+
   /** All options, for logs; they contain no secrets. */
   @Override
   public String toString() {
@@ -286,7 +294,8 @@ public final class RaftStoreConfig {
             "neverVotes=" + neverVotes,
             "learnersMax=" + learnersMax,
             "forceNewCluster=" + forceNewCluster.orElse("none"),
-            "neverFounds=" + neverFounds)
+            "neverFounds=" + neverFounds,
+            "restoreFrom=" + restoreFrom.isPresent())
         + "]";
   }
 
@@ -300,6 +309,7 @@ public final class RaftStoreConfig {
     private List<String> founders = List.of();
     private boolean neverFounds;
     private Optional<String> forceNewCluster = Optional.empty();
+    private Optional<BackupTarget> restoreFrom = Optional.empty();
     private @Nullable Path dataDirectory;
     private Optional<Discovery> discovery = Optional.empty();
     private Optional<String> bindHost = Optional.empty();
@@ -453,6 +463,21 @@ public final class RaftStoreConfig {
       forceNewCluster =
           Optional.of(
               RecoveryPoint.parse(ConfigChecks.require("forceNewCluster", point)).toString());
+      return this;
+    }
+
+    /**
+     * Starts a cluster that would otherwise be bootstrapped empty from the newest scheduled backup
+     * in {@code target}. Set it on all initial members, and leave it set: a member that has data or
+     * finds a cluster does not read the target. Default: a new cluster starts empty.
+     *
+     * <p>If the target has no backup with this cluster's name, the cluster starts empty, unless
+     * {@link #neverFounds} is set. Otherwise all initial members must be running and find the same
+     * backup. While the target cannot be read, or has backups of several cluster IDs of which none
+     * succeeds the others, the member waits and reports why. A {@code BackupFolder} must exist.
+     */
+    public Builder restoreFrom(BackupTarget target) {
+      restoreFrom = Optional.of(target);
       return this;
     }
 

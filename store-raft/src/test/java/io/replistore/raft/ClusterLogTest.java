@@ -17,7 +17,11 @@ class ClusterLogTest {
       lines = logOfOneLife();
     } while (lines.stream().anyMatch(line -> line.contains("quorum regained"))); // a busy machine
 
+    String bootstrap =
+        "WARN io.replistore.raft.internal.BootstrapParts - bootstrapping a new, EMPTY";
+    assertThat(lines).filteredOn(line -> line.contains(bootstrap)).hasSize(3);
     assertThat(lines)
+        .filteredOn(line -> !line.contains(bootstrap))
         .allSatisfy(
             line ->
                 assertThat(line)

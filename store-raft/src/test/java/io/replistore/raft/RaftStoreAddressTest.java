@@ -2,6 +2,7 @@ package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.replistore.api.ReplicatedStore;
@@ -71,7 +72,7 @@ class RaftStoreAddressTest {
     String[] peers = {"a=" + a, "b=" + b, "c=no-such-host.invalid:7400"};
     try (ReplicatedStore first = RaftStore.open(config("a", a, peers).build());
         ReplicatedStore second = RaftStore.open(config("b", b, peers).build())) {
-      second.kv().put("k", "v", o -> o.timeout(Duration.ofSeconds(30)));
+      await().ignoreExceptions().until(() -> second.kv().put("k", "v") != null);
       assertThat(first.kv().get("k").utf8()).isEqualTo("v");
     }
   }

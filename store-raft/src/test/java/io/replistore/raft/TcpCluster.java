@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.api.error.StoreException;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.RealMembers;
@@ -117,6 +118,7 @@ final class TcpCluster implements AutoCloseable {
 
   /** The name of the leader, once all open members agree on it. */
   String leader() {
+    all().forEach(TcpCluster::needLeader);
     await()
         .pollInterval(Duration.ofMillis(5))
         .until(
@@ -124,6 +126,15 @@ final class TcpCluster implements AutoCloseable {
                 all().stream().map(s -> s.cluster().leader()).distinct().count() == 1
                     && all().stream().anyMatch(s -> s.status().isLeader()));
     return any().cluster().leader().map(MemberId::name).orElseThrow();
+  }
+
+  /** Without a request, a majority waits for the other initial members before it bootstraps. */
+  private static void needLeader(ReplicatedStore store) {
+    try {
+      store.cluster().awaitReady(Duration.ZERO);
+    } catch (StoreException e) {
+      // Not ready yet.
+    }
   }
 
   String follower() {

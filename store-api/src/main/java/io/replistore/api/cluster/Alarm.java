@@ -41,7 +41,12 @@ public enum Alarm {
    * agrees. All members continue to serve, but scheduled backups fail. The alarm ends when a later
    * check finds a majority.
    */
-  CORRUPT(true);
+  CORRUPT(true),
+  /**
+   * An instance at a configured or discovered address has this cluster's name but a different
+   * cluster ID, so two clusters may accept writes. The alarm ends when that instance is stopped.
+   */
+  CLUSTER_ID_MISMATCH(true);
 
   private final boolean isCritical;
 

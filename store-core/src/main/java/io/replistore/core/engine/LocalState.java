@@ -32,9 +32,11 @@ import io.replistore.core.time.Ticker;
 import io.replistore.core.watch.WatchHub;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -78,8 +80,8 @@ public final class LocalState implements AutoCloseable {
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile BooleanSupplier lacksBackup = () -> false;
-  private volatile BooleanSupplier lacksPeers = () -> false;
   private volatile DataCheck dataCheck = DataCheck.NONE;
+  private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
   /**
    * Opens the state with the content of {@code storage}. The storage is closed with it, or
@@ -292,9 +294,12 @@ public final class LocalState implements AutoCloseable {
     if (dataCheck.isDisputed()) {
       alarms.add(Alarm.CORRUPT);
     }
-    if (lacksPeers.getAsBoolean()) {
-      alarms.add(Alarm.PEERS_MISSING);
-    }
+    conditions.forEach(
+        (alarm, condition) -> {
+          if (condition.getAsBoolean()) {
+            alarms.add(alarm);
+          }
+        });
     return alarms;
   }
 
@@ -307,9 +312,9 @@ public final class LocalState implements AutoCloseable {
     return dataCheck;
   }
 
-  /** Raises {@link Alarm#PEERS_MISSING} while {@code lacking} is true. */
-  public void raisePeersMissingWhen(BooleanSupplier lacking) {
-    lacksPeers = lacking;
+  /** Raises {@code alarm} while {@code condition} is true. */
+  public void raiseWhen(Alarm alarm, BooleanSupplier condition) {
+    conditions.put(alarm, condition);
   }
 
   /** Raises {@link Alarm#NO_BACKUP} while {@code lacking} is true. */

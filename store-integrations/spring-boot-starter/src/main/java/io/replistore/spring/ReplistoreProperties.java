@@ -32,6 +32,8 @@ import org.springframework.util.unit.DataSize;
  *     default the names that end in 0, 1 and so on, one for each voter.
  * @param forceNewCluster Recovers from the permanent loss of a majority, with the value that the
  *     surviving member reports. Writes that only the lost members had are gone. Safe to leave set.
+ * @param restoreFrom Existing directory with scheduled backups. A cluster that would be
+ *     bootstrapped empty starts from the newest one instead.
  * @param dataDirectory Directory for the data of this instance.
  * @param bindHost Host name or address to listen on, if it differs from the advertised one.
  * @param bindPort Port to listen on, if it differs from the advertised one.
@@ -64,6 +66,7 @@ record ReplistoreProperties(
     @Nullable Integer voters,
     @DefaultValue List<String> founders,
     @Nullable String forceNewCluster,
+    @Nullable Path restoreFrom,
     @Nullable Path dataDirectory,
     @Nullable String bindHost,
     @Nullable Integer bindPort,

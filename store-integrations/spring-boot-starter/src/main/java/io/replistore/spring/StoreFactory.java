@@ -34,6 +34,7 @@ final class StoreFactory {
               "join",
               "discover",
               "founders",
+              "restore-from",
               "data-directory",
               "bind-host",
               "tls.",
@@ -206,6 +207,9 @@ final class StoreFactory {
     String forced = properties.forceNewCluster();
     if (forced != null && !forced.isEmpty()) {
       config.forceNewCluster(forced);
+    }
+    if (properties.restoreFrom() != null) {
+      config.restoreFrom(new BackupFolder(properties.restoreFrom()));
     }
     if (properties.bindHost() != null) {
       config.bindHost(properties.bindHost());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.BackupFolder;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,16 @@ class PropertiesTest {
 
   private InvalidConfigException failure() {
     return catchThrowableOfType(InvalidConfigException.class, this::config);
+  }
+
+  @Test
+  void restoreFrom_isABackupFolder() {
+    assertThat(config().restoreFrom()).isEmpty();
+
+    set("restore-from", "backups");
+
+    assertThat(config().restoreFrom().map(target -> ((BackupFolder) target).directory()))
+        .contains(Path.of("backups"));
   }
 
   @Test
@@ -139,6 +150,7 @@ class PropertiesTest {
           bind-port        | 70000            | at most 65535
           data-directory   | /data/${POD_NAME} | placeholder
           data-directory   | ~/data           | ${user.home}
+          restore-from     | ~/backups        | ${user.home}
           backup.directory | ~/backups        | ${user.home}
           member           | node a           | letters
           cluster          | my.app           | letter

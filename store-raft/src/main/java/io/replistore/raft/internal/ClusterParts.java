@@ -1,6 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.Term;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.StoreClosedException;
@@ -28,8 +29,10 @@ import io.replistore.raft.internal.cluster.ReplicationWatchdog;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.founding.HeaderProbe;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.founding.PeerFoundings;
+import io.replistore.raft.internal.founding.SplitBrainGuard;
 import io.replistore.raft.internal.jraft.JRaftConfiguration;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.JRaftReplication;
@@ -65,6 +68,7 @@ final class ClusterParts {
   private final PeerFoundings others;
   private final ConfiguredPeers peers;
   private final CorruptionCheck corruptionCheck;
+  private final SplitBrainGuard splitBrain;
 
   /**
    * Creates the components.
@@ -79,6 +83,7 @@ final class ClusterParts {
       RequestParts requests,
       MemberNode node,
       PeerFoundings others,
+      HeaderProbe probe,
       Executor events) {
     this.context = context;
     this.node = node;
@@ -100,7 +105,9 @@ final class ClusterParts {
             others::idFor,
             others::commonVersion);
     peers = new ConfiguredPeers(context, leader, others, state::fail);
-    state.raisePeersMissingWhen(peers::isAlarming);
+    state.raiseWhen(Alarm.PEERS_MISSING, peers::isAlarming);
+    splitBrain = new SplitBrainGuard(context, others, probe, () -> probesNonMembers(state));
+    state.raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);
     corruptionCheck = new CorruptionCheck(context, state);
     state.checkDataWith(corruptionCheck);
     attributes = new MemberAttributes(context);
@@ -142,6 +149,12 @@ final class ClusterParts {
     }
   }
 
+  /** The voters do; without a leader the learners do too, since they may have the last copy. */
+  private boolean probesNonMembers(LocalState state) {
+    return state.serving().failure() == null
+        && (context.members().isVoter() || context.leadership().view().leader() == null);
+  }
+
   /** This member's status report. */
   private MemberReport report(LocalState state) {
     Term term = new Term(context.leadership().view().term());
@@ -157,6 +170,7 @@ final class ClusterParts {
       Renewals renewals) {
     renewals.look();
     peers.onRound();
+    splitBrain.onRound();
     watchdog.look();
     addresses.look();
     lookup.look();

@@ -18,25 +18,31 @@ import java.util.function.Function;
  * @param disks opens the member's disk; throws the exceptions of {@code RaftStore.open}
  * @param network connects the member to its peers
  * @param gate can pause the member or simulate a crash
+ * @param listens whether an empty member listens for an existing cluster before it bootstraps
  */
 public record MemberEnvironment(
-    Function<RaftStoreConfig, MemberDisk> disks, Network network, PauseGate gate) {
+    Function<RaftStoreConfig, MemberDisk> disks, Network network, PauseGate gate, boolean listens) {
   /** Headroom in a frame above the largest request or response, for other entries and headers. */
   private static final long FRAME_BYTES_MARGIN = 8L << 20;
 
   /** The disk and the network of this machine, and a gate that is always open. */
   public static MemberEnvironment real(RaftStoreConfig config) {
-    return onDisk(tcp(config), new PauseGate());
+    return onDisk(tcp(config), new PauseGate()).listening();
   }
 
   /** The disk of this machine, with the given network and gate. */
   public static MemberEnvironment onDisk(Network network, PauseGate gate) {
-    return new MemberEnvironment(DirectoryDisk::open, network, gate);
+    return new MemberEnvironment(DirectoryDisk::open, network, gate, false);
   }
 
   /** The given disk, network and gate. */
   public static MemberEnvironment on(MemberDisk disk, Network network, PauseGate gate) {
-    return new MemberEnvironment(config -> disk, network, gate);
+    return new MemberEnvironment(config -> disk, network, gate, false);
+  }
+
+  /** A copy for a network on which a cluster may already exist. */
+  public MemberEnvironment listening() {
+    return new MemberEnvironment(disks, network, gate, true);
   }
 
   /** The network of this machine. Throws if the certificates are invalid. */

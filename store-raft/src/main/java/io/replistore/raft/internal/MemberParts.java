@@ -25,8 +25,6 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.context.Timing;
-import io.replistore.raft.internal.founding.Bootstrap;
-import io.replistore.raft.internal.founding.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.founding.FoundingGuard;
 import io.replistore.raft.internal.founding.PeerFoundings;
 import io.replistore.raft.internal.founding.RestoredMembers;
@@ -42,29 +40,14 @@ import io.replistore.raft.internal.leader.LeaseClockSwitch;
 import io.replistore.raft.internal.rpc.RaftRpcClient;
 import io.replistore.raft.internal.rpc.RpcCalls;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates and wires a member's components, and closes them in reverse order. */
 final class MemberParts implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MemberParts.class);
-
-  /** Prefixes of loopback addresses. */
-  private static final List<String> LOOPBACK = List.of("localhost:", "127.", "[::1]:");
-
-  /**
-   * The minimum time that a sole initial member, or a majority of them, waits for the others before
-   * it bootstraps; peers that could not reach it retry every second. Shorter than applications wait
-   * for their first request.
-   */
-  private static final Duration UNASKED_MIN = Duration.ofSeconds(3);
-
-  /** The same wait in election timeouts. A leader contacts a missing member once per timeout. */
-  private static final int TIMEOUTS_UNASKED = 5;
 
   private final RaftStoreConfig config;
   private final Closer closer = new Closer();
@@ -85,7 +68,7 @@ final class MemberParts implements AutoCloseable {
   private final ClusterParts clusterParts;
   private final ClusterView cluster;
   private final ReplicatedStore store;
-  private @Nullable Bootstrap undecided;
+  private final BootstrapParts bootstrap;
 
   /**
    * Creates and starts the components. On failure, closes everything that was already opened.
@@ -116,9 +99,11 @@ final class MemberParts implements AutoCloseable {
       joinTable();
       others = new PeerFoundings(members, founding, threads.ticker());
       RpcCalls calls = new RpcCalls(members, others, threads.calls(), threads.urgent());
-      leadership.explainBy(() -> others.strangers().or(calls::rejection).or(others::lostMajority));
       Timing timing = Timing.of(threads.ticker(), threads.calls());
       context = new MemberContext(config, members, leadership, timing, calls);
+      bootstrap = new BootstrapParts(context, disk, others, calls, threads);
+      closer.add(bootstrap::close);
+      leadership.explainBy(this::reasonWithoutLeader);
       node = new MemberNode(context, state);
       snapshots =
           new MemberSnapshots(
@@ -129,7 +114,8 @@ final class MemberParts implements AutoCloseable {
       MemberMetrics metrics =
           new MemberMetrics(context, state, requests, snapshots, node, environment.network());
       countApplied(metrics);
-      clusterParts = new ClusterParts(context, state, requests, node, others, threads.events());
+      clusterParts =
+          new ClusterParts(context, state, requests, node, others, calls, threads.events());
       PeerRequestHandler handler =
           new PeerRequestHandler(context, state, requests, clusterParts, node);
       cluster =
@@ -146,7 +132,7 @@ final class MemberParts implements AutoCloseable {
           new MemberConnections(context, others, handler, threads, environment.network());
       closer.add(connections::close);
       calls.connect(connections.peers());
-      start(connections);
+      start(connections, environment.listens());
       closer.add(clones::close);
       clones.start(
           failure -> {
@@ -224,7 +210,7 @@ final class MemberParts implements AutoCloseable {
         });
   }
 
-  private void start(MemberConnections connections) {
+  private void start(MemberConnections connections, boolean listens) {
     // Nothing that can fail may come between starting the node and registering its shutdown.
     NodeStart nodeStart =
         new NodeStart(
@@ -236,15 +222,17 @@ final class MemberParts implements AutoCloseable {
     closer.add(this::refuse);
     Runnable unused = clusterParts.health().addListener(snapshots::look);
     int incarnation = incarnationOnDisk();
-    if (incarnation == 0 && disk.base() != 0) {
+    if (incarnation == 0 && disk.base() != 0 && !members.table().isEmpty()) {
       RestoredMembers.check(members.table(), config.peers().keySet());
     }
-    if (incarnation == 0 && isLoneFounder() && !isKnownElsewhere()) {
+    if (incarnation == 0 && bootstrap.beginsAtOnce()) {
       incarnation = Incarnation.FIRST;
-      logIfAlone();
     }
     if (incarnation == 0) {
-      askHowToBegin(nodeStart);
+      bootstrap.decide(
+          listens,
+          () -> Tasks.executeOrRun(threads.calls(), () -> nodeStart.runLater(state::fail)),
+          state::fail);
     } else {
       members.begin(incarnation);
       nodeStart.run();
@@ -259,98 +247,28 @@ final class MemberParts implements AutoCloseable {
     }
   }
 
+  private Optional<String> reasonWithoutLeader() {
+    return others
+        .strangers()
+        .or(context.calls()::rejection)
+        .or(bootstrap::reason)
+        .or(others::lostMajority);
+  }
+
   private int incarnationOnDisk() {
     long base = disk.base() == 0 ? 0 : FoundingGuard.BASE_INDEX;
     boolean hasData = state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
     return hasData ? Math.max(disk.incarnation(), Incarnation.FIRST) : disk.incarnation();
   }
 
-  /** Whether this member bootstraps a cluster on its own if none exists. */
-  private boolean isLoneFounder() {
-    return members.isAlone() && mayFound();
-  }
-
-  /** Restoring a backup implies a new cluster, so it overrides {@code neverFounds}. */
-  private boolean mayFound() {
-    return !config.neverFounds() || disk.base() != 0;
-  }
-
-  /** Whether members on other machines may have this one's address. */
-  private boolean isKnownElsewhere() {
-    return LOOPBACK.stream().noneMatch(config.selfAddress()::startsWith);
-  }
-
-  /**
-   * Starts the node once the peers have reported whether a cluster already exists. A sole initial
-   * member has no peers to query, but members that joined before it lost its disk will contact it.
-   */
-  private void askHowToBegin(NodeStart nodeStart) {
-    Bootstrap.Settings settings =
-        new Bootstrap.Settings(bootstrapRule(), disk.base(), listeningPeriod());
-    Bootstrap bootstrap =
-        new Bootstrap(
-            members, context.timing(), settings, incarnation -> begin(incarnation, nodeStart));
-    undecided = bootstrap;
-    others.tell(bootstrap);
-    leadership.explainBy(
-        () ->
-            context
-                .calls()
-                .rejection()
-                .or(bootstrap::reason)
-                .or(others::strangers)
-                .or(others::lostMajority));
-    leadership.onRequestWithoutLeader(bootstrap::onRequest);
-    bootstrap.start();
-  }
-
-  private Duration listeningPeriod() {
-    Duration unasked = config.electionTimeout().multipliedBy(TIMEOUTS_UNASKED);
-    return isLoneFounder() ? Collections.max(List.of(unasked, UNASKED_MIN)) : UNASKED_MIN;
-  }
-
-  private void begin(int incarnation, NodeStart nodeStart) {
-    others.tell(null);
-    try {
-      disk.recordIncarnation(incarnation);
-    } catch (StoreException e) {
-      state.fail(e);
-      return;
-    }
-    members.begin(incarnation);
-    logIfAlone();
-    Tasks.executeOrRun(threads.calls(), () -> nodeStart.runLater(state::fail));
-  }
-
-  /** A peer list that got lost on its way into the configuration has no other symptom. */
-  private void logIfAlone() {
-    if (members.founders().size() == 1) {
-      log.warn(
-          "bootstrapping a cluster of one member because no peers are configured; other instances do not share its data store={} member={}",
-          members.cluster(),
-          members.self());
-    }
+  /** See {@link LeaderTracker#needLeaderWithin}. */
+  void needLeaderWithin(Duration timeout) {
+    leadership.needLeaderWithin(timeout);
   }
 
   /** Starts the node without querying peers, if it is still waiting for them. */
   void beginAlone() {
-    Bootstrap waiting = undecided;
-    if (waiting != null) {
-      waiting.beginAlone();
-    }
-  }
-
-  private Rule bootstrapRule() {
-    if (members.founders().isEmpty()) {
-      return Rule.JOIN;
-    }
-    if (!mayFound()) {
-      return Rule.NEVER;
-    }
-    if (members.isAlone()) {
-      return Rule.ALONE;
-    }
-    return config.discovery().isPresent() || config.voters().isPresent() ? Rule.ALL : Rule.MAJORITY;
+    bootstrap.beginAlone();
   }
 
   private void connect(MemberConnections connections, JRaftNode started) {

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.apply.SnapshotCounts;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.founding.Founding;
 import io.replistore.raft.internal.jraft.NodeParts;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -124,6 +125,11 @@ public final class RaftMember {
 
   /** The last entry of a log. */
   public record LastEntry(long term, long index) {}
+
+  /** Ends the wait for unreachable initial members, as a request that needs a leader does. */
+  public void needLeader() {
+    parts.needLeaderWithin(Duration.ZERO);
+  }
 
   public boolean isClosed() {
     return closed;

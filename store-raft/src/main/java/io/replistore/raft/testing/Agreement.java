@@ -40,6 +40,7 @@ final class Agreement {
   }
 
   private Optional<TestMember> findLeader(int followers) {
+    members.forEach(TestMember::needLeader);
     List<StoreStatus> known = members.stream().flatMap(member -> member.status().stream()).toList();
     return known.stream()
         .filter(StoreStatus::isLeader)

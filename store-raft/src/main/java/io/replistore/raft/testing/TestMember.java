@@ -40,6 +40,9 @@ public final class TestMember {
 
   private volatile @Nullable Running running;
 
+  /** Whether it has never been opened, so that no cluster can know it. Guarded by this. */
+  private boolean isNew = true;
+
   /** The state that exists only while the member is open. */
   private record Running(RaftMember member, PauseGate gate) {}
 
@@ -178,7 +181,9 @@ public final class TestMember {
         memory
             .map(disk -> MemberEnvironment.on(disk, network, gate))
             .orElseGet(() -> MemberEnvironment.onDisk(network, gate));
-    Running opened = new Running(RaftMember.open(config, environment), gate);
+    Running opened =
+        new Running(RaftMember.open(config, isNew ? environment : environment.listening()), gate);
+    isNew = false;
     running = opened;
     return opened.member.store();
   }
@@ -227,6 +232,14 @@ public final class TestMember {
   /** Makes the member campaign as soon as all of {@code voters} can vote. */
   void campaign(List<TestMember> voters) {
     running().campaign(voters.stream().map(TestMember::running).toList());
+  }
+
+  /** See {@link RaftMember#needLeader}. */
+  void needLeader() {
+    Running now = running;
+    if (now != null && state() == State.RUNNING) {
+      now.member.needLeader();
+    }
   }
 
   private RaftMember running() {

@@ -11,6 +11,7 @@ const ALARMS = {
   CORRUPT: "Members hold different data, and no majority agrees",
   PEERS_MISSING: "Configured peers are not members of this cluster",
   CONFIG_REJECTED: "The application rejects a stored configuration",
+  CLUSTER_ID_MISMATCH: "Another cluster with this name is running",
 };
 
 const CONDITIONS = {

@@ -129,6 +129,7 @@ public final class Announcer {
 
   private List<String> someAddresses() {
     List<String> all = new ArrayList<>(members.addresses().discovered());
+    all.addAll(members.addresses().told());
     members.others().forEach(id -> members.addresses().next(id).ifPresent(all::add));
     List<String> others =
         all.stream().distinct().filter(one -> !one.equals(members.selfAddress())).toList();

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ public final class MemberAddresses {
   private final Function<MemberId, Optional<List<String>>> written;
   private final Map<MemberId, Whereabouts> known = new ConcurrentHashMap<>();
   private volatile List<String> discovered = List.of();
+  private volatile boolean hasDiscovered;
 
   /**
    * An address, and the table's address when it was learned; empty if there was no table yet. Once
@@ -122,9 +124,23 @@ public final class MemberAddresses {
         });
   }
 
+  /** The reported addresses that are not confirmed yet, also of members not known otherwise. */
+  public List<String> told() {
+    return known.values().stream()
+        .flatMap(about -> Stream.ofNullable(about.told))
+        .map(Hint::address)
+        .toList();
+  }
+
   /** Records discovered {@code addresses}, which may belong to any member. */
   public void onDiscovered(List<String> addresses) {
     discovered = List.copyOf(addresses);
+    hasDiscovered = true;
+  }
+
+  /** Whether discovery has returned a result, even an empty one. */
+  public boolean hasDiscovered() {
+    return hasDiscovered;
   }
 
   /** The discovered addresses, which may belong to any member. */

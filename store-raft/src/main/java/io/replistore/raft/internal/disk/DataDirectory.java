@@ -14,6 +14,7 @@ import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OwnerOnly;
 import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.founding.FoundingGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine
  * snapshot   the last snapshot
+ * staging    backups that restoreFrom has prepared; see {@link #adopt}
  * state      the data
  * </pre>
  *
@@ -57,6 +59,9 @@ final class DataDirectory implements AutoCloseable {
 
   /** The names of the subdirectories and files with a member's data; IDENTITY is the last. */
   static final List<String> CONTENT = List.of("log", "meta", "snapshot", "state", "IDENTITY");
+
+  /** A staged directory while its content is moved into place. */
+  private static final String ADOPTED = "adopted";
 
   private final Path root;
   private final DirectoryLock lock;
@@ -91,6 +96,8 @@ final class DataDirectory implements AutoCloseable {
           directory.identify(cluster, member);
           Quarantine.check(directory.metaDirectory());
           DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
+          directory.finishAdoption();
+          DurableFiles.deleteTree(directory.stagingDirectory());
         });
   }
 
@@ -170,6 +177,39 @@ final class DataDirectory implements AutoCloseable {
   void finishFilling() throws IOException {
     Files.delete(root.resolve(FILLING));
     DurableFiles.syncDirectory(root);
+  }
+
+  /**
+   * Takes the initial state from {@code restored}, a filled directory on the same file system. The
+   * write to IDENTITY is the commit point: after a crash, the next open completes or undoes this.
+   */
+  synchronized void adopt(Path restored) throws IOException {
+    Identity theirs = read(restored).orElseThrow();
+    Files.move(restored, root.resolve(ADOPTED));
+    DurableFiles.syncDirectory(root);
+    write(theirs);
+    finishAdoption();
+  }
+
+  private void finishAdoption() throws IOException {
+    Path adopted = root.resolve(ADOPTED);
+    String snapshot = "snapshot_" + FoundingGuard.BASE_INDEX;
+    if (identity.base() != 0) {
+      moveIfPresent(adopted.resolve("meta"), metaDirectory(), VoteFile.NAME);
+      moveIfPresent(adopted.resolve("snapshot"), snapshotDirectory(), snapshot);
+    }
+    DurableFiles.deleteTree(adopted);
+  }
+
+  private static void moveIfPresent(Path from, Path to, String name) throws IOException {
+    if (Files.exists(from.resolve(name))) {
+      Files.move(from.resolve(name), to.resolve(name));
+      DurableFiles.syncDirectory(to);
+    }
+  }
+
+  Path stagingDirectory() {
+    return root.resolve("staging");
   }
 
   private synchronized void identify(String cluster, MemberId member) throws IOException {

@@ -14,6 +14,7 @@ import io.replistore.raft.internal.founding.Founding;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -77,10 +78,29 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   /** Locks an empty directory in order to fill it; see {@link DataDirectory#fill}. */
-  public static DirectoryDisk fill(RaftStoreConfig config) {
+  public static DirectoryDisk fill(RaftStoreConfig config, Path directory) {
     return new DirectoryDisk(
-        DataDirectory.fill(config.dataDirectory(), config.clusterName(), config.self()),
+        DataDirectory.fill(directory, config.clusterName(), config.self()),
         config.rocksDbMemoryBytes());
+  }
+
+  /** Creates an empty directory for {@link #adopt}. The next open deletes it. */
+  public Path newStagingDirectory() throws IOException {
+    return Files.createTempDirectory(Files.createDirectories(directory.stagingDirectory()), "");
+  }
+
+  /** Identifies the backup that was restored into {@code restored}. */
+  public static long baseOf(Path restored) throws IOException {
+    return DataDirectory.read(restored).orElseThrow().base();
+  }
+
+  /** See {@link DataDirectory#adopt}. The Raft node loads the state when it starts. */
+  public void adopt(Path restored) {
+    try {
+      directory.adopt(restored);
+    } catch (IOException e) {
+      throw new StorageException("cannot move the restored backup into the data directory", e);
+    }
   }
 
   /** Records which backup the cluster is restored from. */

@@ -10,7 +10,7 @@ import java.util.Arrays;
  *
  * <pre>
  * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it reads extended
- * health reports, 8 it is configured as a peer, 16 it needs a leader;
+ * health reports, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing;
  * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
@@ -23,6 +23,7 @@ import java.util.Arrays;
  * @param readsExtendedHealth false for 0.2.0, which ignores this flag and rejects longer reports
  * @param isConfiguredAsPeer whether it is configured as one of several initial members
  * @param needsLeader whether it has no data and cannot wait any longer for unreachable members
+ * @param isPreparing whether it has no data and is not ready to bootstrap yet
  */
 public record MessageHeader(
     Founding founding,
@@ -31,7 +32,8 @@ public record MessageHeader(
     long base,
     boolean readsExtendedHealth,
     boolean isConfiguredAsPeer,
-    boolean needsLeader) {
+    boolean needsLeader,
+    boolean isPreparing) {
   public static final int LENGTH = 22;
 
   private static final byte VERSION = 1;
@@ -40,10 +42,11 @@ public record MessageHeader(
   private static final int EXTENDED_HEALTH = 4;
   private static final int CONFIGURED_AS_PEER = 8;
   private static final int NEEDS_LEADER = 16;
+  private static final int PREPARING = 32;
 
   /** A header as 0.2.0 sends it. */
   public MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
-    this(founding, hasEntries, incarnation, base, false, false, false);
+    this(founding, hasEntries, incarnation, base, false, false, false, false);
   }
 
   /** This header serialized, followed by {@code message}. */
@@ -53,7 +56,8 @@ public record MessageHeader(
             | (hasEntries ? HAS_ENTRIES : 0)
             | (readsExtendedHealth ? EXTENDED_HEALTH : 0)
             | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
-            | (needsLeader ? NEEDS_LEADER : 0);
+            | (needsLeader ? NEEDS_LEADER : 0)
+            | (isPreparing ? PREPARING : 0);
     return ByteBuffer.allocate(LENGTH + message.length)
         .put(VERSION)
         .put((byte) flags)
@@ -84,7 +88,8 @@ public record MessageHeader(
         in.getLong(),
         (flags & EXTENDED_HEALTH) != 0,
         (flags & CONFIGURED_AS_PEER) != 0,
-        (flags & NEEDS_LEADER) != 0);
+        (flags & NEEDS_LEADER) != 0,
+        (flags & PREPARING) != 0);
   }
 
   /** The message after the header. */

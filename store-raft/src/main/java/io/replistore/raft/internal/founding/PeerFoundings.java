@@ -30,11 +30,16 @@ import org.slf4j.LoggerFactory;
 public final class PeerFoundings {
   private static final Logger log = LoggerFactory.getLogger(PeerFoundings.class);
   private static final Duration REPORT_EVERY = Duration.ofMinutes(1);
+  private static final Duration CANDIDACY_TTL = Duration.ofSeconds(10);
 
   private final Members members;
   private final FoundingGuard guard;
   private final Ticker ticker;
   private final Map<MemberId, Answer> answers = new ConcurrentHashMap<>();
+
+  /** When members on 0.1.0 last asked for a vote with an empty log. */
+  private final Map<MemberId, Long> emptyCandidates = new ConcurrentHashMap<>();
+
   private final AtomicLong reportedNanos;
   private volatile long leadingSinceNanos;
 
@@ -79,14 +84,21 @@ public final class PeerFoundings {
   /** This member's header. */
   public MessageHeader own() {
     Bootstrap undecided = bootstrap;
+    int incarnation = members.incarnation(members.self()).number();
+    // The port opens a moment before this member knows whether it has data.
+    Bootstrap.Status status =
+        undecided == null
+            ? new Bootstrap.Status(guard.base(), false, incarnation == 0)
+            : undecided.status();
     return new MessageHeader(
         guard.own(),
         guard.hasEntries(),
-        members.incarnation(members.self()).number(),
-        guard.base(),
+        incarnation,
+        status.base(),
         true,
         members.isConfiguredAsPeer(),
-        undecided != null && undecided.needsLeader());
+        status.needsLeader(),
+        status.isPreparing());
   }
 
   /** This member's cluster ID; 0 if there is none. */
@@ -108,7 +120,7 @@ public final class PeerFoundings {
     if (!own().isStrangerTo(header)) {
       return Optional.empty();
     }
-    report(id, header);
+    report(id.name(), header);
     return Optional.of(describe(id, header));
   }
 
@@ -122,6 +134,22 @@ public final class PeerFoundings {
       onOlderRelease(id);
     } else {
       Optional<String> unused = onHeader(id, header);
+    }
+  }
+
+  /** Called with the header of every request, whose sender need not be a member. */
+  public void onRequest(MessageHeader sender) {
+    Bootstrap undecided = bootstrap;
+    if (undecided != null && sender.founding().isCertain()) {
+      undecided.onClusterRequest(sender);
+    }
+  }
+
+  /** Called when a request is rejected because its sender has a different cluster ID. */
+  public void onStranger(MessageHeader sender) {
+    // A member is reported by name when it is polled.
+    if (strangers().isEmpty()) {
+      report("unknown", sender);
     }
   }
 
@@ -187,7 +215,8 @@ public final class PeerFoundings {
         + ")";
   }
 
-  private void report(MemberId id, MessageHeader header) {
+  /** Logs that {@code other} has a different cluster ID; rate-limited. */
+  void report(String other, MessageHeader header) {
     long now = ticker.nanos();
     long last = reportedNanos.get();
     if (now - last >= REPORT_EVERY.toNanos() && reportedNanos.compareAndSet(last, now)) {
@@ -195,7 +224,7 @@ public final class PeerFoundings {
           "cluster ID mismatch: the cluster was bootstrapped twice, and the two groups do not exchange data; choose which data to keep, stop the members with the other data, move their data directories away, and restart them store={} member={} other={} founding={} otherFounding={}",
           members.cluster(),
           members.self(),
-          id,
+          other,
           Founding.text(guard.own().id()),
           Founding.text(header.founding().id()));
     }
@@ -285,11 +314,28 @@ public final class PeerFoundings {
   }
 
   /**
-   * Whether this member must neither start an election nor vote for members without data: it has no
-   * entries, and another member has, or may have, the cluster's data.
+   * Whether this member must not start an election: it has no entries, and another member has, or
+   * may have, the cluster's data.
    */
   public boolean mustLeaveItToOthers() {
     return !guard.hasEntries() && members.others().stream().anyMatch(this::mayHaveData);
+  }
+
+  /**
+   * Whether this member may vote for {@code candidate}, which has no entries. A member on 0.1.0
+   * does not report whether it has data, so its candidacy is the only evidence that it has none.
+   */
+  public boolean mayVoteForEmpty(MemberId candidate) {
+    long now = ticker.nanos();
+    if (runsOlderRelease(candidate)) {
+      emptyCandidates.put(candidate, now);
+    }
+    emptyCandidates.values().removeIf(since -> now - since > CANDIDACY_TTL.toNanos());
+    return guard.hasEntries()
+        || members.others().stream()
+            .noneMatch(
+                id ->
+                    mayHaveData(id) && !(runsOlderRelease(id) && emptyCandidates.containsKey(id)));
   }
 
   /**

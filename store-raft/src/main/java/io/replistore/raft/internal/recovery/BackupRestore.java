@@ -31,6 +31,11 @@ public final class BackupRestore {
 
   /** See {@code RaftRecovery.restore}. */
   public static BackupSummary restore(RaftStoreConfig config, Path backup, RestoreOptions options) {
+    return restore(config, config.dataDirectory(), backup, options);
+  }
+
+  static BackupSummary restore(
+      RaftStoreConfig config, Path directory, Path backup, RestoreOptions options) {
     if (config.peers().isEmpty()) {
       throw new InvalidConfigException(
           "peers",
@@ -41,6 +46,7 @@ public final class BackupRestore {
         new MemberTable(founders(config.peers()), Set.of(), Optional.empty(), List.of());
     return DirectorySeed.fill(
         config,
+        directory,
         (state, index, term) -> {
           BackupSummary summary =
               new StateRestorer(options, config.limits())

@@ -63,8 +63,8 @@ final class DirectorySeed {
   }
 
   /**
-   * Fills the directory in {@code config}. After an exception or a crash, the directory can be
-   * filled again but not opened.
+   * Fills {@code directory} for the member in {@code config}. After an exception or a crash, the
+   * directory can be filled again but not opened.
    *
    * @param loader supplies the data
    * @param begins derives the member's initial metadata from the loader's result
@@ -73,8 +73,9 @@ final class DirectorySeed {
    *     be written
    * @throws StorageException if the disk fails
    */
-  static <T> T fill(RaftStoreConfig config, Loader<T> loader, Function<T, Beginning> begins) {
-    try (DirectoryDisk disk = DirectoryDisk.fill(config)) {
+  static <T> T fill(
+      RaftStoreConfig config, Path directory, Loader<T> loader, Function<T, Beginning> begins) {
+    try (DirectoryDisk disk = DirectoryDisk.fill(config, directory)) {
       T loaded;
       Beginning beginning;
       try (OrderedStorage state = disk.openState()) {

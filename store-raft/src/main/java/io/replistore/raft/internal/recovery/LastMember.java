@@ -230,6 +230,7 @@ public final class LastMember {
     Long unused =
         DirectorySeed.fill(
             configOf(owner.cluster(), config.self(), directory),
+            directory,
             (state, index, term) -> load(state, index, term, firstTerm),
             loaded ->
                 new DirectorySeed.Beginning(

@@ -199,6 +199,7 @@ public final class RaftRequests implements RequestHandler {
       return;
     }
     if (others.own().isStrangerTo(asker)) {
+      others.onStranger(asker);
       reply.answer(type, others.own().before(new byte[0]));
       return;
     }
@@ -206,6 +207,7 @@ public final class RaftRequests implements RequestHandler {
         leaderService
             .answer(MessageHeader.rest(body), asker)
             .thenAccept(answer -> reply.answer(type, others.own().before(answer)));
+    others.onRequest(asker);
   }
 
   private void handleUnlessClosing(
@@ -227,7 +229,7 @@ public final class RaftRequests implements RequestHandler {
     }
     if (request instanceof RpcRequests.RequestVoteRequest vote
         && vote.getLastLogIndex() == 0
-        && others.mustLeaveItToOthers()) {
+        && !mayVoteForEmpty(vote)) {
       reply.refuse("another member has the cluster's data");
       return;
     }
@@ -241,6 +243,14 @@ public final class RaftRequests implements RequestHandler {
               }
             })
         .ifPresent(reply::refuse);
+  }
+
+  private boolean mayVoteForEmpty(RpcRequests.RequestVoteRequest vote) {
+    return members.others().stream()
+        .filter(id -> PeerIds.of(members, id).toString().equals(vote.getServerId()))
+        .findFirst()
+        .map(others::mayVoteForEmpty)
+        .orElseGet(() -> !others.mustLeaveItToOthers());
   }
 
   private boolean isForUs(Message request) {

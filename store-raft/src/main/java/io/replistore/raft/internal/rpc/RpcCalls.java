@@ -5,6 +5,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.founding.HeaderProbe;
 import io.replistore.raft.internal.founding.MessageHeader;
 import io.replistore.raft.internal.founding.PeerFoundings;
 import io.replistore.raft.internal.jraft.AppendAtOnce;
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  * Sends requests to other members over the same connections as Raft, each with this member's
  * header. A member on an older release rejects the header, and then gets the request without it.
  */
-public final class RpcCalls implements LeaderCalls {
+public final class RpcCalls implements LeaderCalls, HeaderProbe {
   /** The text with which older releases reject a request that has a header. */
   private static final String UNKNOWN = "unknown type " + MessageType.CALL_WITH_HEADER;
+
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(900);
 
   private final Members members;
   private final PeerFoundings others;
@@ -75,6 +78,47 @@ public final class RpcCalls implements LeaderCalls {
     Call call = new Call(question(target, kind, payload, timeout), timeout, address, true);
     call.send(false);
     return call.future;
+  }
+
+  @Override
+  public CompletableFuture<Optional<MessageHeader>> probe(String address, MemberId target) {
+    Peers connected = peers;
+    if (connected == null) {
+      return CompletableFuture.failedFuture(new IOException("not started"));
+    }
+    byte[] asker = RpcCodec.encodeMember(members.self());
+    byte[] body = RpcCodec.encode(question(target, RpcCodec.Kind.REPORT, asker, PROBE_TIMEOUT));
+    Probe probe = new Probe();
+    try {
+      connected.callAt(
+          address, MessageType.CALL_WITH_HEADER, others.own().before(body), PROBE_TIMEOUT, probe);
+    } catch (CallFailedException e) {
+      probe.onFailure(e);
+    }
+    return probe.response.thenApply(response -> response.map(MessageHeader::of));
+  }
+
+  private static boolean isFromOlderRelease(CallFailedException failure) {
+    return String.valueOf(failure.getMessage()).endsWith(UNKNOWN);
+  }
+
+  /** Passes the response to a probe from the network thread to the executor. */
+  private final class Probe implements CallListener {
+    final CompletableFuture<Optional<byte[]>> response = new CompletableFuture<>();
+
+    @Override
+    public void onAnswer(int type, byte[] body) {
+      Tasks.executeOrRun(executor, () -> response.complete(Optional.of(body)));
+    }
+
+    @Override
+    public void onFailure(CallFailedException failure) {
+      Tasks.executeOrRun(
+          executor,
+          isFromOlderRelease(failure)
+              ? () -> response.complete(Optional.empty())
+              : () -> response.completeExceptionally(failure));
+    }
   }
 
   @Override
@@ -180,7 +224,7 @@ public final class RpcCalls implements LeaderCalls {
     }
 
     private void fail(CallFailedException failure) {
-      if (address == null && String.valueOf(failure.getMessage()).endsWith(UNKNOWN)) {
+      if (address == null && isFromOlderRelease(failure)) {
         others.onOlderRelease(question.target());
         send(true);
         return;

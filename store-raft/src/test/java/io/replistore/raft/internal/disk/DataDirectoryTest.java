@@ -48,6 +48,24 @@ class DataDirectoryTest {
     open().close();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void open_crashDuringAdoption_keepsTheSnapshotOnlyIfItWasCommitted(boolean isCommitted)
+      throws IOException {
+    try (DataDirectory directory = open()) {
+      Files.createDirectories(root().resolve("adopted/snapshot/snapshot_1"));
+      Files.createDirectories(root().resolve("staging/1/state"));
+      if (isCommitted) {
+        directory.recordBase(7);
+      }
+    }
+    try (DataDirectory directory = open()) {
+      assertThat(directory.newestSnapshotIndex()).isEqualTo(isCommitted ? 1 : 0);
+      assertThat(root().resolve("adopted")).doesNotExist();
+      assertThat(root().resolve("staging")).doesNotExist();
+    }
+  }
+
   @Test
   void record_isKept_andNeverGoesBack() throws IOException {
     try (DataDirectory directory = open()) {

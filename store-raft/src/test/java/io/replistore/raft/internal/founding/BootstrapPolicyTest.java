@@ -3,16 +3,19 @@ package io.replistore.raft.internal.founding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.raft.internal.founding.BootstrapPolicy.Action;
+import io.replistore.raft.internal.founding.BootstrapPolicy.Peers;
 import io.replistore.raft.internal.founding.BootstrapPolicy.Rule;
+import io.replistore.raft.internal.founding.BootstrapPolicy.Seed;
 import io.replistore.raft.internal.founding.BootstrapPolicy.Situation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BootstrapPolicyTest {
-  private static final Duration LISTENING = Duration.ofSeconds(3);
+  private static final Duration LISTENING = Duration.ofSeconds(10);
 
   private static Map<String, PeerState> peers(String prefix, String states) {
     Map<String, PeerState> peers = new HashMap<>();
@@ -27,47 +30,72 @@ class BootstrapPolicyTest {
       delimiter = '|',
       textBlock =
           """
-          # rule   | other initial members    | others        | s  | this member | decision
-          ALL      | EMPTY EMPTY              | -             | 0  | -           | BOOTSTRAP
-          ALL      | EMPTY UNREACHABLE        | -             | 99 | needsLeader | WAIT
-          ALL      | EMPTY UNCOMMITTED        | -             | 99 | -           | WAIT
-          ALL      | EMPTY OTHER_BACKUP       | -             | 99 | restored    | WAIT
-          ALL      | EMPTY IN_CLUSTER         | -             | 0  | -           | JOIN
-          ALL      | EMPTY EMPTY              | IN_CLUSTER    | 0  | -           | JOIN
-          ALL      | OLDER_RELEASE IN_CLUSTER | -             | 0  | -           | JOIN
-          ALL      | OLDER_RELEASE UNKNOWN    | -             | 0  | -           | START_AS_OLDER_RELEASE
-          MAJORITY | EMPTY STARTING           | -             | 0  | -           | BOOTSTRAP
-          MAJORITY | EMPTY UNREACHABLE        | -             | 29 | -           | WAIT
-          MAJORITY | EMPTY UNREACHABLE        | -             | 30 | -           | BOOTSTRAP
-          MAJORITY | EMPTY UNREACHABLE        | -             | 2  | needsLeader | WAIT
-          MAJORITY | EMPTY UNREACHABLE        | -             | 3  | needsLeader | BOOTSTRAP
-          MAJORITY | STARTING UNREACHABLE     | -             | 3  | -           | BOOTSTRAP
-          MAJORITY | EMPTY UNREACHABLE        | -             | 3  | restored    | BOOTSTRAP
-          MAJORITY | EMPTY NOT_RESTORED       | -             | 3  | restored    | BOOTSTRAP
-          MAJORITY | EMPTY OTHER_BACKUP       | -             | 99 | -           | WAIT
-          MAJORITY | EMPTY UNKNOWN            | -             | 99 | needsLeader | WAIT
-          MAJORITY | EMPTY UNCOMMITTED        | -             | 99 | needsLeader | WAIT
-          MAJORITY | UNREACHABLE UNREACHABLE  | EMPTY EMPTY   | 99 | needsLeader | WAIT
-          MAJORITY | UNREACHABLE              | -             | 99 | needsLeader | WAIT
-          ALONE    | -                        | -             | 2  | needsLeader | WAIT
-          ALONE    | -                        | EMPTY         | 3  | -           | BOOTSTRAP
-          ALONE    | -                        | IN_CLUSTER    | 3  | -           | JOIN
-          NEVER    | EMPTY EMPTY              | -             | 99 | needsLeader | WAIT
-          NEVER    | EMPTY IN_CLUSTER         | -             | 0  | -           | JOIN
-          JOIN     | -                        | EMPTY EMPTY   | 99 | needsLeader | WAIT
-          JOIN     | -                        | IN_CLUSTER    | 0  | -           | JOIN
+          # rule  |seed    |other initial members |discovered   |caller    |s |flag   |decision
+          ALL     |EMPTY   |READY READY           |-            |-         |10|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY READY           |-            |-         |9 |-      |WAIT
+          ALL     |EMPTY   |READY READY           |-            |-         |2 |request|BOOTSTRAP
+          ALL     |EMPTY   |READY PREPARING       |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |READY UNREACHABLE     |-            |-         |99|request|WAIT
+          ALL     |EMPTY   |READY UNCOMMITTED     |-            |-         |99|-      |WAIT
+          ALL     |EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          ALL     |EMPTY   |READY IN_CLUSTER      |-            |-         |0 |-      |JOIN
+          ALL     |EMPTY   |READY READY           |-            |IN_CLUSTER|0 |-      |JOIN
+          ALL     |EMPTY   |READY READY           |IN_CLUSTER   |-         |99|-      |JOIN
+          ALL     |EMPTY   |READY READY           |UNKNOWN      |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |UNCOMMITTED  |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |OLDER_RELEASE|-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |OTHER_BACKUP |-         |99|request|WAIT
+          ALL     |EMPTY   |READY READY           |UNREACHABLE  |-         |10|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY READY           |pending      |-         |29|-      |WAIT
+          ALL     |EMPTY   |READY READY           |pending      |-         |30|-      |BOOTSTRAP
+          ALL     |EMPTY   |READY READY           |pending      |-         |2 |request|BOOTSTRAP
+          ALL     |EMPTY   |OLDER_RELEASE         |IN_CLUSTER   |-         |0 |-      |JOIN
+          ALL     |EMPTY   |OLDER_RELEASE         |-            |-         |0 |-      |START_AS_OLDER_RELEASE
+          ALL     |PENDING |PREPARING READY       |-            |-         |9 |-      |WAIT
+          ALL     |PENDING |PREPARING UNKNOWN     |-            |-         |99|-      |WAIT
+          ALL     |PENDING |PREPARING OTHER_BACKUP|-            |-         |10|-      |READ_BACKUP
+          ALL     |STAGED  |READY PREPARING       |-            |-         |99|-      |WAIT
+          ALL     |STAGED  |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          ALL     |STAGED  |READY READY           |-            |-         |10|-      |BOOTSTRAP
+          ALL     |STAGED  |READY READY           |-            |IN_CLUSTER|10|-      |JOIN
+          ALL     |RESTORED|READY READY           |UNKNOWN      |-         |10|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |29|-      |WAIT
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |30|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |2 |request|WAIT
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |3 |request|BOOTSTRAP
+          MAJORITY|EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
+          MAJORITY|EMPTY   |READY UNKNOWN         |-            |-         |99|request|WAIT
+          MAJORITY|EMPTY   |READY UNCOMMITTED     |-            |-         |99|request|WAIT
+          MAJORITY|EMPTY   |UNREACHABLE           |-            |READY     |99|request|WAIT
+          MAJORITY|PENDING |PREPARING UNREACHABLE |-            |-         |30|-      |READ_BACKUP
+          MAJORITY|STAGED  |READY UNREACHABLE     |-            |-         |99|request|WAIT
+          MAJORITY|STAGED  |READY NOT_RESTORED    |-            |-         |99|request|WAIT
+          MAJORITY|RESTORED|READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
+          MAJORITY|RESTORED|READY NOT_RESTORED    |-            |-         |10|-      |BOOTSTRAP
+          ALONE   |EMPTY   |-                     |-            |-         |9 |request|WAIT
+          ALONE   |EMPTY   |-                     |-            |READY     |10|-      |BOOTSTRAP
+          ALONE   |EMPTY   |-                     |-            |IN_CLUSTER|10|-      |JOIN
+          ALONE   |PENDING |-                     |-            |-         |10|-      |READ_BACKUP
+          NEVER   |EMPTY   |READY READY           |-            |-         |99|request|WAIT
+          NEVER   |EMPTY   |READY IN_CLUSTER      |-            |-         |0 |-      |JOIN
+          JOIN    |PENDING |-                     |-            |READY     |99|request|WAIT
+          JOIN    |EMPTY   |-                     |-            |IN_CLUSTER|0 |-      |JOIN
           """)
-  void decide(Rule rule, String founders, String others, int seconds, String self, Action action) {
+  void decide(ArgumentsAccessor row) {
+    boolean isPending = row.getString(3).equals("pending");
     Situation situation =
         new Situation(
-            rule,
-            peers("founder", founders),
-            peers("other", others),
-            self.equals("restored"),
-            Duration.ofSeconds(seconds),
+            row.get(0, Rule.class),
+            row.get(1, Seed.class),
+            new Peers(
+                peers("founder", row.getString(2)),
+                peers("caller", row.getString(4)),
+                peers("address", isPending ? "-" : row.getString(3)),
+                isPending),
+            Duration.ofSeconds(row.getInteger(5)),
             LISTENING,
-            self.equals("needsLeader"));
+            row.getString(6).equals("request"));
 
-    assertThat(BootstrapPolicy.decide(situation).action()).isEqualTo(action);
+    assertThat(BootstrapPolicy.decide(situation).action()).isEqualTo(row.get(7, Action.class));
   }
 }

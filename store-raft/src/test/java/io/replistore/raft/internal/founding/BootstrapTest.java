@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
@@ -19,7 +20,6 @@ class BootstrapTest {
   private static final MemberId B = MemberId.of("b");
   private static final MemberId C = MemberId.of("c");
   private static final int SILENCES = 3;
-  private static final Duration LISTENING = Duration.ofSeconds(3);
 
   private static final MessageHeader NEW = new MessageHeader(new Founding(5, false), false, 0, 0);
   private static final MessageHeader FOUNDED = new MessageHeader(new Founding(5, true), true, 1, 0);
@@ -38,8 +38,13 @@ class BootstrapTest {
         new Bootstrap(
             members,
             Timing.of(ticker, Runnable::run),
-            new Bootstrap.Settings(rule, base, LISTENING),
-            decisions::add);
+            new Bootstrap.Settings(
+                rule,
+                base,
+                rule == Rule.ALONE ? BootstrapPolicy.WAIT_MIN : Duration.ZERO,
+                Optional.empty(),
+                Optional.empty()),
+            start -> decisions.add(start.incarnation()));
     bootstrap.start();
     return bootstrap;
   }
@@ -72,7 +77,7 @@ class BootstrapTest {
   @Test
   void majority_noRequest_bootstrapsAfterTheLongestWait() {
     majorityWithoutC();
-    ticker.advance(BootstrapPolicy.MAJORITY_WAIT_MAX.minusMillis(1));
+    ticker.advance(BootstrapPolicy.WAIT_MAX.minusMillis(1));
     assertThat(decisions).isEmpty();
     ticker.advance(Duration.ofMillis(1));
     assertThat(decisions).containsExactly(Incarnation.FIRST);
@@ -102,11 +107,11 @@ class BootstrapTest {
   }
 
   @Test
-  void onHeader_peerNeedsALeader_bootstrapsAfterListening() {
-    MessageHeader sent = new MessageHeader(Founding.NONE, false, 0, 0, true, true, true);
+  void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
+    MessageHeader sent = new MessageHeader(Founding.NONE, false, 0, 0, true, true, true, false);
     majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
     assertThat(decisions).isEmpty();
-    ticker.advance(LISTENING);
+    ticker.advance(BootstrapPolicy.WAIT_MIN);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 

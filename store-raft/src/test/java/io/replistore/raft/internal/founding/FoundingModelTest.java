@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -69,9 +70,10 @@ class FoundingModelTest {
           new Bootstrap(
               new Members("test", id, all),
               Timing.of(new ManualTicker(), Runnable::run),
-              new Bootstrap.Settings(Rule.ALL, 0, Duration.ofSeconds(3)),
+              new Bootstrap.Settings(
+                  Rule.ALL, 0, Duration.ZERO, Optional.empty(), Optional.empty()),
               decided -> {
-                incarnation = decided;
+                incarnation = decided.incarnation();
                 started = true;
               });
     }

@@ -43,6 +43,19 @@ class PeerFoundingsTest {
                   new MemberEntry(B, "h:2", true),
                   new MemberEntry(C, "h:3", true))));
 
+  @Test
+  void mayVoteForEmpty_olderMembers_onlyOnceAllOfThemHaveCampaignedWithoutEntries() {
+    others.onOlderRelease(B);
+    assertThat(others.mayVoteForEmpty(B)).isTrue();
+
+    others.onOlderRelease(C);
+    assertThat(others.mayVoteForEmpty(B)).as("c may have data").isFalse();
+    assertThat(others.mayVoteForEmpty(C)).isTrue();
+
+    ticker.advance(Duration.ofMinutes(1));
+    assertThat(others.mayVoteForEmpty(B)).as("c may have data by now").isFalse();
+  }
+
   /** It could not read the command that brings the id, and would stop. */
   @Test
   void idFor_memberOfAnOlderReleaseAsks_waitsForItsUpgrade() {
