@@ -52,6 +52,11 @@ public interface Monitoring {
     return 0;
   }
 
+  /** How often this member has replaced its data with a fresh copy since it was opened. */
+  default long repairs() {
+    return 0;
+  }
+
   /**
    * The number of slow watchers, which are catching up from the history. Their listeners cannot
    * keep up with the writes, or they started at an old revision.

@@ -1,5 +1,6 @@
 package io.replistore.core.apply;
 
+import io.replistore.core.storage.OrderedStorage;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -187,9 +188,18 @@ public final class MvccStateMachine implements StateMachine {
 
   @Override
   public void loadSnapshot(Path directory) {
+    reloadAfter(() -> store.restore(directory));
+  }
+
+  /** Closes the storage and continues with the state in {@code next}. */
+  public void replaceStorage(OrderedStorage next) {
+    reloadAfter(() -> store.replaceStorage(next));
+  }
+
+  private void reloadAfter(Runnable replacement) {
     compactor.pause();
     try {
-      store.restore(directory);
+      replacement.run();
       try (ReadView view = store.read()) {
         leases.table().reload(view);
         deduplicator.reload(view);

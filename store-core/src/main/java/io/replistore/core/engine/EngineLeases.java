@@ -162,9 +162,7 @@ final class EngineLeases implements Leases {
   @Override
   public LeaseList list() {
     state.serving().check();
-    try (ReadView view = state.store().read()) {
-      return new LeaseList(reader.header(view.revision()), LeaseTable.ids(view));
-    }
+    return state.read(view -> new LeaseList(reader.header(view.revision()), LeaseTable.ids(view)));
   }
 
   @Override

@@ -41,6 +41,11 @@ record EngineMonitoring(
   }
 
   @Override
+  public long repairs() {
+    return state.serving().repairs();
+  }
+
+  @Override
   public int watchersBehind() {
     return (int) state.hub().revisionsBehind().count();
   }

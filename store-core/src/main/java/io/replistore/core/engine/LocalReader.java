@@ -87,10 +87,11 @@ final class LocalReader {
       long revision = store.revision();
       KeyValue cached = store.cached(key, revision);
       if (cached != null) {
+        state.serving().checkReadable(revision);
         return new GetResult(header(revision), cached);
       }
     }
-    return store.read(view -> get(view, key, options));
+    return state.read(view -> get(view, key, options));
   }
 
   private GetResult get(ReadView view, Bytes key, GetOptions options) {
@@ -115,7 +116,7 @@ final class LocalReader {
   RangeResult range(KeyRange range, RangeOptions options, Consumer<RangeResult> use) {
     return state
         .answers()
-        .give(meter -> store.read(view -> range(view, range, options, meter)), use);
+        .give(meter -> state.read(view -> range(view, range, options, meter)), use);
   }
 
   private RangeResult range(
@@ -129,16 +130,17 @@ final class LocalReader {
     StoreLimits limits = state.limits();
     int entries = (int) Math.min(options.limit(), limits.pageEntriesMax());
     PageSize size = new PageSize(entries, limits.pageBytesMax());
-    return store.read(view -> RangeReader.readPage(view, range, options, at, size));
+    return state.read(view -> RangeReader.readPage(view, range, options, at, size));
   }
 
   /** The revision that {@code options} select. Throws if it cannot be read. */
   long pinnedRevision(GetOptions options) {
-    try (ReadView view = store.read()) {
-      long at = options.atRevision().map(Revision::value).orElse(view.revision());
-      view.checkReadable(at);
-      return at;
-    }
+    return state.read(
+        view -> {
+          long at = options.atRevision().map(Revision::value).orElse(view.revision());
+          view.checkReadable(at);
+          return at;
+        });
   }
 
   /** Executes a read-only transaction. */
@@ -151,7 +153,7 @@ final class LocalReader {
     return state
         .answers()
         .give(
-            meter -> store.read(view -> new TxnRunner(view, this::header, meter).run(request)),
+            meter -> state.read(view -> new TxnRunner(view, this::header, meter).run(request)),
             use);
   }
 

@@ -1,5 +1,10 @@
 package io.replistore.core.engine;
 
+import io.replistore.core.storage.memory.InMemoryStorage;
+import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.Objects;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
@@ -79,6 +84,7 @@ public final class LocalState implements AutoCloseable {
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private volatile Consumer<StoreException> whenFailed = cause -> {};
+  private volatile Consumer<StoreException> failureHandler = this::stop;
   private volatile BooleanSupplier lacksBackup = () -> false;
   private volatile DataCheck dataCheck = DataCheck.NONE;
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
@@ -280,6 +286,9 @@ public final class LocalState implements AutoCloseable {
   Set<Alarm> alarms(StoreMeta meta) {
     Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
     alarms.addAll(certificates.alarms());
+    if (serving.isRepairing()) {
+      alarms.add(Alarm.CORRUPT);
+    }
     if (!rejectedConfigs.byPrefix().isEmpty()) {
       alarms.add(Alarm.CONFIG_REJECTED);
     }
@@ -379,26 +388,79 @@ public final class LocalState implements AutoCloseable {
   /** Throws if the reader of {@code copy} must stop because its data is going away. */
   void checkReadable(StateCopy copy) {
     serving.check();
+    serving.checkReadable(copy.meta().revision());
     if (copy.isRecalled().getAsBoolean()) {
       throw new UnavailableException(
           "the read was aborted because this member installed a snapshot from the leader; retry");
     }
   }
 
-  /**
-   * Stops serving because of {@code cause}: all watchers end with it, and every later request fails
-   * with it. Later calls of this method do nothing.
-   */
+  /** Reads the newest state for a client, who may retry if it hits damage that is repaired. */
+  <T> T read(Function<ReadView, T> reader) {
+    try {
+      return store.read(
+          view -> {
+            serving.checkReadable(view.revision());
+            return reader.apply(view);
+          });
+    } catch (CorruptionException e) {
+      throw Objects.requireNonNullElse(serving.reason(), e);
+    }
+  }
+
+  /** Reports a failure of this member. Only the first one counts. By default, it stops. */
   public void fail(StoreException cause) {
+    failureHandler.accept(cause);
+  }
+
+  /** Lets {@code handler} choose between {@link #stop} and {@link #suspend} for each failure. */
+  public void handleFailuresBy(Consumer<StoreException> handler) {
+    failureHandler = handler;
+  }
+
+  /** Stops serving: all watchers end with {@code cause}, and every later request fails with it. */
+  public void stop(StoreException cause) {
     if (serving.stop(cause)) {
-      hub.fail(cause);
-      gate.fail(cause);
+      abort(cause);
       whenFailed.accept(cause);
     }
   }
 
+  /** Like {@link #stop}, for a member that is suspended. */
+  public void abort(StoreException cause) {
+    serving.abort(cause);
+    hub.fail(cause);
+    gate.fail(cause);
+  }
+
   /**
-   * Calls {@code listener} once with the failure that stops this member, on whichever thread
+   * Stops serving until the data has been replaced. Watchers are told to list again, because they
+   * may have seen wrong data. Returns false if this member had already failed.
+   */
+  public boolean suspend(CorruptionException damage) {
+    if (!serving.suspend(damage)) {
+      return false;
+    }
+    hub.invalidate();
+    whenFailed.accept(damage);
+    return true;
+  }
+
+  /**
+   * Closes the damaged storage of a suspended member, and continues on the one that {@code empty}
+   * then opens. No command may be applied meanwhile.
+   */
+  public void restartOn(Supplier<OrderedStorage> empty) {
+    // While the files are moved, status and metrics must still find a storage.
+    machine.replaceStorage(new InMemoryStorage());
+    machine.replaceStorage(empty.get());
+    hub.rewind();
+    gate.reached(store.revision());
+    serving.restart();
+  }
+
+  /**
+   * Calls {@code listener} with the failure that stops or suspends this member, on whichever thread
    * detects it. An earlier failure is not reported.
    */
   public void whenFailed(Consumer<StoreException> listener) {
@@ -427,7 +489,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   private void endServing() {
-    serving.stop(new StoreClosedException());
+    serving.abort(new StoreClosedException());
     gate.fail(new StoreClosedException());
     ages.stop();
     compactor.stop();

@@ -235,7 +235,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
         state.limits().quotaBytes(),
         state.storageBytes(),
         state.alarms(meta),
-        Optional.ofNullable(state.serving().failure()));
+        Optional.ofNullable(state.serving().reportedFailure()));
   }
 
   @Override

@@ -4,6 +4,8 @@ package io.replistore.core.health;
 public enum Fact {
   /** It is closed, or has stopped after a failure. */
   FAILED,
+  /** Its data is damaged, and it is waiting for a fresh copy or receiving one. */
+  REPLACING_DATA,
   /** The cluster has not admitted it, or not since it lost its data. */
   NOT_ADMITTED,
   /** It leads, or follows a leader that responded to its last request. */

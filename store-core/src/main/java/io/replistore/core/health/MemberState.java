@@ -10,6 +10,7 @@ import static io.replistore.core.health.Fact.NEEDED_AS_VOTER;
 import static io.replistore.core.health.Fact.NOT_ADMITTED;
 import static io.replistore.core.health.Fact.NO_PROGRESS;
 import static io.replistore.core.health.Fact.QUORUM_RESPONDS;
+import static io.replistore.core.health.Fact.REPLACING_DATA;
 import static io.replistore.core.health.Fact.VOTERS_NOT_STARTED;
 import static io.replistore.core.health.Fact.VOTER_TO_REPLACE;
 
@@ -30,6 +31,11 @@ import java.util.Set;
  */
 public enum MemberState {
   STOPPED(false, Condition.STOPPED, "the member has stopped", FAILED),
+  REPAIRING(
+      false,
+      Condition.LAGGING,
+      "the member is replacing its data with a copy from the other members",
+      REPLACING_DATA),
   JOINING(false, Condition.LAGGING, "the cluster has not admitted the member yet", NOT_ADMITTED),
   STALLED(
       false,

@@ -31,7 +31,10 @@ public final class MvccStore implements AutoCloseable {
   private static final byte[] META_KEY = StoreMeta.key();
   static final byte[] AGES_KEY = "ages".getBytes(StandardCharsets.UTF_8);
 
-  private final OrderedStorage storage;
+
+  /** Replaced under the commit lock, while there is no reader. */
+  private volatile OrderedStorage storage;
+
   private final CommitListener listener;
   private final ReadCache readCache;
   private final RangeCache rangeCache;
@@ -67,7 +70,7 @@ public final class MvccStore implements AutoCloseable {
     this.rangeCache = new RangeCache(cacheBytesMax);
     this.writeCache = new WriteCache(cacheBytesMax / 2);
     UnfinishedChanges.undo(storage, PublishedView.storedMeta(storage).revision());
-    this.published = new PublishedView(storage, rangeCache);
+    this.published = new PublishedView(this::storage, rangeCache);
   }
 
   /** The metadata of the newest published state. */
@@ -358,15 +361,40 @@ public final class MvccStore implements AutoCloseable {
   public void restore(Path directory) {
     commitLock.lock();
     try {
-      published.replace(() -> replaceContent(directory));
+      replaceContent(() -> storage.restore(directory));
     } finally {
       commitLock.unlock();
     }
     listener.onReset(revision());
   }
 
-  private void replaceContent(Path directory) {
-    storage.restore(directory);
+  /**
+   * Closes the storage once its readers have finished, and takes over {@code next}. The revision
+   * may go back, and the listener is not notified.
+   */
+  public void replaceStorage(OrderedStorage next) {
+    commitLock.lock();
+    try {
+      replaceContent(
+          () -> {
+            OrderedStorage old = storage;
+            storage = next;
+            old.close();
+          });
+    } finally {
+      commitLock.unlock();
+    }
+  }
+
+  private void replaceContent(Runnable replacement) {
+    published.replace(
+        () -> {
+          replacement.run();
+          clearCaches();
+        });
+  }
+
+  private void clearCaches() {
     long revision = PublishedView.storedMeta(storage).revision();
     readCache.clear(revision);
     rangeCache.clear(revision);

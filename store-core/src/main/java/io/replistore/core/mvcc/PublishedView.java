@@ -1,5 +1,6 @@
 package io.replistore.core.mvcc;
 
+import java.util.function.Supplier;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.storage.OrderedStorage;
@@ -17,7 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * lock of {@link MvccStore}.
  */
 final class PublishedView {
-  private final OrderedStorage storage;
+  private final Supplier<OrderedStorage> storage;
   private final RangeCounts counts = new RangeCounts();
   private final Gaps gaps = new Gaps();
   private final RangeCache ranges;
@@ -32,14 +33,14 @@ final class PublishedView {
   private volatile boolean closed;
 
   /** Publishes the content of {@code storage}, with {@code ranges} as its range cache. */
-  PublishedView(OrderedStorage storage, RangeCache ranges) {
+  PublishedView(Supplier<OrderedStorage> storage, RangeCache ranges) {
     this.storage = storage;
     this.ranges = ranges;
     this.view = newest();
   }
 
   private ReadView newest() {
-    return new ReadView(storedMeta(storage), storage.snapshot(), counts, gaps, ranges);
+    return new ReadView(storedMeta(storage.get()), storage.get().snapshot(), counts, gaps, ranges);
   }
 
   /** The metadata that {@code storage} holds. */
@@ -85,14 +86,14 @@ final class PublishedView {
   /** A copy of the view. The caller holds the commit lock, so the storage matches the view. */
   StateCopy copy() {
     AtomicBoolean flag = recalled;
-    StorageSnapshot snapshot = storage.snapshot();
+    StorageSnapshot snapshot = storage.get().snapshot();
     return new StateCopy(meta(), ReadView.members(snapshot), snapshot, flag::get);
   }
 
   /** Publishes what was just committed, together with {@code meta}. */
   void publish(StoreMeta meta) {
     ReadView old = view;
-    view = new ReadView(meta, storage.snapshot(), counts, gaps, ranges);
+    view = new ReadView(meta, storage.get().snapshot(), counts, gaps, ranges);
     old.retire();
     if (closed) {
       view.retire();
@@ -121,7 +122,7 @@ final class PublishedView {
       awaitReaders();
       replacement.run();
       counts.clear();
-      gaps.clear(storedMeta(storage).revision());
+      gaps.clear(storedMeta(storage.get()).revision());
       view = newest();
     } catch (RuntimeException | Error e) {
       goOnWithOldContent(e);

@@ -154,6 +154,14 @@ final class HubWatcher implements Watcher {
     }
   }
 
+  /** The first revision whose events the listener may lack. Called with the hub's lock held. */
+  long firstUndelivered(long head) {
+    synchronized (lock) {
+      long needed = syncState == SyncState.SYNCED ? Math.max(next, head + 1) : next;
+      return Math.min(needed, backlog.firstRevision());
+    }
+  }
+
   /**
    * Adds the events of a commit to the backlog. Returns false if that is not possible; the watcher
    * is then behind. Called with the hub's lock held, when synced.

@@ -36,6 +36,12 @@ final class RecentEvents {
     this.bytesMax = bytesMax;
   }
 
+  /** Forgets all events, because none is queued any more. */
+  void clear() {
+    bytes = 0;
+    middle = 0;
+  }
+
   /** Accounts for an event that at least one watcher receives. */
   void add(Event event) {
     bytes += EVENT_OVERHEAD_BYTES + Backlog.bytes(event);

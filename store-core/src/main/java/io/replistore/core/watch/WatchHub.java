@@ -239,6 +239,22 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
+   * Ends every watcher with {@link WatchSignal.Compacted}, so that its owner lists again, because
+   * the history cannot be trusted. Any thread; does not block.
+   */
+  public void invalidate() {
+    lock.runAsStore(registry::invalidate);
+    lanes.dispatch();
+  }
+
+  /** Like {@link #invalidate}, after the history was replaced by one that may end earlier. */
+  public void rewind() {
+    long revision = history.currentRevision();
+    lock.runAsStore(() -> registry.rewind(revision));
+    lanes.dispatch();
+  }
+
+  /**
    * Ends every watcher with {@code cause} after the store has failed. Any thread; does not block.
    */
   public void fail(StoreException cause) {

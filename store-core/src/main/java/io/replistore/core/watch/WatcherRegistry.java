@@ -1,5 +1,6 @@
 package io.replistore.core.watch;
 
+import io.replistore.api.Revision;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchSignal;
 import java.util.ArrayList;
@@ -246,6 +247,22 @@ final class WatcherRegistry {
   /** Ends each watcher with a signal from {@code last}, unless it is already ending. */
   void endAll(Supplier<? extends WatchSignal> last) {
     List.copyOf(watchers).forEach(watcher -> end(watcher, last.get()));
+  }
+
+  /** Ends each watcher as if the first revision that it has not received were compacted. */
+  void invalidate() {
+    for (HubWatcher watcher : List.copyOf(watchers)) {
+      Revision needed = Revision.of(watcher.firstUndelivered(head));
+      end(watcher, new WatchSignal.Compacted(needed, needed));
+    }
+  }
+
+  /** Ends all watchers and moves the head back to {@code revision}. */
+  void rewind(long revision) {
+    invalidate();
+    recent.clear();
+    head = revision;
+    offered = revision;
   }
 
   /** Makes {@code last} the last signal of {@code watcher}, unless it has one. */
