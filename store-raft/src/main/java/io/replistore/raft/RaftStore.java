@@ -34,6 +34,10 @@ public final class RaftStore {
    * wait for one until their timeout. Several members can be open in one JVM, each with its own
    * data directory and address.
    *
+   * <p>A damaged data directory is {@linkplain RaftStoreConfig.Builder#selfRepair repaired} if the
+   * other voters can form a majority. This method then waits for up to one request timeout, and the
+   * repair continues in the background.
+   *
    * <p>If this throws, everything is released again: no port is open, no thread runs, and no file
    * is locked.
    *

@@ -60,6 +60,7 @@ public final class RaftStoreConfig {
   private final AutoCompaction autoCompaction;
   private final Duration corruptionCheckInterval;
   private final boolean leaderLeaseReads;
+  private final boolean selfRepair;
   private final OptionalInt voters;
   private final Duration patience;
   private final String zone;
@@ -92,6 +93,7 @@ public final class RaftStoreConfig {
     this.autoCompaction = ConfigChecks.require("autoCompaction", builder.autoCompaction);
     this.corruptionCheckInterval = builder.corruptionCheckInterval;
     this.leaderLeaseReads = builder.leaderLeaseReads;
+    this.selfRepair = builder.selfRepair;
     this.voters = builder.voters;
     this.patience = builder.patience;
     this.zone = builder.zone;
@@ -221,6 +223,11 @@ public final class RaftStoreConfig {
     return leaderLeaseReads;
   }
 
+  /** Whether this member replaces damaged data with a copy from the other members. */
+  public boolean selfRepair() {
+    return selfRepair;
+  }
+
   /** The number of voters that the autopilot maintains; empty if membership is managed manually. */
   public OptionalInt voters() {
     return voters;
@@ -288,6 +295,7 @@ public final class RaftStoreConfig {
             "autoCompaction=" + autoCompaction,
             "corruptionCheckInterval=" + corruptionCheckInterval,
             "leaderLeaseReads=" + leaderLeaseReads,
+            "selfRepair=" + selfRepair,
             "voters=" + voters,
             "patience=" + patience,
             "zone=" + zone,
@@ -327,6 +335,7 @@ public final class RaftStoreConfig {
     private AutoCompaction autoCompaction = AutoCompaction.nearQuota();
     private Duration corruptionCheckInterval = Duration.ofHours(1);
     private boolean leaderLeaseReads;
+    private boolean selfRepair = true;
     private OptionalInt voters = OptionalInt.empty();
     private Duration patience = Duration.ofMinutes(15);
     private String zone = "";
@@ -667,6 +676,18 @@ public final class RaftStoreConfig {
      */
     public Builder leaderLeaseReads() {
       leaderLeaseReads = true;
+      return this;
+    }
+
+    /**
+     * Whether this member repairs itself when its data is damaged; on by default. Once a majority
+     * of the voters is healthy without it, it moves its files to {@code damaged} in its data
+     * directory and receives a fresh copy. The store stays open meanwhile: requests fail with
+     * {@code UnavailableException}, and watchers end with {@code WatchSignal.Compacted}. If this is
+     * off, the member stops with {@code CorruptionException} instead.
+     */
+    public Builder selfRepair(boolean enabled) {
+      selfRepair = enabled;
       return this;
     }
 

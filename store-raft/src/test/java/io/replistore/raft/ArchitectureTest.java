@@ -41,6 +41,7 @@ class ArchitectureTest {
           entry("founding", Set.of("context", "wire")),
           entry("propose", Set.of("context", "wire")),
           entry("verify", Set.of("context", "wire")),
+          entry("repair", Set.of("context", "founding", "wire")),
           entry("read", Set.of("context", "wire")),
           entry("leader", Set.of("context", "propose", "read", "wire")),
           entry("cluster", Set.of("arrange", "context", "propose", "wire")),

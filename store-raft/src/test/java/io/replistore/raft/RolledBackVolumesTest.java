@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.view.LiveView;
 import io.replistore.raft.internal.disk.ClosedDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,7 +42,11 @@ class RolledBackVolumesTest {
   }
 
   private RaftStoreConfig learner() {
-    return config("learner", 1).join("voter=" + address(0)).build();
+    return learner(false);
+  }
+
+  private RaftStoreConfig learner(boolean repairs) {
+    return config("learner", 1).join("voter=" + address(0)).selfRepair(repairs).build();
   }
 
   private static void write(ReplicatedStore store, String value, int times) {
@@ -48,10 +55,7 @@ class RolledBackVolumesTest {
     }
   }
 
-  /** Without new writes the voter's log is only shorter; with them it is longer, and different. */
-  @ParameterizedTest
-  @ValueSource(ints = {0, 30})
-  void learnerWithNewerData_stopsAndStaysStopped(int newWrites) throws IOException {
+  private void rollBackTheVoter() throws IOException {
     try (ReplicatedStore learner = RaftStore.open(learner())) {
       try (ReplicatedStore voter = voter()) {
         write(voter, "old", 1);
@@ -65,6 +69,30 @@ class RolledBackVolumesTest {
     }
     TestFiles.deleteAll(root.resolve("voter"));
     TestFiles.copyAll(root.resolve("snapshot"), root.resolve("voter"));
+  }
+
+  @Test
+  void learnerWithNewerData_repairsItselfAndKeepsTheOldFiles() throws IOException {
+    rollBackTheVoter();
+
+    try (ReplicatedStore voter = voter();
+        ReplicatedStore learner = RaftStore.open(learner(true))) {
+      await().until(() -> learner.monitoring().repairs() == 1);
+
+      assertThat(learner.kv().get("price").utf8()).isEqualTo("old");
+      LiveView view = learner.watch().view(KeyRange.single("next"));
+      voter.kv().put("next", "1");
+      await().ignoreExceptions().until(() -> view.get("next").isPresent());
+    }
+    assertThat(RaftRecovery.inspect(root.resolve("learner/damaged")).revision().value())
+        .isGreaterThan(10);
+  }
+
+  /** Without new writes the voter's log is only shorter; with them it is longer, and different. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 30})
+  void learnerWithNewerData_selfRepairIsOff_stopsAndStaysStopped(int newWrites) throws IOException {
+    rollBackTheVoter();
 
     try (ReplicatedStore voter = voter()) {
       write(voter, "new", newWrites);

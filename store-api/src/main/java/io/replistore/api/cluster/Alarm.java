@@ -39,7 +39,7 @@ public enum Alarm {
   /**
    * The corruption check has found that members hold different data, and no majority of voters
    * agrees. All members continue to serve, but scheduled backups fail. The alarm ends when a later
-   * check finds a majority.
+   * check finds a majority. Also raised by a member whose data is damaged, until it is repaired.
    */
   CORRUPT(true),
   /**

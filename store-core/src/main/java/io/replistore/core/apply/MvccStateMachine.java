@@ -1,6 +1,5 @@
 package io.replistore.core.apply;
 
-import io.replistore.core.storage.OrderedStorage;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
@@ -15,6 +14,7 @@ import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.OutcomeTable;
 import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.storage.OrderedStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

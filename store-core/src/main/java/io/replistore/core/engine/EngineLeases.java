@@ -15,7 +15,6 @@ import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
 import io.replistore.core.mvcc.LeaseTable;
-import io.replistore.core.mvcc.ReadView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

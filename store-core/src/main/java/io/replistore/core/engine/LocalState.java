@@ -1,10 +1,5 @@
 package io.replistore.core.engine;
 
-import io.replistore.core.storage.memory.InMemoryStorage;
-import java.util.function.Supplier;
-import java.util.function.Function;
-import java.util.Objects;
-import io.replistore.api.error.CorruptionException;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
@@ -12,6 +7,7 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -32,12 +28,14 @@ import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.watch.WatchHub;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -45,6 +43,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The local part of a member: the data, the state machine that changes it, and the watchers. It

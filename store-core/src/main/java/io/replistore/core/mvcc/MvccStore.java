@@ -31,7 +31,6 @@ public final class MvccStore implements AutoCloseable {
   private static final byte[] META_KEY = StoreMeta.key();
   static final byte[] AGES_KEY = "ages".getBytes(StandardCharsets.UTF_8);
 
-
   /** Replaced under the commit lock, while there is no reader. */
   private volatile OrderedStorage storage;
 

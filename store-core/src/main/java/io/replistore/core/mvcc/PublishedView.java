@@ -1,6 +1,5 @@
 package io.replistore.core.mvcc;
 
-import java.util.function.Supplier;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.storage.OrderedStorage;
@@ -8,6 +7,7 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * The newest state visible to readers. Each view is released when it has been superseded and its

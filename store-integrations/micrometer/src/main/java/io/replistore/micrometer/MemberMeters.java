@@ -72,6 +72,12 @@ final class MemberMeters {
         "failed",
         "1 if this member has stopped after a failure",
         r -> flag(r.status().failure().isPresent()));
+    count(
+        registry,
+        "repairs",
+        "how often this member has replaced its data with a fresh copy",
+        tags,
+        Reading::repairs);
   }
 
   private void bindArrangement(MeterRegistry registry) {

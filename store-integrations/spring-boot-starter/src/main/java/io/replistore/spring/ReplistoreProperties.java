@@ -43,6 +43,7 @@ import org.springframework.util.unit.DataSize;
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
  *     the check off.
+ * @param selfRepair Whether an instance with damaged data replaces it with a copy from the others.
  * @param history How long old revisions are retained, even if they fill the quota. Zero retains
  *     them forever. By default one hour, or less when the store gets close to its quota.
  * @param quota How much data the store may hold, history included.
@@ -74,6 +75,7 @@ record ReplistoreProperties(
     @DefaultValue("5s") Duration requestTimeout,
     @DefaultValue("400ms") Duration electionTimeout,
     @DefaultValue("1h") Duration corruptionCheckInterval,
+    @DefaultValue("true") boolean selfRepair,
     @Nullable Duration history,
     @DefaultValue("2GB") DataSize quota,
     @DefaultValue List<String> elections,

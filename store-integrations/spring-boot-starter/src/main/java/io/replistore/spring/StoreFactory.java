@@ -193,6 +193,7 @@ final class StoreFactory {
         .requestTimeout(properties.requestTimeout())
         .electionTimeout(properties.electionTimeout())
         .corruptionCheckInterval(properties.corruptionCheckInterval())
+        .selfRepair(properties.selfRepair())
         .limits(StoreLimits.builder().quotaBytes(properties.quota().toBytes()).build())
         .autoCompaction(compaction());
     if (discover != null) {

@@ -194,6 +194,7 @@ class PropertiesTest {
     set("history", "0");
     set("quota", "0");
     set("corruption-check-interval", "0");
+    set("self-repair", "false");
     set("backup.every", "3600000");
     set("data-directory", Path.of("data").toAbsolutePath().toUri().toString());
     set("tls", "");
@@ -201,6 +202,7 @@ class PropertiesTest {
     assertThat(config().requestTimeout()).hasSeconds(5);
     assertThat(config().electionTimeout()).hasSeconds(1);
     assertThat(config().corruptionCheckInterval()).isZero();
+    assertThat(config().selfRepair()).isFalse();
     assertThat(config().dataDirectory()).isEqualTo(Path.of("data").toAbsolutePath());
     assertThat(bound().history()).isEqualTo(Duration.ZERO);
     assertThat(bound().quota().toBytes()).isZero();

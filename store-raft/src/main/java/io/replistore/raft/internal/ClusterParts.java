@@ -134,7 +134,7 @@ final class ClusterParts {
             others::withoutData,
             () -> onRound(watchdog, addresses, lookup, renewals));
     health = new HealthView(context, monitor, reports, readiness);
-    changes = new MemberChangeRequests(context, leader, state.serving()::failure);
+    changes = new MemberChangeRequests(context, leader, state.serving()::reason);
     membership = new MembershipView(context, changes, requests, arranged);
     Runnable unused = context.leadership().addListener(this::onLeadership);
     Runnable unusedToo = context.members().addListener(this::onTable);

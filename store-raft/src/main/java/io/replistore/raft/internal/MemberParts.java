@@ -1,14 +1,11 @@
 package io.replistore.raft.internal;
 
-import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.engine.LocalState;
-import io.replistore.core.engine.Proposer;
-import io.replistore.core.engine.SpaceKeeper;
-import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
@@ -37,15 +34,25 @@ import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.NodeParts;
 import io.replistore.raft.internal.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.repair.Survey;
+import io.replistore.raft.internal.repair.Surveyor;
 import io.replistore.raft.internal.rpc.RaftRpcClient;
 import io.replistore.raft.internal.rpc.RpcCalls;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates and wires a member's components, and closes them in reverse order. */
+/**
+ * Creates and wires the components of one incarnation of a member, and closes them in reverse
+ * order. {@link MemberStore} owns what outlasts them.
+ */
 final class MemberParts implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MemberParts.class);
 
@@ -67,34 +74,48 @@ final class MemberParts implements AutoCloseable {
   private final RequestParts requests;
   private final ClusterParts clusterParts;
   private final ClusterView cluster;
-  private final ReplicatedStore store;
   private final BootstrapParts bootstrap;
+  private final MemberMetrics metrics;
+  private final Surveyor surveyor;
+
+  /**
+   * What the components are built on. The caller closes it after them.
+   *
+   * @param threads run this incarnation's tasks
+   * @param events runs application code
+   * @param leases receives the listener for applied lease changes
+   * @param damage what kept the disk or the state from opening; the Raft node then does not start
+   */
+  record Base(
+      Members members,
+      MemberDisk disk,
+      LocalState state,
+      MemberThreads threads,
+      Executor events,
+      Consumer<LeaseListener> leases,
+      @Nullable CorruptionException damage) {}
 
   /**
    * Creates and starts the components. On failure, closes everything that was already opened.
    *
    * @param counts creates the snapshot counter from the index of the newest snapshot
-   * @param onClose runs when the application closes the store
    */
   MemberParts(
       RaftStoreConfig config,
       MemberEnvironment environment,
       LongFunction<SnapshotCounts> counts,
-      Runnable onClose) {
+      Base base) {
     this.config = config;
     gate = environment.gate();
-    members = Members.of(config);
+    members = base.members();
+    disk = base.disk();
+    state = base.state();
+    threads = base.threads();
     leadership = new LeaderTracker(config.self());
     try {
-      disk = environment.disks().apply(config);
-      closer.add(disk::close);
-      threads = new MemberThreads(config.self(), gate);
-      closer.add(threads::close);
       LeaseClockSwitch leaseClock = new LeaseClockSwitch(threads.ticker(), config);
-      state = openState(leaseClock);
-      closer.add(this::closeState);
+      base.leases().accept(leaseClock.listener());
       closer.add(leaseClock::close);
-      config.tls().ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       founding = new FoundingGuard(disk);
       joinTable();
       others = new PeerFoundings(members, founding, threads.ticker());
@@ -111,11 +132,9 @@ final class MemberParts implements AutoCloseable {
       snapshotReads = new SnapshotReads(threads.snapshots());
       machine = newStateMachine();
       requests = new RequestParts(context, state, leaseClock, threads.completer(), threads.raft());
-      MemberMetrics metrics =
-          new MemberMetrics(context, state, requests, snapshots, node, environment.network());
+      metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
       countApplied(metrics);
-      clusterParts =
-          new ClusterParts(context, state, requests, node, others, calls, threads.events());
+      clusterParts = new ClusterParts(context, state, requests, node, others, calls, base.events());
       PeerRequestHandler handler =
           new PeerRequestHandler(context, state, requests, clusterParts, node);
       cluster =
@@ -125,13 +144,17 @@ final class MemberParts implements AutoCloseable {
               clusterParts.membership(),
               clusterParts.health(),
               clusterParts.attributes(),
-              threads.events());
+              base.events());
+      surveyor = new Surveyor(context, others);
       state.whenFailed(this::onFailure);
       CloneCheck clones = new CloneCheck(context, disk::recordClone);
       MemberConnections connections =
           new MemberConnections(context, others, handler, threads, environment.network());
       closer.add(connections::close);
       calls.connect(connections.peers());
+      if (base.damage() != null) {
+        state.fail(base.damage());
+      }
       start(connections, environment.listens());
       closer.add(clones::close);
       clones.start(
@@ -140,9 +163,6 @@ final class MemberParts implements AutoCloseable {
             connections.onClone();
           });
       closer.add(LeaderAges.start(context, state.ages())::close);
-      SpaceKeeper space = startSpaceKeeper();
-      closer.add(space::close);
-      store = newStore(space.writes(), metrics, onClose);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
@@ -151,7 +171,7 @@ final class MemberParts implements AutoCloseable {
 
   /** Follows the replicated member table; throws if this member was removed from it. */
   private void joinTable() {
-    members.follow(state.members());
+    closer.add(members.follow(state.members()));
     Runnable record =
         () -> {
           founding.onCommitted(members.table().founding());
@@ -163,20 +183,6 @@ final class MemberParts implements AutoCloseable {
       throw new MemberRemovedException(config.self());
     }
     members.otherAddress().ifPresent(known -> MemberLog.tellMove(log, config, known));
-  }
-
-  private LocalState openState(LeaseClockSwitch leaseClock) {
-    LocalState opened =
-        new LocalState(
-            config.self(),
-            config.limits(),
-            disk.openState(),
-            config.cacheBytes(),
-            threads.ticker(),
-            threads.ofState(),
-            leaseClock.listener());
-    opened.serving().admitThrough(gate::pass);
-    return opened;
   }
 
   private RaftStateMachine newStateMachine() {
@@ -221,7 +227,37 @@ final class MemberParts implements AutoCloseable {
     closer.add(this::leave);
     closer.add(this::refuse);
     Runnable unused = clusterParts.health().addListener(snapshots::look);
+    Runnable unusedToo = clusterParts.health().addListener(this::checkSuperseded);
     int incarnation = incarnationOnDisk();
+    if (state.serving().failure() != null) {
+      standBy(incarnation);
+    } else {
+      startOrDecide(incarnation, nodeStart, listens);
+    }
+    closer.add(
+        new MemberObserver(context, state, clusterParts.health(), snapshots.counts())
+            .begin(threads.calls(), gate::isEnded));
+    clusterParts.start();
+    StoreException failure = state.serving().reportedFailure();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Exchanges reports without a Raft node. The member table may be among the damaged data. */
+  private void standBy(int incarnation) {
+    members.begin(Math.max(incarnation, Incarnation.FIRST));
+    members.join();
+  }
+
+  private void checkSuperseded() {
+    if (!members.isVoter() && state.serving().failure() == null && !cluster.isReady()) {
+      surveyor.checkSuperseded(state::fail);
+    }
+  }
+
+  private void startOrDecide(int onDisk, NodeStart nodeStart, boolean listens) {
+    int incarnation = onDisk;
     if (incarnation == 0 && disk.base() != 0 && !members.table().isEmpty()) {
       RestoredMembers.check(members.table(), config.peers().keySet());
     }
@@ -235,15 +271,11 @@ final class MemberParts implements AutoCloseable {
           state::fail);
     } else {
       members.begin(incarnation);
-      nodeStart.run();
-    }
-    closer.add(
-        new MemberObserver(context, state, clusterParts.health(), snapshots.counts())
-            .begin(threads.calls(), gate::isEnded));
-    clusterParts.start();
-    StoreException failure = state.serving().failure();
-    if (failure != null) {
-      throw failure;
+      try {
+        nodeStart.run();
+      } catch (CorruptionException e) {
+        state.fail(e);
+      }
     }
   }
 
@@ -302,16 +334,6 @@ final class MemberParts implements AutoCloseable {
     }
   }
 
-  private SpaceKeeper startSpaceKeeper() {
-    return new SpaceKeeper(
-        config.autoCompaction(),
-        state,
-        requests,
-        requests,
-        () -> leadership.view().isLeading(),
-        config.requestTimeout());
-  }
-
   /** Rejects peers first, because a request fails in a node that is partly shut down. */
   private void end(MemberConnections connections, JRaftNode started) {
     connections.disconnect();
@@ -321,24 +343,24 @@ final class MemberParts implements AutoCloseable {
     snapshots.record(started.parts().durableIndex());
   }
 
-  private StoreEngine newStore(Proposer writes, MemberMetrics metrics, Runnable onClose) {
-    return new StoreEngine(
-        state,
-        new StoreEngine.Seams(
-            writes,
-            requests,
-            requests,
-            cluster,
-            metrics,
-            threads.callbacks(),
-            threads.dispatch(),
-            config.requestTimeout(),
-            onClose,
-            threads::isInside));
+  RequestParts requests() {
+    return requests;
   }
 
-  ReplicatedStore store() {
-    return store;
+  ClusterView cluster() {
+    return cluster;
+  }
+
+  MemberMetrics metrics() {
+    return metrics;
+  }
+
+  boolean isLeading() {
+    return leadership.view().isLeading();
+  }
+
+  CompletableFuture<Survey> survey() {
+    return surveyor.survey();
   }
 
   /** This member's cluster ID; 0 if there is none. */
@@ -352,15 +374,13 @@ final class MemberParts implements AutoCloseable {
 
   @Override
   public void close() {
-    threads.beginClosing();
     closer.run();
   }
 
   /** Rejects new requests and fails pending ones. */
   void refuse() {
-    cluster.close();
     clusterParts.close();
-    requests.close(new StoreClosedException());
+    requests.close(state.serving().isRepairing() ? refusal() : new StoreClosedException());
   }
 
   /**
@@ -370,15 +390,6 @@ final class MemberParts implements AutoCloseable {
   private void leave() {
     if (!gate.isEnded()) {
       requests.transfer().prepareAndWait();
-    }
-  }
-
-  private void closeState() {
-    if (gate.isEnded() || state.serving().failure() != null) {
-      state.abandon();
-    } else {
-      // This flushes the data, so the next start need not apply the end of the log again.
-      state.close();
     }
   }
 
@@ -398,12 +409,22 @@ final class MemberParts implements AutoCloseable {
     snapshots.onLoaded(loaded, skipped);
   }
 
+  private StoreException refusal() {
+    return Objects.requireNonNullElseGet(state.serving().reason(), StoreClosedException::new);
+  }
+
   /** Stops the rest of this member after its state has failed. Any thread; called once. */
   private void onFailure(StoreException cause) {
-    requests.fail(cause);
-    clusterParts.fail(cause);
+    requests.fail(refusal());
+    clusterParts.fail(refusal());
     if (!node.isRemoved()) {
-      log.error("store stopped store={} member={}", members.cluster(), members.self(), cause);
+      log.error(
+          state.serving().isRepairing()
+              ? "store suspended until it is repaired store={} member={}"
+              : "store stopped store={} member={}",
+          members.cluster(),
+          members.self(),
+          cause);
       Tasks.executeOrRun(threads.calls(), node::fail);
     }
   }

@@ -160,6 +160,11 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   }
 
   @Override
+  public CompletableFuture<ClusterHealth> relayHealth() {
+    return leadership.view().isLeading() ? health() : cluster.health().askLeader();
+  }
+
+  @Override
   public CompletableFuture<Boolean> announce(Wishes wishes, boolean isForAnybody) {
     return isForAnybody && !leadership.view().isLeading()
         ? cluster.announcer().passOn(wishes)

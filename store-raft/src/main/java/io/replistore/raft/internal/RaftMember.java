@@ -27,14 +27,17 @@ public final class RaftMember {
 
   private final RaftStoreConfig config;
   private final PauseGate gate;
-  private final MemberParts parts;
+  private final MemberStore member;
   private volatile boolean closed;
 
   private RaftMember(
-      RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
+      RaftStoreConfig config,
+      MemberEnvironment environment,
+      LongFunction<SnapshotCounts> counts,
+      boolean repairs) {
     this.config = config;
     gate = environment.gate();
-    parts = new MemberParts(config, environment, counts, this::close);
+    member = new MemberStore(config, environment, counts, repairs, this::close);
   }
 
   /**
@@ -42,10 +45,11 @@ public final class RaftMember {
    * fails, everything that was already opened is closed again.
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
-    return open(config, MemberEnvironment.real(config)).store();
+    return open(config, MemberEnvironment.real(config), SnapshotCounts::new, config.selfRepair())
+        .store();
   }
 
-  /** Opens a member on the disk and the network of {@code environment}. */
+  /** Opens a member on the disk and the network of {@code environment}, without self-repair. */
   public static RaftMember open(RaftStoreConfig config, MemberEnvironment environment) {
     return open(config, environment, SnapshotCounts::new);
   }
@@ -57,8 +61,16 @@ public final class RaftMember {
    */
   static RaftMember open(
       RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
+    return open(config, environment, counts, false);
+  }
+
+  private static RaftMember open(
+      RaftStoreConfig config,
+      MemberEnvironment environment,
+      LongFunction<SnapshotCounts> counts,
+      boolean repairs) {
     long begin = System.nanoTime();
-    RaftMember member = newMember(config, environment, counts);
+    RaftMember member = newMember(config, environment, counts, repairs);
     log.info(
         "store opened store={} member={} millis={}",
         config.clusterName(),
@@ -72,9 +84,12 @@ public final class RaftMember {
    * exception; the interrupt is reported instead.
    */
   private static RaftMember newMember(
-      RaftStoreConfig config, MemberEnvironment environment, LongFunction<SnapshotCounts> counts) {
+      RaftStoreConfig config,
+      MemberEnvironment environment,
+      LongFunction<SnapshotCounts> counts,
+      boolean repairs) {
     try {
-      return new RaftMember(config, environment, counts);
+      return new RaftMember(config, environment, counts, repairs);
     } catch (RuntimeException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw new UnavailableException("interrupted while opening", e);
@@ -85,12 +100,12 @@ public final class RaftMember {
 
   /** The store as its application sees it. Closing it closes this member. */
   public ReplicatedStore store() {
-    return parts.store();
+    return member.store();
   }
 
   /** Its Raft node, for tests. */
   MemberNode node() {
-    return parts.node();
+    return member.parts().node();
   }
 
   /**
@@ -100,7 +115,7 @@ public final class RaftMember {
    * @return the last entry
    */
   public LastEntry applyAll() {
-    parts.beginAlone();
+    member.parts().beginAlone();
     awaitUnlessStopped(() -> node().whenStarted().isDone());
     NodeParts nodeParts = node().whenStarted().join().parts();
     nodeParts.commitAll();
@@ -119,7 +134,7 @@ public final class RaftMember {
 
   /** The cluster ID of this member's data, formatted for display; empty if it has none. */
   public Optional<String> founding() {
-    long id = parts.foundingId();
+    long id = member.parts().foundingId();
     return id == 0 ? Optional.empty() : Optional.of(Founding.text(id));
   }
 
@@ -128,7 +143,7 @@ public final class RaftMember {
 
   /** Ends the wait for unreachable initial members, as a request that needs a leader does. */
   public void needLeader() {
-    parts.needLeaderWithin(Duration.ZERO);
+    member.parts().needLeaderWithin(Duration.ZERO);
   }
 
   public boolean isClosed() {
@@ -141,14 +156,14 @@ public final class RaftMember {
    */
   public void campaign(List<RaftMember> voters) {
     if (voters.size() == 1) {
-      parts.beginAlone();
+      member.parts().beginAlone();
     }
     CompletableFuture<?>[] started =
         voters.stream()
             .map(voter -> voter.node().whenStarted())
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture<Void> unused =
-        CompletableFuture.allOf(started).thenRun(parts.node()::campaign);
+        CompletableFuture.allOf(started).thenRun(member.parts().node()::campaign);
   }
 
   /**
@@ -157,13 +172,13 @@ public final class RaftMember {
    * returns. The caller must first disconnect this member from the network.
    */
   public void kill() {
-    parts.refuse();
+    member.refuse();
     gate.end();
     store().close();
   }
 
   private void close() {
-    parts.close();
+    member.close();
     closed = true;
     log.info("store closed store={} member={}", config.clusterName(), config.self());
   }

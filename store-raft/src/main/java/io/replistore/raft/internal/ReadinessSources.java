@@ -26,7 +26,12 @@ record ReadinessSources(
     implements Readiness.Sources {
   @Override
   public @Nullable StoreException failure() {
-    return state.serving().failure();
+    return state.serving().reportedFailure();
+  }
+
+  @Override
+  public boolean isRepairing() {
+    return state.serving().isRepairing();
   }
 
   @Override

@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster as one member knows it. */
@@ -237,9 +238,14 @@ public final class ClusterView implements ClusterState {
 
   @Override
   public void awaitReady(Duration timeout) {
+    awaitReady(timeout, () -> this);
+  }
+
+  /** Waits until the view that {@code current} returns is ready. */
+  public void awaitReady(Duration timeout, Supplier<ClusterView> current) {
     Objects.requireNonNull(timeout, "timeout");
     leadership.needLeaderWithin(timeout);
-    health.readiness().await(timeout);
+    health.readiness().await(timeout, () -> current.get().localHealth());
   }
 
   @Override

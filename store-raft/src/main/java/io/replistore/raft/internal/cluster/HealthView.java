@@ -65,14 +65,8 @@ public final class HealthView {
    * Blocks.
    */
   ClusterHealth now() {
-    MemberId leader = leadership.view().leader();
     CompletableFuture<ClusterHealth> future =
-        leader != null && leadership.isFollowing() && members.contains(leader)
-            ? calls
-                .call(leader, RpcCodec.Kind.HEALTH, new byte[0], reports.timeout())
-                .thenCompose(HealthView::read)
-                .exceptionallyCompose(error -> monitor.askAll())
-            : monitor.askAll();
+        askLeader().exceptionallyCompose(error -> monitor.askAll());
     try {
       return future.get(4 * reports.timeout().toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -81,6 +75,16 @@ public final class HealthView {
     } catch (ExecutionException | TimeoutException e) {
       return local();
     }
+  }
+
+  /** The leader's view; fails unless this member follows one. */
+  public CompletableFuture<ClusterHealth> askLeader() {
+    MemberId leader = leadership.view().leader();
+    return leader != null && leadership.isFollowing() && members.contains(leader)
+        ? calls
+            .call(leader, RpcCodec.Kind.HEALTH, new byte[0], reports.timeout())
+            .thenCompose(HealthView::read)
+        : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
   private static CompletableFuture<ClusterHealth> read(RpcCodec.Answer answer) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +64,10 @@ public final class Readiness {
   public interface Sources {
     /** Why this member has stopped, or null. */
     @Nullable StoreException failure();
+
+    default boolean isRepairing() {
+      return false;
+    }
 
     Set<Alarm> alarms();
 
@@ -148,6 +153,7 @@ public final class Readiness {
 
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     add(facts, Fact.FAILED, sources.failure() != null);
+    add(facts, Fact.REPLACING_DATA, sources.isRepairing());
     if (view.isLeading()) {
       progress.observe(applied, lastIndex, nanos);
       addAsLeader(facts);
@@ -267,10 +273,10 @@ public final class Readiness {
   }
 
   /** Waits until this member is ready. Throws at once if it will never serve again. */
-  void await(Duration timeout) {
+  void await(Duration timeout, Supplier<LocalHealth> health) {
     Deadlines deadlines = context.timing().deadlines();
     long deadline = deadlines.after(timeout);
-    for (LocalHealth now = health(); !now.ready(); now = health()) {
+    for (LocalHealth now = health.get(); !now.ready(); now = health.get()) {
       StoreException failure = sources.failure();
       if (failure != null) {
         throw failure;

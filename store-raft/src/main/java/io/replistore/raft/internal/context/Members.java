@@ -83,10 +83,18 @@ public final class Members {
         : new Members(config.clusterName(), config.self(), config.peers());
   }
 
-  /** Sets the replicated member table. Must be called before anything else. */
-  public void follow(MemberBook replicated) {
+  /**
+   * Sets the replicated member table. Must be called before anything else.
+   *
+   * @return stops following it, and keeps the last table
+   */
+  public Runnable follow(MemberBook replicated) {
     book = replicated;
-    Runnable unused = replicated.addListener(table -> listeners.forEach(Runnable::run));
+    Runnable remove = replicated.addListener(table -> listeners.forEach(Runnable::run));
+    return () -> {
+      remove.run();
+      book = new MemberBook(replicated.table());
+    };
   }
 
   /**

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * LOCK       held while open, as is LOCK.jvm
  * FILLING    present while a restore or recovery is incomplete
  * IDENTITY   the cluster and the member, and what the directory must contain; see Identity
+ * damaged    what the last repair has replaced; see DamagedDirectory
  * log        Raft's log
  * meta       Raft's term and vote, and the markers of Quarantine
  * snapshot   the last snapshot
@@ -276,7 +277,7 @@ final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static String describe(String cluster, String member) {
+  static String describe(String cluster, String member) {
     return "member " + member + " of cluster " + cluster;
   }
 

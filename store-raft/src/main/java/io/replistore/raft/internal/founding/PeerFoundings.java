@@ -180,6 +180,13 @@ public final class PeerFoundings {
     leadingSinceNanos = ticker.nanos();
   }
 
+  /** A member's header, if it responded to the last request. */
+  public Optional<MessageHeader> header(MemberId id) {
+    return Optional.ofNullable(answers.get(id))
+        .filter(answer -> answer.kind() == Kind.HEADER)
+        .map(Answer::header);
+  }
+
   /** A member's last reported incarnation; empty if it is unreachable or has not decided yet. */
   public OptionalInt incarnation(MemberId id) {
     Answer answer = answers.get(id);

@@ -84,6 +84,11 @@ public final class LeaderService {
 
     CompletableFuture<ClusterHealth> health();
 
+    /** As {@link #health}, but a follower asks its leader, which the requester may not know. */
+    default CompletableFuture<ClusterHealth> relayHealth() {
+      return health();
+    }
+
     /**
      * Handles an instance's announcement of its settings; completes with whether it is a member.
      *
@@ -185,7 +190,9 @@ public final class LeaderService {
             HealthCodec.encode(handlers.report(sender, asker), isExtended));
       }
       case ADDRESS -> CompletableFuture.completedFuture(addressOf(RpcCodec.decodeMember(payload)));
-      case HEALTH -> handlers.health().thenApply(health -> HealthCodec.encode(health, isExtended));
+      case HEALTH ->
+          (HealthCodec.isRelayRequest(payload) ? handlers.relayHealth() : handlers.health())
+              .thenApply(health -> HealthCodec.encode(health, isExtended));
       case ANNOUNCE ->
           handlers
               .announce(

@@ -208,8 +208,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
                   + result.round().revision()
                   + " (hashes: "
                   + describe(result)
-                  + "); move its data directory aside and restart it, so that it copies the data"
-                  + " from the leader"));
+                  + ")"));
     } else if (!verdict.members().isEmpty()) {
       log.warn(
           "members differ from the majority and are stopped store={} member={} others={} revision={} hashes={}",

@@ -382,12 +382,13 @@ class ReadinessTest {
 
   @Test
   void await_notReady_throwsTheReason() {
-    assertThatThrownBy(() -> readiness.await(Duration.ZERO))
+    assertThatThrownBy(() -> readiness.await(Duration.ZERO, readiness::health))
         .hasMessageContaining(NO_QUORUM.description());
 
     context.leadership.lead(1);
     own.failure = new StorageException("the disk is full", null);
     assertState(STOPPED);
-    assertThatThrownBy(() -> readiness.await(Duration.ofMinutes(5))).isSameAs(own.failure);
+    assertThatThrownBy(() -> readiness.await(Duration.ofMinutes(5), readiness::health))
+        .isSameAs(own.failure);
   }
 }

@@ -1,0 +1,240 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.SpaceKeeper;
+import io.replistore.core.engine.StoreEngine;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.util.Closer;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.apply.SnapshotCounts;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.disk.DamagedDirectory;
+import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.memory.MemoryDisk;
+import io.replistore.raft.internal.repair.Repairer;
+import io.replistore.raft.internal.repair.Survey;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The components that last as long as the application's handle: the local state, the engine and the
+ * threads that run application code. A repair replaces the disk and the {@link MemberParts} beneath
+ * them.
+ */
+final class MemberStore implements Repairer.Member, AutoCloseable {
+  private final RaftStoreConfig config;
+  private final MemberEnvironment environment;
+  private final LongFunction<SnapshotCounts> counts;
+  private final boolean repairs;
+  private final Closer closer = new Closer();
+  private final CurrentParts current = new CurrentParts();
+  private final MemberThreads threads;
+  private final LocalState state;
+  private final CurrentCluster cluster;
+  private final ReplicatedStore store;
+
+  // Replaced by the repair thread.
+  private volatile MemberDisk disk;
+  private volatile MemberThreads raftThreads;
+  private volatile Members members;
+
+  /** What kept the disk or the state from opening. */
+  private @Nullable CorruptionException damage;
+
+  /**
+   * Opens the member. On failure, closes everything that was already opened.
+   *
+   * @param counts creates the snapshot counter from the index of the newest snapshot
+   * @param repairs whether a damaged data directory is replaced
+   * @param onClose runs when the application closes the store
+   */
+  MemberStore(
+      RaftStoreConfig config,
+      MemberEnvironment environment,
+      LongFunction<SnapshotCounts> counts,
+      boolean repairs,
+      Runnable onClose) {
+    this.config = config;
+    this.environment = environment;
+    this.counts = counts;
+    this.repairs = repairs;
+    members = Members.of(config);
+    try {
+      disk = openDisk();
+      closer.add(() -> disk.close());
+      threads = newThreads();
+      closer.add(threads::close);
+      raftThreads = newThreads();
+      closer.add(() -> raftThreads.close());
+      state = openState();
+      closer.add(this::closeState);
+      state.serving().admitThrough(environment.gate()::pass);
+      config.tls().ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
+      Repairer repairer = new Repairer(config, repairs, state, this);
+      current.set(newParts(damage));
+      closer.add(() -> current.get().close());
+      cluster = new CurrentCluster(current.get().cluster());
+      closer.add(cluster::close);
+      SpaceKeeper space =
+          new SpaceKeeper(
+              config.autoCompaction(),
+              state,
+              current,
+              current,
+              () -> current.get().isLeading(),
+              config.requestTimeout());
+      closer.add(space::close);
+      store = newStore(space, onClose);
+      closer.add(repairer::close);
+      repairer.start();
+    } catch (CorruptionException e) {
+      closer.run();
+      throw Repairer.withRemedy(e);
+    } catch (RuntimeException | Error e) {
+      closer.run();
+      throw e;
+    }
+  }
+
+  private MemberThreads newThreads() {
+    return new MemberThreads(config.self(), environment.gate());
+  }
+
+  /** A member whose disk cannot be opened still needs a stand-in, to query the other members. */
+  private MemberDisk openDisk() {
+    try {
+      return environment.disks().apply(config);
+    } catch (CorruptionException e) {
+      if (!repairs || !new DamagedDirectory(config).isOfMember()) {
+        throw e;
+      }
+      damage = e;
+      MemoryDisk standIn = new MemoryDisk(config.dataDirectory());
+      // As the first incarnation without entries, it would count towards a bootstrap.
+      standIn.recordIncarnation(Incarnation.newNumber(new SecureRandom()));
+      return standIn;
+    }
+  }
+
+  private LocalState openState() {
+    try {
+      return newState(disk.openState());
+    } catch (CorruptionException e) {
+      if (!repairs) {
+        throw e;
+      }
+      damage = e;
+      return newState(new InMemoryStorage());
+    }
+  }
+
+  private LocalState newState(OrderedStorage storage) {
+    return new LocalState(
+        config.self(),
+        config.limits(),
+        storage,
+        config.cacheBytes(),
+        threads.ticker(),
+        threads.ofState(),
+        current);
+  }
+
+  private MemberParts newParts(@Nullable CorruptionException found) {
+    return new MemberParts(
+        config,
+        environment,
+        counts,
+        new MemberParts.Base(
+            members, disk, state, raftThreads, threads.events(), current::notifyLeases, found));
+  }
+
+  private StoreEngine newStore(SpaceKeeper space, Runnable onClose) {
+    return new StoreEngine(
+        state,
+        new StoreEngine.Seams(
+            space.writes(),
+            current,
+            current,
+            cluster,
+            current,
+            threads.callbacks(),
+            threads.dispatch(),
+            config.requestTimeout(),
+            onClose,
+            () -> threads.isInside() || raftThreads.isInside()));
+  }
+
+  ReplicatedStore store() {
+    return store;
+  }
+
+  MemberParts parts() {
+    return current.get();
+  }
+
+  /** Rejects new requests and fails pending ones. */
+  void refuse() {
+    cluster.close();
+    parts().refuse();
+  }
+
+  @Override
+  public List<MemberId> voters() {
+    return members.voters();
+  }
+
+  @Override
+  public CompletableFuture<Survey> survey() {
+    return parts().survey();
+  }
+
+  @Override
+  public void restartEmpty() {
+    parts().close();
+    raftThreads.close();
+    state.restartOn(
+        () -> {
+          disk.close();
+          new DamagedDirectory(config).setAside();
+          disk = environment.disks().apply(config);
+          return disk.openState();
+        });
+    members = Members.of(config);
+    raftThreads = newThreads();
+    current.set(newParts(null));
+    cluster.switchTo(parts().cluster());
+  }
+
+  @Override
+  public CompletableFuture<Void> catchUp() {
+    return members.table().isEmpty() || members.present().isEmpty()
+        ? CompletableFuture.failedFuture(new UnavailableException("not readmitted yet"))
+        : current.await(config.requestTimeout());
+  }
+
+  private void closeState() {
+    StoreException failure = state.serving().failure();
+    if (environment.gate().isEnded() || failure != null) {
+      state.abandon();
+    } else {
+      // This flushes the data, so the next start need not apply the end of the log again.
+      state.close();
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.beginClosing();
+    closer.run();
+  }
+}

@@ -1,0 +1,178 @@
+package io.replistore.raft.internal.disk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.DataDirectoryMismatchException;
+import io.replistore.api.error.StorageException;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.raft.RaftStoreConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Empties a damaged data directory by moving its content into {@link #ASIDE}, which holds the
+ * content of the last repair only. The directory itself stays, because it may be a mount point.
+ *
+ * <p>A crash at any point leaves a directory that is either still damaged or belongs to a new
+ * incarnation. It never looks unused, so its member never bootstraps a cluster.
+ */
+public final class DamagedDirectory {
+  private static final Logger log = LoggerFactory.getLogger(DamagedDirectory.class);
+
+  static final String ASIDE = "damaged";
+
+  /** The content of IDENTITY while files are moved. No release can parse it. */
+  static final byte[] MOVING = "a repair is moving this member's files\n".getBytes(UTF_8);
+
+  private static final List<String> PARTS = List.of("log", "meta", "snapshot", "state");
+
+  /** The free space that the new copy needs, as a multiple of the old one. */
+  private static final int HEADROOM = 2;
+
+  private final RaftStoreConfig config;
+  private final Path root;
+  private final Path identity;
+  private final Path aside;
+
+  public DamagedDirectory(RaftStoreConfig config) {
+    this.config = config;
+    root = config.dataDirectory();
+    identity = root.resolve("IDENTITY");
+    aside = root.resolve(ASIDE);
+  }
+
+  /**
+   * Whether a directory that cannot be opened holds a member's files, as opposed to those of
+   * another program or of an unfinished restore.
+   */
+  public boolean isOfMember() {
+    return !Files.exists(root.resolve(DataDirectory.FILLING))
+        && (Files.exists(root.resolve("meta").resolve(VoteFile.NAME))
+            || Files.exists(root.resolve("log").resolve("CURRENT"))
+            || isMoving());
+  }
+
+  private boolean isMoving() {
+    try {
+      return Files.size(identity) == MOVING.length
+          && Arrays.equals(Files.readAllBytes(identity), MOVING);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Moves the content aside, and assigns the directory to a new incarnation. It must not be open.
+   *
+   * @throws StorageException if the disk fails
+   */
+  public void setAside() {
+    try (DirectoryLock held = DirectoryLock.take(root)) {
+      requireOwn();
+      if (!isMoving()) {
+        begin();
+      }
+      Files.createDirectories(aside);
+      for (String part : PARTS) {
+        move(root.resolve(part), aside.resolve(part));
+      }
+      DurableFiles.syncDirectory(aside);
+      DurableFiles.syncDirectory(root);
+      Identity next =
+          new Identity(config.clusterName(), config.self().name(), 0, 0)
+              .with(Incarnation.newNumber(new SecureRandom()));
+      DurableFiles.replace(identity, next.text().getBytes(UTF_8));
+      keepIfThereIsSpace();
+    } catch (IOException e) {
+      throw new StorageException("cannot move the damaged files to " + aside, e);
+    }
+  }
+
+  /** The directory was not locked while its IDENTITY was unreadable, so it may have changed. */
+  private void requireOwn() throws IOException {
+    Optional<String> owner;
+    try {
+      owner = DataDirectory.read(root).map(id -> DataDirectory.describe(id.cluster(), id.member()));
+    } catch (CorruptionException unreadable) {
+      return;
+    }
+    String own = DataDirectory.describe(config.clusterName(), config.self().name());
+    if (owner.isPresent() && !owner.get().equals(own)) {
+      throw new DataDirectoryMismatchException(root, own, owner.get());
+    }
+  }
+
+  private void begin() throws IOException {
+    DurableFiles.deleteTree(aside);
+    DurableFiles.createDirectories(aside);
+    if (Files.exists(identity)) {
+      Files.copy(identity, aside.resolve("IDENTITY"));
+    }
+    DurableFiles.replace(identity, MOVING);
+  }
+
+  private void move(Path part, Path to) throws IOException {
+    if (!Files.exists(part)) {
+      return;
+    }
+    if (Files.isDirectory(part) && isOnAnotherDisk(part)) {
+      moveContent(part, to);
+      DurableFiles.syncDirectory(part);
+    } else {
+      DurableFiles.deleteTree(to);
+      Files.move(part, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  /** Operators may put a part on a dedicated disk, where the new copy must be too. */
+  private boolean isOnAnotherDisk(Path part) throws IOException {
+    return Files.isSymbolicLink(part) || !Files.getFileStore(part).equals(Files.getFileStore(root));
+  }
+
+  private static void moveContent(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    List<Path> children;
+    try (Stream<Path> listed = Files.list(from)) {
+      children = listed.filter(child -> !child.endsWith("lost+found")).toList();
+    }
+    for (Path child : children) {
+      Path target = to.resolve(from.relativize(child));
+      if (Files.isDirectory(child, NOFOLLOW_LINKS)) {
+        moveContent(child, target);
+        Files.delete(child);
+      } else if (child.toFile().length() * HEADROOM > to.toFile().getUsableSpace()) {
+        log.warn("no space to keep a damaged file; deleting it path={}", child);
+        Files.delete(child);
+      } else {
+        Files.move(child, target, StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+
+  private void keepIfThereIsSpace() throws IOException {
+    long bytes;
+    try (Stream<Path> files = Files.walk(aside)) {
+      bytes = files.mapToLong(file -> file.toFile().length()).sum();
+    }
+    // A diverged directory may hold the only copy of acknowledged writes.
+    boolean isRedundant = !Files.exists(aside.resolve("meta").resolve(Quarantine.DIVERGED.name()));
+    if (isRedundant && Files.getFileStore(root).getUsableSpace() < HEADROOM * bytes) {
+      log.warn("no space to keep the damaged files; deleting them path={} bytes={}", aside, bytes);
+      DurableFiles.deleteTree(aside);
+    } else {
+      log.warn("the damaged files are kept until the next repair path={} bytes={}", aside, bytes);
+    }
+  }
+}

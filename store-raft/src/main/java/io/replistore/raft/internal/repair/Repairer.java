@@ -1,0 +1,252 @@
+package io.replistore.raft.internal.repair;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.Serving;
+import io.replistore.core.threads.DaemonThreads;
+import io.replistore.core.threads.Tasks;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.repair.RepairPolicy.Action;
+import io.replistore.raft.internal.repair.RepairPolicy.Decision;
+import io.replistore.raft.internal.repair.RepairPolicy.Situation;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles a member's failures. Damage suspends the member; a thread then waits until {@link
+ * RepairPolicy} agrees, restarts the member empty, and resumes it once it has caught up. Any other
+ * failure stops the member.
+ */
+public final class Repairer implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Repairer.class);
+
+  /** More repairs within {@link #WINDOW} point to faulty hardware, which a copy does not fix. */
+  private static final int REPAIRS_MAX = 3;
+
+  private static final Duration WINDOW = Duration.ofHours(1);
+
+  /** After this long without a majority, liveness probes fail as for any stopped member. */
+  private static final Duration OVERDUE = Duration.ofMinutes(1);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  private static final String REMEDY =
+      "; if a majority of the voters is healthy without this member, move its data directory aside"
+          + " and restart it with an empty one; otherwise restore a backup or recover the cluster";
+
+  private final RaftStoreConfig config;
+  private final boolean isEnabled;
+  private final LocalState state;
+  private final Serving serving;
+  private final Member member;
+  private final ExecutorService thread;
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  /** Held while the member restarts, which closing must not interrupt. */
+  private final ReentrantLock restarting = new ReentrantLock();
+
+  /** When the recent repairs began. Guarded by this. */
+  private final Deque<Long> recent = new ArrayDeque<>();
+
+  private volatile boolean isStarted;
+
+  /** The member that is repaired. */
+  public interface Member {
+    /** See {@link Surveyor#voters}. */
+    List<MemberId> voters();
+
+    CompletableFuture<Survey> survey();
+
+    /** Moves the data aside and starts as a new incarnation. Blocks. */
+    void restartEmpty();
+
+    /** Completes normally if this member is admitted and has applied all acknowledged writes. */
+    CompletableFuture<Void> catchUp();
+  }
+
+  /** Takes over the failures of {@code state}. Repairs begin after {@link #start}. */
+  public Repairer(RaftStoreConfig config, boolean isEnabled, LocalState state, Member member) {
+    this.config = config;
+    this.isEnabled = isEnabled;
+    this.state = state;
+    this.serving = state.serving();
+    this.member = member;
+    thread = DaemonThreads.pool("replistore-" + config.self() + "-repair", 1);
+    state.handleFailuresBy(this::onFailure);
+  }
+
+  /** {@code damage}, with a message that tells the operator what to do. */
+  public static CorruptionException withRemedy(CorruptionException damage) {
+    String message = String.valueOf(damage.getMessage());
+    boolean hasRemedy = message.contains("with an empty one") || message.contains("or empty the");
+    return hasRemedy ? damage : new CorruptionException(message + REMEDY, damage.getCause());
+  }
+
+  private void onFailure(StoreException cause) {
+    // A member that was removed, or is a clone, must not rejoin.
+    boolean isExcluded =
+        cause instanceof MemberRemovedException || cause instanceof InvalidConfigException;
+    if (isExcluded && serving.failure() != null) {
+      state.abort(cause);
+    } else if (!(cause instanceof CorruptionException damage)) {
+      state.stop(cause);
+    } else if (!mayRepair()) {
+      state.stop(withRemedy(damage));
+    } else if (state.suspend(withRemedy(damage)) && isStarted) {
+      boolean unused = Tasks.isTaken(thread, this::repair);
+    }
+  }
+
+  private synchronized boolean mayRepair() {
+    long now = state.ticker().nanos();
+    recent.removeIf(began -> now - began > WINDOW.toNanos());
+    return isEnabled
+        && recent.size() < REPAIRS_MAX
+        && RepairPolicy.isPossible(config.self(), member.voters());
+  }
+
+  /**
+   * Starts repairing. Damage that was found while opening gets one request timeout, so that an
+   * application that exits on its first failed request cannot prevent the repair forever.
+   */
+  public void start() {
+    isStarted = true;
+    if (serving.isRepairing()) {
+      CompletableFuture.runAsync(this::repair, thread)
+          .completeOnTimeout(null, config.requestTimeout().toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    }
+  }
+
+  private void repair() {
+    try {
+      while (isActive()) {
+        if (serving.failure() == null) {
+          resumeIfCaughtUp();
+        } else if (awaitTurn()) {
+          restartEmpty();
+        }
+      }
+    } catch (RuntimeException | Error e) {
+      log.error("repair failed store={} member={}", config.clusterName(), config.self(), e);
+      StoreException failure = StoreException.unexpected("the repair failed", e);
+      state.abort(failure instanceof CorruptionException damage ? withRemedy(damage) : failure);
+    }
+  }
+
+  private boolean isActive() {
+    return serving.isRepairing() && !closed.isDone();
+  }
+
+  /** Returns false if the repair was cancelled. */
+  private boolean awaitTurn() {
+    long stopped = state.ticker().nanos();
+    long yielding = stopped;
+    String logged = "";
+    while (pause()) {
+      Duration stoppedFor = since(stopped);
+      Optional<Survey> survey = await(member.survey());
+      if (survey.isEmpty()) {
+        continue;
+      }
+      Decision decision =
+          RepairPolicy.decide(
+              new Situation(config.self(), survey.get(), stoppedFor, since(yielding)));
+      if (!decision.reason().equals(logged)) {
+        logged = decision.reason();
+        log(decision);
+      }
+      if (decision.action() == Action.REPAIR) {
+        return true;
+      }
+      if (decision.action() == Action.WAIT) {
+        yielding = state.ticker().nanos();
+        if (stoppedFor.compareTo(OVERDUE) >= 0) {
+          serving.onRepairOverdue();
+        }
+      }
+    }
+    return false;
+  }
+
+  private void log(Decision decision) {
+    log.warn(
+        decision.action() == Action.REPAIR
+            ? "repairing: moving the data aside and rejoining store={} member={} reason={}"
+            : "repair is waiting; the data is untouched store={} member={} reason={}",
+        config.clusterName(),
+        config.self(),
+        decision.reason());
+  }
+
+  private void restartEmpty() {
+    synchronized (this) {
+      recent.add(state.ticker().nanos());
+    }
+    restarting.lock();
+    try {
+      if (isActive()) {
+        member.restartEmpty();
+      }
+    } finally {
+      restarting.unlock();
+    }
+  }
+
+  private void resumeIfCaughtUp() {
+    boolean isCaughtUp = await(member.catchUp().thenApply(done -> true)).isPresent();
+    if (isCaughtUp && serving.resume(state.store().revision())) {
+      log.info(
+          "repair completed store={} member={} revision={}",
+          config.clusterName(),
+          config.self(),
+          state.store().revision());
+    } else {
+      boolean unused = pause();
+    }
+  }
+
+  /** Returns whether the repair continues. */
+  private boolean pause() {
+    CompletableFuture<Boolean> due = new CompletableFuture<>();
+    state.ticker().schedule(POLL_INTERVAL, () -> due.complete(true));
+    return await(due).isPresent() && isActive();
+  }
+
+  /** The result; empty if {@code future} fails or this is closed. */
+  private <T> Optional<T> await(CompletableFuture<T> future) {
+    CompletableFuture<Optional<T>> result =
+        future.handle((value, error) -> Optional.ofNullable(value));
+    CompletableFuture.anyOf(result, closed).join();
+    return result.getNow(Optional.empty());
+  }
+
+  private Duration since(long nanos) {
+    return Duration.ofNanos(state.ticker().nanos() - nanos);
+  }
+
+  /** Returns once the member is not being restarted, and never will be again. */
+  @Override
+  public void close() {
+    restarting.lock();
+    try {
+      closed.complete(null);
+    } finally {
+      restarting.unlock();
+    }
+    DaemonThreads.close(thread);
+  }
+}

@@ -1,0 +1,112 @@
+package io.replistore.raft.internal.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.DataDirectoryInUseException;
+import io.replistore.api.error.DataDirectoryMismatchException;
+import io.replistore.core.members.Incarnation;
+import io.replistore.raft.RaftStoreConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class DamagedDirectoryTest {
+  @TempDir Path root;
+  @TempDir Path otherDisk;
+
+  private RaftStoreConfig config(String member) {
+    return RaftStoreConfig.builder()
+        .clusterName("orders")
+        .self(member, "127.0.0.1:7000")
+        .dataDirectory(root)
+        .build();
+  }
+
+  private DamagedDirectory used(String content) throws IOException {
+    DirectoryDisk.open(config("a")).close();
+    Files.writeString(root.resolve("log/CURRENT"), content);
+    return new DamagedDirectory(config("a"));
+  }
+
+  private void assertJoinsEmpty() {
+    try (DirectoryDisk disk = DirectoryDisk.open(config("a"))) {
+      assertThat(disk.incarnation()).isGreaterThan(Incarnation.FIRST);
+      assertThat(root.resolve("log")).isEmptyDirectory();
+    }
+  }
+
+  @Test
+  void setAside_twice_keepsOnlyTheLastContentAndLeavesOtherFiles() throws IOException {
+    Files.writeString(root.resolve("notes.txt"), "mine");
+    used("first").setAside();
+    used("second").setAside();
+
+    assertJoinsEmpty();
+    assertThat(root.resolve("damaged/log/CURRENT")).hasContent("second");
+    assertThat(root.resolve("damaged/damaged")).doesNotExist();
+    assertThat(root.resolve("notes.txt")).hasContent("mine");
+  }
+
+  @Test
+  void setAside_crashedHalfway_isStillDamagedAndContinues() throws IOException {
+    DamagedDirectory directory = used("old");
+    Files.createDirectory(root.resolve("damaged"));
+    Files.write(root.resolve("IDENTITY"), DamagedDirectory.MOVING);
+    Files.move(root.resolve("log"), root.resolve("damaged/log"));
+    assertThatThrownBy(() -> DirectoryDisk.open(config("a")))
+        .isInstanceOf(CorruptionException.class);
+    assertThat(directory.isOfMember()).isTrue();
+
+    directory.setAside();
+
+    assertJoinsEmpty();
+    assertThat(root.resolve("damaged/log/CURRENT")).hasContent("old");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void setAside_logIsOnAnotherDisk_keepsTheLink() throws IOException {
+    DirectoryDisk.open(config("a")).close();
+    Files.delete(root.resolve("log"));
+    Files.createSymbolicLink(root.resolve("log"), otherDisk);
+
+    used("old").setAside();
+
+    assertJoinsEmpty();
+    assertThat(root.resolve("log")).isSymbolicLink();
+    assertThat(root.resolve("damaged/log/CURRENT")).hasContent("old");
+  }
+
+  @Test
+  void setAside_foreignOrOpenDirectory_touchesNothing() throws IOException {
+    DamagedDirectory own = used("old");
+
+    assertThatThrownBy(new DamagedDirectory(config("b"))::setAside)
+        .isInstanceOf(DataDirectoryMismatchException.class);
+    try (DirectoryDisk open = DirectoryDisk.open(config("a"))) {
+      assertThatThrownBy(own::setAside).isInstanceOf(DataDirectoryInUseException.class);
+    }
+
+    assertThat(root.resolve("damaged")).doesNotExist();
+  }
+
+  @Test
+  void isOfMember_anotherProgramsFilesOrAnUnfinishedRestore_isFalse() throws IOException {
+    Files.createDirectory(root.resolve("log"));
+    Files.writeString(root.resolve("log/syslog"), "text");
+    DamagedDirectory directory = new DamagedDirectory(config("a"));
+    assertThat(directory.isOfMember()).isFalse();
+
+    Files.writeString(root.resolve("log/CURRENT"), "MANIFEST-000001");
+    assertThat(directory.isOfMember()).isTrue();
+
+    Files.createFile(root.resolve(DataDirectory.FILLING));
+    assertThat(directory.isOfMember()).isFalse();
+  }
+}
