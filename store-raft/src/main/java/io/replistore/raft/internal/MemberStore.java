@@ -8,7 +8,6 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.LocalState;
 import io.replistore.core.engine.SpaceKeeper;
 import io.replistore.core.engine.StoreEngine;
-import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.util.Closer;
@@ -20,7 +19,6 @@ import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.repair.Repairer;
 import io.replistore.raft.internal.repair.Survey;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
@@ -115,13 +113,13 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     try {
       return environment.disks().apply(config);
     } catch (CorruptionException e) {
-      if (!repairs || !new DamagedDirectory(config).isOfMember()) {
+      DamagedDirectory directory = new DamagedDirectory(config);
+      if (!repairs || !directory.isOfMember()) {
         throw e;
       }
       damage = e;
       MemoryDisk standIn = new MemoryDisk(config.dataDirectory());
-      // As the first incarnation without entries, it would count towards a bootstrap.
-      standIn.recordIncarnation(Incarnation.newNumber(new SecureRandom()));
+      directory.identify(standIn);
       return standIn;
     }
   }

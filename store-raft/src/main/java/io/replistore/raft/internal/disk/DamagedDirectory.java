@@ -3,6 +3,8 @@ package io.replistore.raft.internal.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.founding.Founding;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.StorageException;
@@ -64,6 +66,32 @@ public final class DamagedDirectory {
             || isMoving());
   }
 
+  /**
+   * Passes the cluster ID and the incarnation to a disk that stands in for this directory, so that
+   * the member follows no other cluster. If they are lost, it appears as a new incarnation: as the
+   * first one without entries, it would count towards a bootstrap.
+   */
+  public void identify(MemberDisk standIn) {
+    Optional<Identity> known = readIdentity();
+    standIn.record(known.map(Identity::founding).orElse(Founding.NONE));
+    standIn.recordIncarnation(
+        known.map(Identity::incarnation).orElseGet(DamagedDirectory::newIncarnation));
+  }
+
+  private static int newIncarnation() {
+    return Incarnation.newNumber(new SecureRandom());
+  }
+
+  private Optional<Identity> readIdentity() {
+    try {
+      return DataDirectory.read(root);
+    } catch (CorruptionException unreadable) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new StorageException("cannot read " + identity, e);
+    }
+  }
+
   private boolean isMoving() {
     try {
       return Files.size(identity) == MOVING.length
@@ -92,7 +120,7 @@ public final class DamagedDirectory {
       DurableFiles.syncDirectory(root);
       Identity next =
           new Identity(config.clusterName(), config.self().name(), 0, 0)
-              .with(Incarnation.newNumber(new SecureRandom()));
+              .with(newIncarnation());
       DurableFiles.replace(identity, next.text().getBytes(UTF_8));
       keepIfThereIsSpace();
     } catch (IOException e) {
@@ -101,13 +129,9 @@ public final class DamagedDirectory {
   }
 
   /** The directory was not locked while its IDENTITY was unreadable, so it may have changed. */
-  private void requireOwn() throws IOException {
-    Optional<String> owner;
-    try {
-      owner = DataDirectory.read(root).map(id -> DataDirectory.describe(id.cluster(), id.member()));
-    } catch (CorruptionException unreadable) {
-      return;
-    }
+  private void requireOwn() {
+    Optional<String> owner =
+        readIdentity().map(id -> DataDirectory.describe(id.cluster(), id.member()));
     String own = DataDirectory.describe(config.clusterName(), config.self().name());
     if (owner.isPresent() && !owner.get().equals(own)) {
       throw new DataDirectoryMismatchException(root, own, owner.get());

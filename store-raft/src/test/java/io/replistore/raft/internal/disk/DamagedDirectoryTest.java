@@ -3,6 +3,8 @@ package io.replistore.raft.internal.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.raft.internal.memory.MemoryDisk;
+import io.replistore.raft.internal.founding.Founding;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
@@ -94,6 +96,23 @@ class DamagedDirectoryTest {
     }
 
     assertThat(root.resolve("damaged")).doesNotExist();
+  }
+
+  @Test
+  void identify_passesOnWhatIsReadable_orElseIsANewIncarnation() throws IOException {
+    DamagedDirectory directory = used("old");
+    try (DirectoryDisk disk = DirectoryDisk.open(config("a"))) {
+      disk.record(new Founding(11, true));
+    }
+    MemoryDisk standIn = new MemoryDisk(otherDisk);
+
+    directory.identify(standIn);
+    assertThat(standIn.founding()).isEqualTo(new Founding(11, true));
+    assertThat(standIn.incarnation()).isEqualTo(Incarnation.FIRST);
+
+    Files.writeString(root.resolve("IDENTITY"), "garbage");
+    directory.identify(standIn);
+    assertThat(standIn.incarnation()).isGreaterThan(Incarnation.FIRST);
   }
 
   @Test
