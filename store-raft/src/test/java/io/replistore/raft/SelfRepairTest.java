@@ -12,10 +12,18 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Membership;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.KeyValueStore;
+import io.replistore.api.topic.Topic;
+import io.replistore.api.topic.TopicBatch;
+import io.replistore.api.topic.TopicGap;
+import io.replistore.api.topic.TopicListener;
+import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.codec.LatestCodec;
@@ -131,6 +139,13 @@ class SelfRepairTest {
     store.watch().prefix("/app/", signals::add);
     Queue<List<Member>> memberLists = new ConcurrentLinkedQueue<>();
     store.cluster().addMembershipListener(memberLists::add);
+    Session session = store.coordination().openSession(o -> o.ttl(PATIENCE));
+    HeldLock lock = session.lock("job").lock(PATIENCE);
+    Topic<String> topic = store.coordination().topic("news", Codec.utf8());
+    Queue<String> news = new ConcurrentLinkedQueue<>();
+    topic.subscribe(TopicStart.oldest(), collecting(news));
+    topic.publish("before");
+    await().until(() -> !news.isEmpty());
     Revision seen = namespace.put("before", "1").revision();
     await().until(() -> !signals.isEmpty());
 
@@ -142,12 +157,30 @@ class SelfRepairTest {
     assertThat(store.kv().get(LARGE).value().length()).isEqualTo(100_000);
     namespace.put("after", "2");
     await().until(() -> view.snapshot().size() == 2);
+    topic.publish("after");
+    await().until(() -> List.copyOf(news).equals(List.of("before", "after")));
+    assertThat(lock.isHeld()).isTrue();
+    await().until(() -> signals.size() == 2);
     assertThat(signals).last().isEqualTo(new WatchSignal.Compacted(seen.next(), seen.next()));
     assertThat(cluster.any().cluster().attributes(MemberId.of("c"))).containsEntry("url", "here");
     membership.addLearner(MemberId.of("d"), "127.0.0.1:" + TcpCluster.freePorts(1).get(0));
     await().until(() -> memberLists.stream().anyMatch(members -> members.size() == 4));
     assertThat(cluster.directory("c").resolve("damaged/state")).isNotEmptyDirectory();
     assertEqualHashes(store);
+  }
+
+  private static TopicListener<String> collecting(Queue<String> values) {
+    return new TopicListener<>() {
+      @Override
+      public void onMessages(TopicBatch<String> batch) {
+        batch.messages().forEach(message -> values.add(message.value()));
+      }
+
+      @Override
+      public void onGap(TopicGap gap) {
+        values.add("gap");
+      }
+    };
   }
 
   @Test
@@ -213,6 +246,7 @@ class SelfRepairTest {
   }
 
   @Test
+  @Tag("slow")
   void clusterIsRestored_itsLearnerStartsOver() {
     cluster = TcpCluster.open(root, 1, o -> o.electionTimeout(Duration.ofMillis(400)).voters(1));
     cluster.any().kv().put("price", "1000");

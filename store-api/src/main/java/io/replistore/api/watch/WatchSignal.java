@@ -53,7 +53,7 @@ public sealed interface WatchSignal {
   /**
    * The history that the watcher still needed was compacted, so it has missed changes and ends.
    * Read the range again, and watch it from the next revision on, as {@link
-   * Watches#snapshotAndWatch} does.
+   * Watches#snapshotAndWatch} does. A member that has replaced its damaged data also sends this.
    *
    * @param requested the revision that the watcher needed next
    * @param compactRevision the oldest revision that can still be read

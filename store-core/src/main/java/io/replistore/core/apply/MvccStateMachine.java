@@ -14,7 +14,6 @@ import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.OutcomeTable;
 import io.replistore.core.mvcc.ReadView;
-import io.replistore.core.storage.OrderedStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,12 +190,8 @@ public final class MvccStateMachine implements StateMachine {
     reloadAfter(() -> store.restore(directory));
   }
 
-  /** Closes the storage and continues with the state in {@code next}. */
-  public void replaceStorage(OrderedStorage next) {
-    reloadAfter(() -> store.replaceStorage(next));
-  }
-
-  private void reloadAfter(Runnable replacement) {
+  /** Continues from the state that {@code replacement} puts into the store. */
+  public void reloadAfter(Runnable replacement) {
     compactor.pause();
     try {
       replacement.run();

@@ -35,7 +35,6 @@ import io.replistore.core.watch.WatchHub;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -395,17 +394,8 @@ public final class LocalState implements AutoCloseable {
     }
   }
 
-  /** Reads the newest state for a client, who may retry if it hits damage that is repaired. */
   <T> T read(Function<ReadView, T> reader) {
-    try {
-      return store.read(
-          view -> {
-            serving.checkReadable(view.revision());
-            return reader.apply(view);
-          });
-    } catch (CorruptionException e) {
-      throw Objects.requireNonNullElse(serving.reason(), e);
-    }
+    return serving.read(store, reader);
   }
 
   /** Reports a failure of this member. Only the first one counts. By default, it stops. */
@@ -433,10 +423,7 @@ public final class LocalState implements AutoCloseable {
     gate.fail(cause);
   }
 
-  /**
-   * Stops serving until the data has been replaced. Watchers are told to list again, because they
-   * may have seen wrong data. Returns false if this member had already failed.
-   */
+  /** Stops serving until {@link #resume}. Returns false if this member had already failed. */
   public boolean suspend(CorruptionException damage) {
     if (!serving.suspend(damage)) {
       return false;
@@ -446,17 +433,24 @@ public final class LocalState implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Closes the damaged storage of a suspended member, and continues on the one that {@code empty}
-   * then opens. No command may be applied meanwhile.
-   */
+  /** Closes the damaged storage, then continues on {@code empty}. Apply must have stopped. */
   public void restartOn(Supplier<OrderedStorage> empty) {
     // While the files are moved, status and metrics must still find a storage.
-    machine.replaceStorage(new InMemoryStorage());
-    machine.replaceStorage(empty.get());
+    machine.reloadAfter(() -> store.replaceStorage(new InMemoryStorage()));
+    OrderedStorage next = empty.get();
+    machine.reloadAfter(() -> store.replaceStorage(next));
     hub.rewind();
     gate.reached(store.revision());
     serving.restart();
+  }
+
+  /** Serves again once the data is replaced. Returns false if this member has failed meanwhile. */
+  public boolean resume() {
+    boolean isServing = serving.resume(store.revision());
+    if (isServing) {
+      hub.releaseHeld();
+    }
+    return isServing;
   }
 
   /**

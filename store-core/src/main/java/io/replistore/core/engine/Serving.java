@@ -3,7 +3,11 @@ package io.replistore.core.engine;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.threads.Rethrown;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +101,7 @@ public final class Serving {
   }
 
   /** Ends the repair at {@code revision}. Returns false if the member has failed again. */
-  public synchronized boolean resume(long revision) {
+  synchronized boolean resume(long revision) {
     if (failure != null || repair == null) {
       return false;
     }
@@ -136,6 +140,19 @@ public final class Serving {
     StoreException refusal = refusal();
     if (refusal != null) {
       throw refusal;
+    }
+  }
+
+  /** Reads the newest state for a client, who may retry if it hits damage that is repaired. */
+  <T> T read(MvccStore store, Function<ReadView, T> reader) {
+    try {
+      return store.read(
+          view -> {
+            checkReadable(view.revision());
+            return reader.apply(view);
+          });
+    } catch (CorruptionException e) {
+      throw Objects.requireNonNullElse(reason(), e);
     }
   }
 

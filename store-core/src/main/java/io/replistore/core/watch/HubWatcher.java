@@ -34,7 +34,9 @@ final class HubWatcher implements Watcher {
     /** It is catching up from the history. */
     UNSYNCED,
     /** It receives each commit directly. */
-    SYNCED
+    SYNCED,
+    /** The history is being replaced. It receives nothing more but its last signal. */
+    HELD
   }
 
   private final WatchHub hub;
@@ -154,12 +156,27 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** The first revision whose events the listener may lack. Called with the hub's lock held. */
-  long firstUndelivered(long head) {
+  /**
+   * Drops the backlog, and leaves {@link #next} at the first revision that the listener may lack.
+   * Called with the hub's lock held.
+   */
+  void hold(long head) {
     synchronized (lock) {
       long needed = syncState == SyncState.SYNCED ? Math.max(next, head + 1) : next;
-      return Math.min(needed, backlog.firstRevision());
+      next = Math.min(needed, backlog.firstRevision());
+      syncState = SyncState.HELD;
+      backlog.clear();
     }
+  }
+
+  boolean isHeld() {
+    synchronized (lock) {
+      return syncState == SyncState.HELD;
+    }
+  }
+
+  boolean isIn(TurnQueues.Lane other) {
+    return lane.equals(other);
   }
 
   /**
@@ -320,6 +337,10 @@ final class HubWatcher implements Watcher {
    */
   void cameTo(long revision) {
     synchronized (lock) {
+      if (syncState == SyncState.HELD) {
+        next = Math.max(next, revision);
+        return;
+      }
       next = revision;
       if (last == null && backlog.takeRequests(revision - 1)) {
         backlog.offerProgress(revision - 1);

@@ -239,15 +239,26 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Ends every watcher with {@link WatchSignal.Compacted}, so that its owner lists again, because
-   * the history cannot be trusted. Any thread; does not block.
+   * The history cannot be trusted, so every watcher's owner must list again. The library's handlers
+   * get {@link WatchSignal.Compacted} now, because they retry. The application's watchers are
+   * silent until {@link #releaseHeld}. Any thread; does not block.
    */
   public void invalidate() {
-    lock.runAsStore(registry::invalidate);
+    lock.runAsStore(
+        () -> {
+          registry.holdAll();
+          registry.endHeld(watcher -> watcher.isIn(lanes.own()));
+        });
     lanes.dispatch();
   }
 
-  /** Like {@link #invalidate}, after the history was replaced by one that may end earlier. */
+  /** Reads succeed again: ends the invalidated watchers with {@link WatchSignal.Compacted}. */
+  public void releaseHeld() {
+    lock.runAsStore(() -> registry.endHeld(watcher -> true));
+    lanes.dispatch();
+  }
+
+  /** Continues at the end of a history that has replaced the invalidated one. */
   public void rewind() {
     long revision = history.currentRevision();
     lock.runAsStore(() -> registry.rewind(revision));

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -234,7 +235,7 @@ final class WatcherRegistry {
 
   /** Makes {@code watcher} synced if it has read all events up to the head. */
   void syncIfCaughtUp(HubWatcher watcher) {
-    if (watcher.next() > newest() && !watcher.isEnding()) {
+    if (watcher.next() > newest() && !watcher.isEnding() && !watcher.isHeld()) {
       sync(watcher);
     }
   }
@@ -249,17 +250,30 @@ final class WatcherRegistry {
     List.copyOf(watchers).forEach(watcher -> end(watcher, last.get()));
   }
 
-  /** Ends each watcher as if the first revision that it has not received were compacted. */
-  void invalidate() {
+  /** Cuts all watchers off from commits and from the history. */
+  void holdAll() {
     for (HubWatcher watcher : List.copyOf(watchers)) {
-      Revision needed = Revision.of(watcher.firstUndelivered(head));
-      end(watcher, new WatchSignal.Compacted(needed, needed));
+      if (!watcher.isEnding()) {
+        index.remove(watcher);
+        parked.remove(watcher, watcher.next());
+        watcher.hold(head);
+      }
     }
   }
 
-  /** Ends all watchers and moves the head back to {@code revision}. */
+  /** Ends the held watchers that match, as if the revision that they need were compacted. */
+  void endHeld(Predicate<HubWatcher> matches) {
+    for (HubWatcher watcher : List.copyOf(watchers)) {
+      if (watcher.isHeld() && matches.test(watcher)) {
+        Revision needed = Revision.of(watcher.next());
+        end(watcher, new WatchSignal.Compacted(needed, needed));
+      }
+    }
+  }
+
+  /** Holds all watchers and moves the head back to {@code revision}. */
   void rewind(long revision) {
-    invalidate();
+    holdAll();
     recent.clear();
     head = revision;
     offered = revision;

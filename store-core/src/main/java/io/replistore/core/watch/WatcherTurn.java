@@ -174,8 +174,10 @@ final class WatcherTurn implements Calls.Caller {
       return;
     } catch (RuntimeException | Error e) {
       // Errors too, such as OutOfMemoryError, because a watcher must never end without a last
-      // signal.
-      hub.end(watcher, new Closed(StoreException.unexpected("the history cannot be read", e)));
+      // signal. A held watcher gets one when the damage that it has hit is repaired.
+      if (!watcher.isHeld()) {
+        hub.end(watcher, new Closed(StoreException.unexpected("the history cannot be read", e)));
+      }
     } finally {
       room.resize(held, 0);
     }

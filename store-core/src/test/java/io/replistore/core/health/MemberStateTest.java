@@ -42,7 +42,7 @@ class MemberStateTest {
   @Test
   void of_anyFacts_isReadyOnlyForOneOfThreeReasons() {
     for (Set<Fact> facts : ALL_COMBINATIONS) {
-      boolean isMember = disjoint(facts, Set.of(FAILED, NOT_ADMITTED));
+      boolean isMember = disjoint(facts, Set.of(FAILED, Fact.REPLACING_DATA, NOT_ADMITTED));
       boolean serves =
           disjoint(facts, Set.of(NO_PROGRESS, BEHIND, NEEDED_AS_VOTER, VOTER_TO_REPLACE));
       boolean onlyAStartHelps =

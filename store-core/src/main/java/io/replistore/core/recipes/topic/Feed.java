@@ -6,6 +6,8 @@ import io.replistore.api.Revision;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.error.UndecodableException;
 import io.replistore.api.error.UndecodableException.Part;
 import io.replistore.api.topic.Message;
@@ -17,9 +19,11 @@ import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.recipes.request.Failures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.RetryDelay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -43,6 +47,7 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
   private final Codec<T> codec;
   private final RecipeContext context;
   private final TopicListener<T> listener;
+  private final RetryDelay retryDelay = new RetryDelay();
 
   /** The revision from which to look for the next message. Written by the delivering thread. */
   private volatile Revision next;
@@ -142,8 +147,8 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
     RetainedMessages kept;
     try {
       kept = RetainedMessages.find(store, keys, next);
-    } catch (CompactedException e) {
-      submit(this::deliverKept);
+    } catch (CompactedException | UnavailableException e) {
+      listAgain(e);
       return;
     }
     if (kept.isTrimmed() && !kept.trimmed().isBefore(next)) {
@@ -157,17 +162,33 @@ final class Feed<T> implements TopicSubscription, WatchHandler {
     deliverPiece(kept);
   }
 
+  /** Retries after a compaction, or while this member cannot serve, as during its repair. */
+  private void listAgain(StoreException failure) {
+    if (failure instanceof CompactedException) {
+      submit(this::deliverKept);
+    } else if (Failures.isUnreached(failure)) {
+      context.ticker().schedule(retryDelay.next(), () -> submit(this::deliverKept));
+    } else {
+      throw failure;
+    }
+  }
+
   private void deliverPiece(RetainedMessages kept) {
     if (kept.isEmpty()) {
       next = kept.at().isBefore(next) ? next : kept.at().next();
-      follow();
+      try {
+        follow();
+        retryDelay.reset();
+      } catch (UnavailableException e) {
+        listAgain(e);
+      }
       return;
     }
     List<KeyValue> piece;
     try {
       piece = kept.next();
-    } catch (CompactedException e) {
-      submit(this::deliverKept); // compacted in the meantime: list again
+    } catch (CompactedException | UnavailableException e) {
+      listAgain(e);
       return;
     }
     deliver(piece, piece.get(piece.size() - 1).createRevision());

@@ -3,14 +3,14 @@ package io.replistore.raft.internal.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.founding.Founding;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.jraft.MemberDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,8 +119,7 @@ public final class DamagedDirectory {
       DurableFiles.syncDirectory(aside);
       DurableFiles.syncDirectory(root);
       Identity next =
-          new Identity(config.clusterName(), config.self().name(), 0, 0)
-              .with(newIncarnation());
+          new Identity(config.clusterName(), config.self().name(), 0, 0).with(newIncarnation());
       DurableFiles.replace(identity, next.text().getBytes(UTF_8));
       keepIfThereIsSpace();
     } catch (IOException e) {

@@ -208,7 +208,7 @@ public final class Repairer implements AutoCloseable {
 
   private void resumeIfCaughtUp() {
     boolean isCaughtUp = await(member.catchUp().thenApply(done -> true)).isPresent();
-    if (isCaughtUp && serving.resume(state.store().revision())) {
+    if (isCaughtUp && state.resume()) {
       log.info(
           "repair completed store={} member={} revision={}",
           config.clusterName(),

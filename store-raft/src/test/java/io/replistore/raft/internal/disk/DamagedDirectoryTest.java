@@ -3,13 +3,13 @@ package io.replistore.raft.internal.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.founding.Founding;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.memory.MemoryDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,121 @@
+package io.replistore.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.Revision;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.watch.WatchOptions;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.apply.LogEntry;
+import io.replistore.core.command.Command;
+import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.time.ManualTicker;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A state whose storage is replaced by a repair. */
+class SuspendedStateTest {
+  private static final Bytes KEY = Bytes.utf8("a");
+
+  private final LocalState state = TestState.open(new InMemoryStorage(), new ManualTicker());
+  private final List<WatchSignal> ofApplication = new ArrayList<>();
+  private final List<WatchSignal> ofLibrary = new ArrayList<>();
+  private Revision next;
+
+  @BeforeEach
+  void suspendAfterThreeWrites() {
+    put();
+    put();
+    put();
+    next = Revision.of(state.store().revision()).next();
+    state.hub().register(KeyRange.single(KEY), WatchOptions.DEFAULT, ofApplication::add);
+    state.hub().registerOwn(KeyRange.single(KEY), WatchOptions.DEFAULT, ofLibrary::add);
+    state.suspend(new CorruptionException("damaged"));
+  }
+
+  @AfterEach
+  void close() {
+    state.abandon();
+  }
+
+  private void put() {
+    Command put = new Command.Put(new Op.Put(KEY, KEY, PutOptions.DEFAULT), 0);
+    state.machine().apply(List.of(new LogEntry(state.machine().appliedIndex() + 1, 1, put, true)));
+  }
+
+  @Test
+  void read_admittedBeforeTheRepair_neverSeesThePartialState() {
+    state.restartOn(InMemoryStorage::new);
+    put();
+    long partial = state.store().revision();
+    assertThatThrownBy(() -> state.read(ReadView::revision))
+        .isInstanceOf(UnavailableException.class);
+
+    put();
+    state.resume();
+
+    assertThat(state.read(ReadView::revision)).isEqualTo(partial + 1);
+    assertThatThrownBy(() -> state.serving().checkReadable(partial))
+        .isInstanceOf(UnavailableException.class);
+  }
+
+  @Test
+  void watch_ofTheApplication_isToldToListAgainOnceThatCanSucceed() {
+    assertThat(ofLibrary).containsExactly(new WatchSignal.Compacted(next, next));
+    state.restartOn(InMemoryStorage::new);
+    for (int i = 0; i < 5; i++) {
+      put();
+    }
+    assertThat(ofApplication).isEmpty();
+
+    state.resume();
+
+    assertThat(ofApplication).containsExactly(new WatchSignal.Compacted(next, next));
+  }
+
+  @Test
+  void watch_newHistoryIsShorter_receivesItsEvents() {
+    state.restartOn(InMemoryStorage::new);
+    state.resume();
+    List<WatchSignal> signals = new ArrayList<>();
+    state.hub().register(KeyRange.single(KEY), WatchOptions.DEFAULT, signals::add);
+
+    put();
+
+    assertThat(signals).hasSize(1);
+    assertThat(signals.get(0).events().get(0).revision())
+        .isEqualTo(Revision.of(state.store().revision()));
+  }
+
+  @Test
+  void failure_isReportedOnlyWhileTheRepairIsOverdue() {
+    assertThat(state.serving().reportedFailure()).isNull();
+
+    state.serving().onRepairOverdue();
+    assertThat(state.serving().reportedFailure()).isInstanceOf(CorruptionException.class);
+    assertThat(state.serving().refusal()).isInstanceOf(UnavailableException.class);
+
+    state.restartOn(InMemoryStorage::new);
+    assertThat(state.serving().reportedFailure()).isNull();
+  }
+
+  @Test
+  void close_duringTheRepair_isFinal() {
+    state.abandon();
+
+    assertThat(ofApplication).singleElement().isInstanceOf(WatchSignal.Closed.class);
+    assertThat(state.resume()).isFalse();
+    assertThat(state.serving().refusal()).isInstanceOf(StoreClosedException.class);
+  }
+}
