@@ -186,7 +186,7 @@ public final class Bootstrap {
     for (String address : addresses) {
       if (probing.add(address)) {
         Retries.begin(
-            () -> probe.probe(address, HeaderProbe.ANY),
+            () -> probe.exchange(address, HeaderProbe.ANY),
             (header, error) -> onProbed(address, header, error));
       }
     }

@@ -20,5 +20,5 @@ public interface HeaderProbe {
    *
    * @return the header; empty if the instance runs 0.1.0. Fails if there is no response
    */
-  CompletableFuture<Optional<MessageHeader>> probe(String address, MemberId target);
+  CompletableFuture<Optional<MessageHeader>> exchange(String address, MemberId target);
 }

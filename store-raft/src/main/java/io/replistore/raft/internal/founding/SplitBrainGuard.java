@@ -113,7 +113,7 @@ public final class SplitBrainGuard {
   private void probe(String address, MemberId target) {
     if (probing.add(address)) {
       Retries.begin(
-          () -> probe.probe(address, target),
+          () -> probe.exchange(address, target),
           (header, error) -> onProbed(address, target, error == null ? header : Optional.empty()));
     }
   }

@@ -81,10 +81,10 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   @Override
-  public CompletableFuture<Optional<MessageHeader>> probe(String address, MemberId target) {
+  public CompletableFuture<Optional<MessageHeader>> exchange(String address, MemberId target) {
     Peers connected = peers;
-    if (connected == null) {
-      return CompletableFuture.failedFuture(new IOException("not started"));
+    if (connected == null || members.isolation().isOn()) {
+      return CompletableFuture.failedFuture(new IOException("not started, or isolated"));
     }
     byte[] asker = RpcCodec.encodeMember(members.self());
     byte[] body = RpcCodec.encode(question(target, RpcCodec.Kind.REPORT, asker, PROBE_TIMEOUT));
