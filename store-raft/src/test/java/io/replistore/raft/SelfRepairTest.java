@@ -207,6 +207,26 @@ class SelfRepairTest {
   }
 
   @Test
+  void memberTableIsLost_findsTheOthersByDiscovery() throws IOException {
+    open(o -> o.voters(3));
+    flipBit("state/.*CURRENT");
+    List<String> addresses = cluster.names().stream().map(cluster::address).toList();
+
+    ReplicatedStore store =
+        start(
+            RaftStoreConfig.builder()
+                .clusterName(cluster.any().cluster().name())
+                .self("c", cluster.address("c"))
+                .founders("a", "b", "c")
+                .discover(() -> addresses)
+                .voters(3)
+                .dataDirectory(cluster.directory("c")));
+
+    awaitRepaired(store);
+    assertEqualHashes(store);
+  }
+
+  @Test
   void selfRepairIsOff_failsToOpenAndNamesTheRemedy() throws IOException {
     open(o -> o);
     flipBit("IDENTITY");
