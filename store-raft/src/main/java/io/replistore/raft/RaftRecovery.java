@@ -46,6 +46,9 @@ public final class RaftRecovery {
    * and then open them; they verify that they have the same data before they bootstrap. Members
    * that join later need no backup.
    *
+   * <p>A directory counts as empty if no key was ever written to it, even if its member has
+   * bootstrapped an empty cluster.
+   *
    * <p>If this fails or the process dies, run it again: a partially restored directory is detected,
    * and never opened.
    *

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.Header;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
@@ -59,6 +62,59 @@ class RestoredClusterTest {
 
     assertThat(second.revision().value()).isBetween(first.revision().value() + 1, 1L << 53);
     assertThat(second.term()).isGreaterThan(first.term());
+  }
+
+  @Test
+  void restore_clusterHasBootstrappedEmpty_replacesIt() {
+    try (TcpCluster cluster = TcpCluster.open(root.resolve("new"), 3)) {
+      cluster.all().forEach(store -> store.kv().get("kept"));
+      assertThatThrownBy(() -> RaftRecovery.restore(cluster.config("a").build(), backup))
+          .isInstanceOf(DataDirectoryInUseException.class);
+      cluster.close();
+
+      cluster.names().forEach(name -> RaftRecovery.restore(cluster.config(name).build(), backup));
+
+      cluster.startAll();
+      cluster.all().forEach(store -> assertThat(store.kv().get("kept").utf8()).isEqualTo("1"));
+    }
+  }
+
+  @Test
+  void restore_onlyTheLogHasAKeyThatWasDeletedAgain_isRejected() throws IOException {
+    try (TcpCluster cluster = TcpCluster.open(root.resolve("new"), 1)) {
+      Path state = cluster.directory("a").resolve("state");
+      cluster.any().kv().get("k");
+      cluster.close();
+      TestFiles.copyAll(state, root.resolve("empty-state"));
+      cluster.start("a").kv().put("k", "v");
+      cluster.any().kv().delete("k");
+      // As after a crash: the state has not been flushed since the writes.
+      Path crashed = Files.createDirectory(root.resolve("crashed"));
+      for (String part : List.of("log", "meta", "snapshot")) {
+        TestFiles.copyAll(cluster.directory("a").resolve(part), crashed.resolve(part));
+      }
+      Files.copy(cluster.directory("a").resolve("IDENTITY"), crashed.resolve("IDENTITY"));
+      Files.move(root.resolve("empty-state"), crashed.resolve("state"));
+      RaftStoreConfig config = cluster.config("a").dataDirectory(crashed).build();
+
+      assertThatThrownBy(() -> RaftRecovery.restore(config, backup))
+          .isInstanceOf(InvalidConfigException.class)
+          .hasMessageContainingAll("must be empty", "revision 3");
+      assertThat(RaftRecovery.inspect(crashed).revision()).isEqualTo(Revision.of(3));
+    }
+  }
+
+  @Test
+  void restore_logOfAnEmptyClusterIsDamaged_isRejected() throws IOException {
+    try (TcpCluster cluster = TcpCluster.open(root.resolve("new"), 1)) {
+      cluster.any().kv().get("k");
+      cluster.close();
+      Files.writeString(cluster.directory("a").resolve("log/CURRENT"), "damaged");
+
+      assertThatThrownBy(() -> RaftRecovery.restore(cluster.config("a").build(), backup))
+          .isInstanceOf(InvalidConfigException.class)
+          .hasMessageContainingAll("must be empty", "damaged");
+    }
   }
 
   @Test

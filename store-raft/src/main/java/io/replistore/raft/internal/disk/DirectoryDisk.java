@@ -72,9 +72,25 @@ public final class DirectoryDisk implements MemberDisk {
           .filter(identity -> !identity.isBlank())
           .map(Identity::cluster);
     } catch (IOException e) {
-      throw new InvalidConfigException(
-          "dataDirectory", directory.toString(), "cannot be read, " + StoreException.describe(e));
+      throw unreadable(directory, e);
     }
+  }
+
+  /** Whether the member in {@code directory} has taken part in a cluster that started empty. */
+  public static boolean hasStartedEmpty(Path directory) {
+    try {
+      return !Files.exists(directory.resolve(DataDirectory.FILLING))
+          && DataDirectory.read(directory)
+              .filter(identity -> identity.hasTakenPart() && identity.base() == 0)
+              .isPresent();
+    } catch (IOException e) {
+      throw unreadable(directory, e);
+    }
+  }
+
+  private static InvalidConfigException unreadable(Path directory, IOException cause) {
+    return new InvalidConfigException(
+        "dataDirectory", directory.toString(), "cannot be read, " + StoreException.describe(cause));
   }
 
   /** Locks an empty directory in order to fill it; see {@link DataDirectory#fill}. */

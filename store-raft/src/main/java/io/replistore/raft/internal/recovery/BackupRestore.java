@@ -15,6 +15,7 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberAddresses;
+import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.founding.Founding;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,7 +32,10 @@ public final class BackupRestore {
 
   /** See {@code RaftRecovery.restore}. */
   public static BackupSummary restore(RaftStoreConfig config, Path backup, RestoreOptions options) {
-    return restore(config, config.dataDirectory(), backup, options);
+    Path directory = config.dataDirectory();
+    return DirectoryDisk.hasStartedEmpty(directory)
+        ? LastMember.replaceIfNeverWritten(directory, next -> restore(config, next, backup, options))
+        : restore(config, directory, backup, options);
   }
 
   static BackupSummary restore(

@@ -12,6 +12,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.backup.RevisionJump;
 import io.replistore.core.backup.StateSaver;
+import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class LastMember {
   private static final Logger log = LoggerFactory.getLogger(LastMember.class);
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final String DAMAGED = "is damaged and may contain data";
 
   private final ClosedDirectory source;
   private final DirectoryDisk.Owner owner;
@@ -91,7 +94,7 @@ public final class LastMember {
         left.toAbsolutePath().normalize().equals(target.toAbsolutePath().normalize());
     return with(
         left,
-        isInPlace ? () -> emptied(left.resolve("recovery.tmp")) : () -> beside(target),
+        isInPlace ? () -> within(left) : () -> beside(target),
         last -> {
           if (last.remains.lastIndex() > indexMax) {
             return Optional.empty();
@@ -106,6 +109,44 @@ public final class LastMember {
           }
           return Optional.of(withFindings(last.remains, findings));
         });
+  }
+
+  /**
+   * Replaces the content of {@code directory} with what {@code fill} writes to an empty one, if no
+   * key was ever written there. Only a replay shows that, because the state may lag behind the log.
+   */
+  static <T> T replaceIfNeverWritten(Path directory, Function<Path, T> fill) {
+    try {
+      return with(
+          directory,
+          () -> within(directory),
+          last -> {
+            last.requireNeverWritten(directory);
+            Path next = last.copy.resolveSibling("next");
+            T filled = fill.apply(next);
+            last.source.replaceWith(next);
+            return filled;
+          });
+    } catch (CorruptionException damage) {
+      InvalidConfigException rejection = notEmpty(directory, DAMAGED);
+      rejection.addSuppressed(damage);
+      throw rejection;
+    }
+  }
+
+  private void requireNeverWritten(Path directory) {
+    long revision = remains.revision().value();
+    if (revision != StoreMeta.EMPTY.revision()) {
+      throw notEmpty(directory, "already contains data at revision " + revision);
+    }
+    if (!remains.findings().isEmpty()) {
+      throw notEmpty(directory, DAMAGED);
+    }
+  }
+
+  private static InvalidConfigException notEmpty(Path directory, String finding) {
+    return new InvalidConfigException(
+        "dataDirectory", directory.toString(), "must be empty, but " + finding + "; move it aside");
   }
 
   private List<String> askOthers(RaftStoreConfig config, Set<MemberId> assumedLost) {
@@ -138,9 +179,10 @@ public final class LastMember {
     return Files.createTempDirectory(parent, place.getFileName() + ".copy");
   }
 
-  private static Path emptied(Path directory) throws IOException {
-    DurableFiles.deleteTree(directory);
-    return Files.createDirectory(directory);
+  private static Path within(Path directory) throws IOException {
+    Path temporary = directory.resolve("recovery.tmp");
+    DurableFiles.deleteTree(temporary);
+    return Files.createDirectory(temporary);
   }
 
   /** Runs {@code use} on a temporary copy of {@code directory}, which stays locked meanwhile. */
