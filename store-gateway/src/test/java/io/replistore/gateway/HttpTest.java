@@ -3,6 +3,9 @@ package io.replistore.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.Set;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
@@ -247,6 +250,31 @@ class HttpTest {
       assertThat(served.get("/readyz?exclude=linearizable_read").statusCode()).isEqualTo(200);
       assertThat(served.get("/livez").statusCode()).isEqualTo(200);
     }
+  }
+
+  @Test
+  void health_corruptAlarm_fails_butTheMemberIsAlive() throws Exception {
+    ReplicatedStore store =
+        with(
+            ReplicatedStore.class,
+            InMemoryStore.create(),
+            "status",
+            status -> withAlarm((StoreStatus) status, Alarm.CORRUPT));
+    try (Served served = Served.open(store, options -> options)) {
+      HttpResponse<String> health = served.get("/health");
+      assertThat(health.statusCode()).isEqualTo(503);
+      assertThat(health.body()).isEqualTo("{\"health\":\"false\",\"reason\":\"ALARM CORRUPT\"}");
+      assertThat(served.get("/health?exclude=NOSPACE").statusCode()).isEqualTo(503);
+      assertThat(served.get("/health?exclude=CORRUPT").statusCode()).isEqualTo(200);
+      assertThat(served.get("/livez").statusCode()).isEqualTo(200);
+    }
+  }
+
+  private static StoreStatus withAlarm(StoreStatus status, Alarm alarm) {
+    return new StoreStatus(
+        status.member(), status.role(), status.leader(), status.term(), status.revision(),
+        status.compactRevision(), status.appliedIndex(), status.liveBytes(), status.quotaBytes(),
+        status.storageBytes(), Set.of(alarm), status.failure());
   }
 
   /** {@code target}, whose {@code method} answers what {@code change} makes of its answer. */

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +44,7 @@ class CorruptionCheckTest {
   }
 
   private void changeLastDigit(String member, char digit) {
-    Path state = cluster.directory(member).resolve("state");
+    Path state = root.resolve(member).resolve("state");
     try (OrderedStorage storage = RocksDbStorage.open(state, RocksDbOptions.DEFAULT);
         StorageBatch batch = storage.newBatch()) {
       byte[] key = LatestCodec.key(Bytes.utf8("price"));
@@ -92,6 +93,31 @@ class CorruptionCheckTest {
   }
 
   @Test
+  void learnerDiffers_onlyItStops() {
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName(cluster.config("a").build().clusterName())
+            .self("d", "127.0.0.1:" + TcpCluster.freePorts(1).get(0))
+            .join("a=" + cluster.address("a"))
+            .requestTimeout(Duration.ofMinutes(1))
+            .corruptionCheckInterval(interval)
+            .selfRepair(false)
+            .dataDirectory(root.resolve("d"))
+            .build();
+    try (ReplicatedStore learner = RaftStore.open(config)) {
+      cluster.any().cluster().membership().addLearner(config.self(), config.selfAddress());
+      learner.cluster().awaitReady(Duration.ofMinutes(1));
+      assertThat(learner.kv().get("price").utf8()).isEqualTo("1000");
+    }
+    changeLastDigit("d", '1');
+
+    try (ReplicatedStore learner = RaftStore.open(config)) {
+      awaitStopped(learner);
+      assertOthersUntouched("d");
+    }
+  }
+
+  @Test
   void leaderDiffers_backupIsDue_stopsWithoutWritingIt() throws IOException {
     interval = Duration.ofDays(1);
     String damaged = "a";
@@ -111,6 +137,7 @@ class CorruptionCheckTest {
   }
 
   @Test
+  @Tag("slow")
   void noMajority_alarmsAndBlocksBackups_untilTheThirdVoterDecides() throws IOException {
     cluster.close();
     changeLastDigit("b", '1');
