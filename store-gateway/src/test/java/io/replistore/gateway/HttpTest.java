@@ -3,13 +3,12 @@ package io.replistore.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.Set;
-import io.replistore.api.cluster.Alarm;
-import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.LocalHealth;
+import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
@@ -27,6 +26,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -272,9 +272,18 @@ class HttpTest {
 
   private static StoreStatus withAlarm(StoreStatus status, Alarm alarm) {
     return new StoreStatus(
-        status.member(), status.role(), status.leader(), status.term(), status.revision(),
-        status.compactRevision(), status.appliedIndex(), status.liveBytes(), status.quotaBytes(),
-        status.storageBytes(), Set.of(alarm), status.failure());
+        status.member(),
+        status.role(),
+        status.leader(),
+        status.term(),
+        status.revision(),
+        status.compactRevision(),
+        status.appliedIndex(),
+        status.liveBytes(),
+        status.quotaBytes(),
+        status.storageBytes(),
+        Set.of(alarm),
+        status.failure());
   }
 
   /** {@code target}, whose {@code method} answers what {@code change} makes of its answer. */

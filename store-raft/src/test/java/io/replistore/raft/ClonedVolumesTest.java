@@ -130,6 +130,61 @@ class ClonedVolumesTest {
   }
 
   @Test
+  void loneClone_originalIsDown_isRejected_untilItListsThePeersWhereTheyAre() {
+    ReplicatedStore b = original(1, PRODUCTION);
+    original(2, PRODUCTION);
+    b.kv().put("price", "11");
+
+    ReplicatedStore clone = open(cloneOf(0));
+
+    awaitRejection(clone, "list the peers' current addresses");
+    assertThat(b.cluster().members()).extracting(Member::address).isEqualTo(PRODUCTION);
+    clone.close();
+
+    List<String> moved = List.of(CLONES.get(0), PRODUCTION.get(1), PRODUCTION.get(2));
+    open(config(root.resolve("clones"), 0, moved));
+    awaitAddresses(b, moved);
+  }
+
+  /** The short election timeout makes it contact its peers far more often than it probes them. */
+  @Test
+  void loneClone_clusterStartsLater_isRejectedWithoutJoiningIt() {
+    ReplicatedStore clone = open(cloneOf(0).electionTimeout(Duration.ofMillis(100)));
+    ReplicatedStore b = original(1, PRODUCTION);
+    original(2, PRODUCTION);
+
+    awaitRejection(clone, "list the peers' current addresses");
+    b.kv().put("price", "11");
+    assertThat(b.cluster().members()).extracting(Member::address).isEqualTo(PRODUCTION);
+  }
+
+  @Test
+  void loneClone_joinsElsewhere_isRejected() {
+    original(1, PRODUCTION);
+
+    ReplicatedStore clone =
+        open(
+            RaftStoreConfig.builder()
+                .clusterName("cloned")
+                .self("a", CLONES.get(0))
+                .join("b=" + CLONES.get(1))
+                .dataDirectory(root.resolve("clones/a")));
+
+    awaitRejection(clone, "member b still runs at " + PRODUCTION.get(1));
+  }
+
+  @Test
+  void originals_allNewAddressesLeadToTheSamePorts_haveMoved() {
+    List<String> renamed =
+        PRODUCTION.stream().map(address -> address.replace("127.0.0.1", "localhost")).toList();
+    ReplicatedStore a = original(0, renamed);
+    ReplicatedStore b = original(1, renamed);
+
+    a.kv().put("price", "11");
+    assertThat(b.kv().get("price").utf8()).isEqualTo("11");
+  }
+
+  @Test
   @Tag("slow")
   void clone_originalHasMovedSince_isRejected() {
     List<String> moved = List.of(ALL.get(6), PRODUCTION.get(1), PRODUCTION.get(2));

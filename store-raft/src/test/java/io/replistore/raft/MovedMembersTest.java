@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,13 +150,7 @@ class MovedMembersTest {
       stores.get(member).close();
       List<String> free = all.stream().filter(address -> !present.contains(address)).toList();
       present.set(member, free.get(random.nextInt(free.size())));
-      List<String> known = new ArrayList<>(all.subList(0, 3));
-      known.set(member, present.get(member));
-      if (Set.copyOf(known).size() < 3) {
-        // No two names may have one address in a configuration.
-        known = present;
-      }
-      stores.set(member, open(member, known));
+      stores.set(member, open(member, present));
 
       ReplicatedStore asked = stores.get(random.nextInt(3));
       assertThat(asked.kv().get("k", o -> o.timeout(LONG)).utf8()).isEqualTo("" + round);

@@ -1,6 +1,5 @@
 package io.replistore.raft.internal.clones;
 
-import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.MemberEntry;
@@ -16,8 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops a member whose data directory is a copy of a running member's. A copy has the original's
@@ -27,16 +24,15 @@ import org.slf4j.LoggerFactory;
  * <p>A member that opens at a new address therefore stays isolated for one round of {@link Probes}.
  * The rounds continue until the cluster has recorded the address, because the original may be down
  * at first.
+ *
+ * <p>If its listed peers are all elsewhere too, it sends nothing but probes to the stored
+ * addresses, and stops as soon as any member is found running at one.
  */
 public final class CloneCheck implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(CloneCheck.class);
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(1);
 
   /** A leader never records a new address while the old one still leads to this member. */
   private static final Duration BETWEEN_ROUNDS_WITH_LEADER = Duration.ofMinutes(1);
-
-  /** How long copies of the other members get to appear, if the configuration suggests some. */
-  private static final Duration OTHER_COPIES = Duration.ofSeconds(5);
 
   private static final String REMEDY =
       " To create a second environment, restore a backup there, which gives it its own cluster ID."
@@ -46,8 +42,8 @@ public final class CloneCheck implements AutoCloseable {
   private final RaftStoreConfig config;
   private final Members members;
   private final Probes probes;
+  private final ListedPeers listed;
   private final Consumer<String> record;
-  private final long beganNanos;
   private volatile Consumer<StoreException> stop = failure -> {};
   private volatile boolean closed;
 
@@ -62,7 +58,8 @@ public final class CloneCheck implements AutoCloseable {
     this.members = context.members();
     this.probes = new Probes(members, context.calls());
     this.record = record;
-    beganNanos = context.ticker().nanos();
+    this.listed = new ListedPeers(config, members);
+    members.addresses().avoid(listed::isLeftBehind);
     members.isolation().set(members.otherAddress().isPresent() && !members.isAlone());
   }
 
@@ -82,88 +79,96 @@ public final class CloneCheck implements AutoCloseable {
     if (closed || old.isEmpty()) {
       return;
     }
-    List<CompletableFuture<Optional<Duplicate>>> searches = new ArrayList<>();
-    searches.add(probes.originalAt(old.get()));
+    List<CompletableFuture<Optional<Duplicate>>> duplicates = new ArrayList<>();
+    List<CompletableFuture<Optional<MemberEntry>>> stayed = new ArrayList<>();
+    duplicates.add(probes.originalAt(old.get()));
     for (MemberEntry other : members.table().members()) {
-      if (other.voter() && !other.id().equals(members.self())) {
-        searches.add(probes.originalKnownTo(other, old.get()));
+      if (other.id().equals(members.self())) {
+        continue;
       }
-      configuredElsewhere(other).ifPresent(address -> searches.add(probes.copyAt(other, address)));
+      if (other.voter()) {
+        duplicates.add(probes.originalKnownTo(other, old.get()));
+      }
+      Optional<String> elsewhere = listed.elsewhere(other);
+      elsewhere.ifPresent(address -> duplicates.add(probes.copyAt(other, address)));
+      if (listed.areAllElsewhere()) {
+        stayed.add(probes.stillAtStoredAddress(other, elsewhere));
+      }
     }
-    Retries.begin(() -> first(searches), (found, error) -> end(found));
+    Retries.begin(
+        () -> first(duplicates).thenCombine(first(stayed), this::verdict),
+        (rejection, error) -> end(rejection));
   }
 
   /** The first result in list order. */
-  private static CompletableFuture<@Nullable Duplicate> first(
-      List<CompletableFuture<Optional<Duplicate>>> searches) {
+  private static <T> CompletableFuture<Optional<T>> first(
+      List<CompletableFuture<Optional<T>>> searches) {
     return CompletableFuture.allOf(searches.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            all -> searches.stream().flatMap(one -> one.join().stream()).findFirst().orElse(null));
-  }
-
-  private Optional<String> configuredElsewhere(MemberEntry other) {
-    String address = config.peers().getOrDefault(other.id(), "");
-    boolean isElsewhere = !address.isEmpty() && !address.equals(other.address());
-    return Optional.of(address).filter(any -> isElsewhere && !other.id().equals(members.self()));
-  }
-
-  private synchronized void end(@Nullable Duplicate found) {
-    if (closed) {
-      return;
-    }
-    if (found != null) {
-      reject(found);
-      return;
-    }
-    if (members.isolation().isOn()) {
-      if (!isConfiguredForAnotherCluster()) {
-        members.isolation().set(false);
-      } else if (context.ticker().nanos() - beganNanos >= OTHER_COPIES.toNanos()) {
-        log.warn(
-            "no configured peer is at its address in the running cluster; joining it as a member that has moved. If this data directory is a copy, stop this instance now store={} member={} peers={}",
-            members.cluster(),
-            members.self(),
-            config.peers());
-        members.isolation().set(false);
-      }
-    }
-    boolean hasLeader = context.leadership().view().leader() != null;
-    Duration pause =
-        hasLeader && !members.isolation().isOn() ? BETWEEN_ROUNDS_WITH_LEADER : BETWEEN_ROUNDS;
-    context.timing().retries().after(pause, new CompletableFuture<Void>(), this::round);
+        .thenApply(all -> searches.stream().flatMap(one -> one.join().stream()).findFirst());
   }
 
   /**
-   * Whether the stored cluster is running while all configured peers are elsewhere. That alone
-   * proves nothing: the list may be outdated, or members may be moving one at a time.
+   * Why this member must stop.
+   *
+   * @param isPermanent whether no change of the configuration can make the directory usable
    */
-  private boolean isConfiguredForAnotherCluster() {
-    List<MemberEntry> listed =
-        members.table().members().stream()
-            .filter(one -> !one.id().equals(members.self()) && config.peers().containsKey(one.id()))
-            .toList();
-    return probes.hasFoundRunningPeer()
-        && listed.stream().allMatch(one -> configuredElsewhere(one).isPresent());
+  private record Rejection(String reason, boolean isPermanent) {}
+
+  private @Nullable Rejection verdict(Optional<Duplicate> duplicate, Optional<MemberEntry> stayed) {
+    return duplicate
+        .map(this::asCopy)
+        .or(() -> stayed.filter(any -> listed.areAllElsewhere()).map(this::asMisplaced))
+        .orElse(null);
   }
 
-  private void reject(Duplicate found) {
-    members.isolation().set(true);
-    MemberId member = found.member();
-    String reason =
+  private Rejection asCopy(Duplicate found) {
+    return new Rejection(
         "is a copy from a running cluster: member "
-            + member
+            + found.member()
             + " runs at "
             + found.original()
             + ", and a copy of it at "
             + found.copy()
             + "."
-            + REMEDY;
+            + REMEDY,
+        found.member().equals(members.self()));
+  }
+
+  private Rejection asMisplaced(MemberEntry stayed) {
+    return new Rejection(
+        "may be a copy from a running cluster: member "
+            + stayed.id()
+            + " still runs at "
+            + stayed.address()
+            + ", but this member has a new address and lists no peer at its stored address. If"
+            + " this member has moved, list the peers' current addresses in "
+            + (config.peers().isEmpty() ? "join." : "peers.")
+            + REMEDY,
+        false);
+  }
+
+  private synchronized void end(@Nullable Rejection rejection) {
+    if (closed) {
+      return;
+    }
+    members.isolation().set(rejection != null);
+    if (rejection != null) {
+      reject(rejection);
+      return;
+    }
+    boolean hasLeader = context.leadership().view().leader() != null;
+    Duration pause = hasLeader ? BETWEEN_ROUNDS_WITH_LEADER : BETWEEN_ROUNDS;
+    context.timing().retries().after(pause, new CompletableFuture<Void>(), this::round);
+  }
+
+  private void reject(Rejection rejection) {
+    String directory = config.dataDirectory().toString();
     StoreException failure =
-        new InvalidConfigException("dataDirectory", config.dataDirectory().toString(), reason);
+        new InvalidConfigException("dataDirectory", directory, rejection.reason());
     try {
-      if (member.equals(members.self())) {
+      if (rejection.isPermanent()) {
         // Otherwise a restart would succeed whenever the original happens to be down.
-        record.accept(reason);
+        record.accept(rejection.reason());
       }
     } catch (StoreException e) {
       failure.addSuppressed(e);

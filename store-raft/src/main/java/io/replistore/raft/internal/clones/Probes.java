@@ -24,7 +24,6 @@ final class Probes {
 
   private final Members members;
   private final LeaderCalls calls;
-  private volatile boolean hasFoundRunningPeer;
 
   /** A member with two live addresses. */
   record Duplicate(MemberId member, String original, String copy) {}
@@ -60,24 +59,27 @@ final class Probes {
   CompletableFuture<Optional<Duplicate>> copyAt(MemberEntry other, String configured) {
     Duplicate duplicate = new Duplicate(other.id(), other.address(), configured);
     return isRunning(other.id(), other.address())
-        .thenCompose(
-            runs -> {
-              if (!runs) {
-                return completedFuture(false);
-              }
-              hasFoundRunningPeer = true;
-              return isIsolated(other.id(), configured);
-            })
+        .thenCompose(runs -> runs ? isIsolated(other.id(), configured) : completedFuture(false))
         .thenApply(isCopy -> when(isCopy, duplicate));
   }
 
-  /** Whether {@link #copyAt} has found a member at its stored address. */
-  boolean hasFoundRunningPeer() {
-    return hasFoundRunningPeer;
+  /**
+   * Looks for {@code other} at its stored address. It does not count while it also runs at the
+   * {@code configured} one: either both lead to one process, or its own check will stop the copy.
+   */
+  CompletableFuture<Optional<MemberEntry>> stillAtStoredAddress(
+      MemberEntry other, Optional<String> configured) {
+    return isRunning(other.id(), other.address())
+        .thenCompose(
+            runs ->
+                runs && configured.isPresent()
+                    ? isRunning(other.id(), configured.get()).thenApply(both -> !both)
+                    : completedFuture(runs))
+        .thenApply(hasStayed -> when(hasStayed, other));
   }
 
-  private static Optional<Duplicate> when(boolean isFound, Duplicate duplicate) {
-    return isFound ? Optional.of(duplicate) : Optional.empty();
+  private static <T> Optional<T> when(boolean isFound, T finding) {
+    return isFound ? Optional.of(finding) : Optional.empty();
   }
 
   /** An instance that has failed, has no data or has another cluster ID does not count. */

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class MemberAddresses {
   private final Map<MemberId, Whereabouts> known = new ConcurrentHashMap<>();
   private volatile List<String> discovered = List.of();
   private volatile boolean hasDiscovered;
+  private volatile Predicate<String> avoided = address -> false;
 
   /**
    * An address, and the table's address when it was learned; empty if there was no table yet. Once
@@ -103,9 +105,20 @@ public final class MemberAddresses {
     }
     all.addAll(addresses.get());
     all.addAll(discovered);
+    all.removeIf(avoided);
     return all.isEmpty()
         ? Optional.empty()
         : Optional.of(new ArrayList<>(all).get(about.missed % all.size()));
+  }
+
+  /** Keeps this member from contacting the {@code addresses}, however it learns of them. */
+  public void avoid(Predicate<String> addresses) {
+    avoided = addresses;
+  }
+
+  /** Whether only the probes of the clone check may be sent to {@code address}. */
+  public boolean isAvoided(String address) {
+    return avoided.test(address);
   }
 
   private Whereabouts about(MemberId id) {

@@ -34,7 +34,8 @@ public final class BackupRestore {
   public static BackupSummary restore(RaftStoreConfig config, Path backup, RestoreOptions options) {
     Path directory = config.dataDirectory();
     return DirectoryDisk.hasStartedEmpty(directory)
-        ? LastMember.replaceIfNeverWritten(directory, next -> restore(config, next, backup, options))
+        ? LastMember.replaceIfNeverWritten(
+            directory, next -> restore(config, next, backup, options))
         : restore(config, directory, backup, options);
   }
 

@@ -86,6 +86,9 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     if (connected == null || members.isolation().isOn()) {
       return CompletableFuture.failedFuture(new IOException("not started, or isolated"));
     }
+    if (members.addresses().isAvoided(address)) {
+      return CompletableFuture.failedFuture(new IOException(Isolation.rejection(members.self())));
+    }
     byte[] asker = RpcCodec.encodeMember(members.self());
     byte[] body = RpcCodec.encode(question(target, RpcCodec.Kind.REPORT, asker, PROBE_TIMEOUT));
     Probe probe = new Probe();
@@ -177,7 +180,8 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
         future.completeExceptionally(new NotSentException(new IOException(reason)));
         return;
       }
-      if (!isProbe && members.isolation().isOn()) {
+      boolean isAvoided = address != null && members.addresses().isAvoided(address);
+      if (!isProbe && (isAvoided || members.isolation().isOn())) {
         IOException reason = new IOException(Isolation.rejection(members.self()));
         future.completeExceptionally(new NotSentException(reason));
         return;

@@ -24,6 +24,17 @@ class MemberAddressesTest {
   }
 
   @Test
+  void next_addressIsAvoided_isNeverTried_howeverItIsLearned() {
+    addresses.avoid("table:1"::equals);
+    addresses.onTold(A, "table:1");
+    addresses.onDiscovered(List.of("table:1"));
+
+    assertThat(addresses.next(A)).contains("config:1");
+    addresses.onMissed(A);
+    assertThat(addresses.next(A)).contains("config:1");
+  }
+
+  @Test
   void next_notReached_triesAllInTurn() {
     assertThat(addresses.next(A)).contains("table:1");
     addresses.onMissed(A);
