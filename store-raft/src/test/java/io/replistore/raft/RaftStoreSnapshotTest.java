@@ -47,8 +47,8 @@ class RaftStoreSnapshotTest {
     AtomicBoolean over = new AtomicBoolean();
     Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
     try (TcpCluster cluster = newCluster(root, 3, 2 * SNAPSHOT_ENTRIES)) {
-      ReplicatedStore first = cluster.start("a");
-      cluster.start("b");
+      cluster.bootstrap(List.of("a", "b"));
+      ReplicatedStore first = cluster.get("a");
       List<Thread> writers =
           Stream.generate(() -> new Thread(() -> writeUntil(over, first, surprises)))
               .limit(WRITERS)

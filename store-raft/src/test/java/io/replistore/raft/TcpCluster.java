@@ -90,8 +90,13 @@ final class TcpCluster implements AutoCloseable {
 
   /** Starts all members, and lets the first one stand for election, as nobody else would yet. */
   void startAll() {
-    names().forEach(this::start);
-    open.get(names().get(0)).campaign(List.copyOf(open.values()));
+    bootstrap(names());
+  }
+
+  /** As {@link #startAll}, for a majority, which does not wait for the other members. */
+  void bootstrap(List<String> members) {
+    members.forEach(this::start);
+    open.get(members.get(0)).campaign(List.copyOf(open.values()));
   }
 
   ReplicatedStore start(String member) {

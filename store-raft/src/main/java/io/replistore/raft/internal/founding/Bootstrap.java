@@ -54,7 +54,7 @@ public final class Bootstrap {
   private Seed seed;
   private boolean isReadingBackup;
   private Optional<String> backupFailure = Optional.empty();
-  private Duration neededAfter = BootstrapPolicy.WAIT_MAX;
+  private Duration neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
   private boolean isDecided;
 
   private volatile Status status;
@@ -107,7 +107,8 @@ public final class Bootstrap {
     evaluate();
     evaluateAfter(settings.listeningPeriod());
     evaluateAfter(BootstrapPolicy.WAIT_MIN);
-    evaluateAfter(BootstrapPolicy.WAIT_MAX);
+    evaluateAfter(BootstrapPolicy.MAJORITY_WAIT);
+    evaluateAfter(BootstrapPolicy.DISCOVERY_WAIT);
     settings.discovery().ifPresent(this::probeDiscovered);
   }
 

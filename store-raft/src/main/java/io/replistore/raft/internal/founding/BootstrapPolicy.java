@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  * <p>An unreachable member that will never start looks the same as one that is still starting and
  * has all the data, as when one instance grows to three. A majority therefore bootstraps as late as
  * it can: when a request on one of its members would otherwise time out, or after {@link
- * #WAIT_MAX}. Until then it has no log and has served nothing, so it can still join.
+ * #MAJORITY_WAIT}. Until then it has no log and has served nothing, so it can still join.
  */
 public final class BootstrapPolicy {
   /** The shortest listening period, to which a pending request reduces a longer one. */
@@ -51,8 +51,14 @@ public final class BootstrapPolicy {
   /** How long a majority, or a sole initial member, waits for others in any case. */
   public static final Duration WAIT_MIN = Duration.ofSeconds(3);
 
-  /** How long to wait for unreachable members and for discovery if no request needs a leader. */
-  static final Duration WAIT_MAX = Duration.ofSeconds(30);
+  /**
+   * How long a majority waits for unreachable members if no request needs a leader. Programs that
+   * only poll for a leader typically give up after 20 to 30 s.
+   */
+  static final Duration MAJORITY_WAIT = Duration.ofSeconds(10);
+
+  /** How long to wait for a result from discovery if no request needs a leader. */
+  static final Duration DISCOVERY_WAIT = Duration.ofSeconds(30);
 
   private BootstrapPolicy() {}
 
@@ -111,8 +117,8 @@ public final class BootstrapPolicy {
       return waited.compareTo(time) >= 0;
     }
 
-    private boolean isOverdue() {
-      return needsLeader || hasWaited(WAIT_MAX);
+    private boolean isOverdue(Duration limit) {
+      return needsLeader || hasWaited(limit);
     }
   }
 
@@ -208,7 +214,7 @@ public final class BootstrapPolicy {
         && all - missing.size() > all / 2
         && missing.equals(founders(now, state -> state == UNREACHABLE || state == NOT_RESTORED))
         && now.hasWaited(WAIT_MIN)
-        && (now.isOverdue() || now.seed() == Seed.RESTORED);
+        && (now.isOverdue(MAJORITY_WAIT) || now.seed() == Seed.RESTORED);
   }
 
   private static Optional<String> forbidden(Rule rule) {
@@ -225,7 +231,7 @@ public final class BootstrapPolicy {
   /** Why an existing cluster may still turn up; empty if the search is over. */
   private static Optional<String> searching(Situation now) {
     if (now.seed() != Seed.RESTORED) {
-      if (now.peers().isDiscoveryPending() && !now.isOverdue()) {
+      if (now.peers().isDiscoveryPending() && !now.isOverdue(DISCOVERY_WAIT)) {
         return Optional.of("this member has no data and is waiting for a result from discovery");
       }
       List<String> doubtful =

@@ -59,15 +59,15 @@ class BootstrapPolicyTest {
           ALL     |STAGED  |READY READY           |-            |-         |10|-      |BOOTSTRAP
           ALL     |STAGED  |READY READY           |-            |IN_CLUSTER|10|-      |JOIN
           ALL     |RESTORED|READY READY           |UNKNOWN      |-         |10|-      |BOOTSTRAP
-          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |29|-      |WAIT
-          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |30|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |9 |-      |WAIT
+          MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP
           MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |2 |request|WAIT
           MAJORITY|EMPTY   |READY UNREACHABLE     |-            |-         |3 |request|BOOTSTRAP
           MAJORITY|EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
           MAJORITY|EMPTY   |READY UNKNOWN         |-            |-         |99|request|WAIT
           MAJORITY|EMPTY   |READY UNCOMMITTED     |-            |-         |99|request|WAIT
           MAJORITY|EMPTY   |UNREACHABLE           |-            |READY     |99|request|WAIT
-          MAJORITY|PENDING |PREPARING UNREACHABLE |-            |-         |30|-      |READ_BACKUP
+          MAJORITY|PENDING |PREPARING UNREACHABLE |-            |-         |10|-      |READ_BACKUP
           MAJORITY|STAGED  |READY UNREACHABLE     |-            |-         |99|request|WAIT
           MAJORITY|STAGED  |READY NOT_RESTORED    |-            |-         |99|request|WAIT
           MAJORITY|RESTORED|READY UNREACHABLE     |-            |-         |10|-      |BOOTSTRAP

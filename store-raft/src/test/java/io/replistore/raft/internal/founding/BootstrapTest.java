@@ -77,7 +77,7 @@ class BootstrapTest {
   @Test
   void majority_noRequest_bootstrapsAfterTheLongestWait() {
     majorityWithoutC();
-    ticker.advance(BootstrapPolicy.WAIT_MAX.minusMillis(1));
+    ticker.advance(BootstrapPolicy.MAJORITY_WAIT.minusMillis(1));
     assertThat(decisions).isEmpty();
     ticker.advance(Duration.ofMillis(1));
     assertThat(decisions).containsExactly(Incarnation.FIRST);
@@ -87,7 +87,7 @@ class BootstrapTest {
   void majority_memberWithDataStartsLate_joinsIt() {
     Bootstrap bootstrap = majorityWithoutC();
     bootstrap.onRequest(Duration.ofMinutes(1));
-    ticker.advance(Duration.ofSeconds(25));
+    ticker.advance(Duration.ofSeconds(9));
     bootstrap.onHeader(C, FOUNDED);
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
@@ -96,7 +96,7 @@ class BootstrapTest {
   @Test
   void onRequest_majority_bootstrapsAtHalfOfTheShortestTimeout() {
     Bootstrap bootstrap = majorityWithoutC();
-    ticker.advance(Duration.ofSeconds(10));
+    ticker.advance(Duration.ofSeconds(5));
     bootstrap.onRequest(Duration.ofSeconds(Long.MAX_VALUE));
     bootstrap.onRequest(Duration.ofSeconds(4));
     bootstrap.onRequest(Duration.ofSeconds(20));
