@@ -99,7 +99,7 @@ class MembersCodecTest {
                 + "01"
                 + "000161");
     assertThat(MembersCodec.decode(value)).isEqualTo(founded);
-    value[0] = 4;
+    value[0] = 5;
     assertThatThrownBy(() -> MembersCodec.decode(value))
         .isInstanceOf(UnsupportedFormatException.class);
   }

@@ -58,7 +58,8 @@ class OutcomesCodecTest {
             "7COMPACTED",
             "8FUTURE_REVISION",
             "9ANSWER_TOO_LARGE",
-            "10NO_SPACE");
+            "10NO_SPACE",
+            "11CONDITION_FAILED");
   }
 
   @ParameterizedTest
