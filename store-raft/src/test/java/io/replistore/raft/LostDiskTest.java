@@ -107,9 +107,9 @@ class LostDiskTest {
 
   /** What it has voted and confirmed since is not there. */
   @Test
-  void oldDiskIsFoundAgain_memberWasReplaced_takesPartInNothing(@TempDir Path root)
+  void oldDiskIsFoundAgain_selfRepairIsOff_takesPartInNothing(@TempDir Path root)
       throws IOException {
-    try (TestCluster onDisk = TestCluster.open(o -> o.directory(root))) {
+    try (TestCluster onDisk = TestCluster.open(o -> o.directory(root).config(c -> c.selfRepair(false)))) {
       TestMember lost = onDisk.followers().get(0);
       Path disk = root.resolve(lost.name());
       put(lost, "before");

@@ -33,6 +33,8 @@ import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.MemberRemovedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,6 +226,48 @@ class SelfRepairTest {
 
     awaitRepaired(store);
     assertEqualHashes(store);
+  }
+
+  @Test
+  void volumeIsRolledBackToAReplacedIncarnation_rejoins() throws IOException {
+    open(o -> o);
+    Path old = Files.move(cluster.directory("c"), root.resolve("old"));
+    ReplicatedStore newer = cluster.start("c");
+    await().atMost(PATIENCE).until(() -> newer.status().role() == Role.FOLLOWER);
+    newer.kv().put("price", "2000");
+    cluster.stop("c");
+
+    ReplicatedStore store = start(cluster.config("c").dataDirectory(old));
+
+    awaitRepaired(store);
+    assertEqualHashes(store);
+    assertThat(old.resolve("damaged").resolve("IDENTITY")).exists();
+  }
+
+  @Test
+  void replacedIncarnationStartsBesideItsSuccessor_staysStopped() throws IOException {
+    open(o -> o);
+    Path old = Files.move(cluster.directory("c"), root.resolve("old"));
+    String elsewhere = "127.0.0.1:" + TcpCluster.freePorts(1).get(0);
+    ReplicatedStore newer =
+        start(
+            cluster
+                .config("c")
+                .self("c", elsewhere)
+                .peers("a=" + cluster.address("a"), "b=" + cluster.address("b"), "c=" + elsewhere));
+    await().atMost(PATIENCE).until(() -> newer.status().role() == Role.FOLLOWER);
+
+    ReplicatedStore obsolete = start(cluster.config("c").dataDirectory(old));
+
+    await().atMost(PATIENCE).until(() -> obsolete.status().failure().isPresent());
+    assertThat(obsolete.status().failure()).containsInstanceOf(MemberRemovedException.class);
+    newer.kv().put("price", "2000");
+    obsolete.close();
+    newer.close();
+    assertThatThrownBy(() -> start(cluster.config("c").dataDirectory(old)))
+        .isInstanceOf(MemberRemovedException.class)
+        .hasMessageContaining("now uses a newer one");
+    assertThat(old.resolve("damaged")).doesNotExist();
   }
 
   @Test

@@ -90,7 +90,7 @@ final class ClusterParts {
     this.others = others;
     reports =
         new MemberReports(
-            context, () -> report(state), node::committedIndex, this::hasVote, node::onRemoved);
+            context, () -> report(state), node::committedIndex, this::hasVote, node::onRemoved, node::onReplaced);
     RaftProposer proposer = requests.proposer();
     replication = new JRaftReplication(node, requests.transfer(), () -> proposeNothing(proposer));
     leader =
@@ -236,9 +236,7 @@ final class ClusterParts {
   ReportResponse reportTo(MemberId asker, @Nullable MessageHeader header) {
     others.onQuestion(asker, header);
     int incarnation = header == null ? Incarnation.FIRST : header.incarnation();
-    ReportResponse response = reports.answer(new Incarnation(asker, incarnation));
-    return new ReportResponse(
-        response.report(), response.isAskerRemoved(), Optional.of(readiness.state()));
+    return reports.answer(new Incarnation(asker, incarnation)).with(readiness.state());
   }
 
   /** Starts a leadership transfer; returns whether it started. */

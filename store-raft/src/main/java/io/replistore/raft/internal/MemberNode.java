@@ -13,6 +13,7 @@ import io.replistore.raft.internal.jraft.TimeoutNow;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import io.replistore.raft.internal.repair.Repairer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,11 +103,22 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
       Members members = context.members();
       members.onRemoved();
       log.warn("member was removed store={} member={}", members.cluster(), members.self());
-      state.fail(
-          new MemberRemovedException(
-              members.self(),
-              "this data directory is obsolete: the member now uses a newer one, or it was removed from the cluster and must rejoin under a new name"));
+      state.fail(removal());
     }
+  }
+
+  /** Suspends this member for a repair, or else stops it. Any thread; idempotent. */
+  void onReplaced() {
+    state.fail(Repairer.asDamage(removal()));
+    if (!state.serving().isRepairing()) {
+      onRemoved();
+    }
+  }
+
+  private MemberRemovedException removal() {
+    return new MemberRemovedException(
+        context.members().self(),
+        "this data directory is obsolete: the member now uses a newer one, or it was removed from the cluster and must rejoin under a new name");
   }
 
   boolean isRemoved() {

@@ -214,6 +214,16 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   }
 
   @Override
+  public void retire() {
+    try {
+      disk.recordReplacement(
+          "this data directory is obsolete: the member now uses a newer one. Delete this one, and start it empty only if the other instance is gone");
+    } finally {
+      parts().node().onRemoved();
+    }
+  }
+
+  @Override
   public CompletableFuture<Void> catchUp() {
     return members.table().isEmpty() || members.present().isEmpty()
         ? CompletableFuture.failedFuture(new UnavailableException("not readmitted yet"))

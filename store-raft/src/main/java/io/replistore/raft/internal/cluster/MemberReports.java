@@ -41,6 +41,7 @@ public final class MemberReports {
   private final Duration timeout;
   private final Predicate<MemberId> hasVote;
   private final Runnable onRemoved;
+  private final Runnable onReplaced;
   private final Map<MemberId, Heard> heard = new ConcurrentHashMap<>();
 
   /**
@@ -64,13 +65,14 @@ public final class MemberReports {
    * @param hasVote whether a reachable voter can vote, which it cannot if it restarted without its
    *     data
    * @param onRemoved called when another member reports that this one was removed
+   * @param onReplaced called instead if this member has a newer incarnation
    */
   public MemberReports(
       MemberContext context,
       Supplier<MemberReport> own,
       LongSupplier ownCommittedIndex,
       Predicate<MemberId> hasVote,
-      Runnable onRemoved) {
+      Runnable onRemoved, Runnable onReplaced) {
     this.members = context.members();
     this.calls = context.calls();
     this.own = own;
@@ -79,13 +81,15 @@ public final class MemberReports {
     this.timeout = Collections.max(List.of(TIMEOUT_MIN, context.config().electionTimeout()));
     this.hasVote = hasVote;
     this.onRemoved = onRemoved;
+    this.onReplaced = onReplaced;
   }
 
   /** This member's report for {@code asker}. */
   public ReportResponse answer(Incarnation asker) {
     MemberTable table = members.table();
     boolean isGone = table.removed().contains(asker.id()) || table.replaced().contains(asker);
-    return new ReportResponse(own.get(), isGone);
+    boolean isReplaced = isGone && table.get(asker.id()).isPresent() && !table.removed().contains(asker.id());
+    return new ReportResponse(own.get(), isGone, isReplaced, Optional.empty());
   }
 
   long ownCommittedIndex() {
@@ -203,7 +207,9 @@ public final class MemberReports {
   private void remember(MemberId id, @Nullable ReportResponse response, @Nullable Throwable error) {
     if (response != null) {
       heard.put(id, new Heard(response, ticker.nanos(), null));
-      if (response.isAskerRemoved()) {
+      if (response.isAskerReplaced()) {
+        onReplaced.run();
+      } else if (response.isAskerRemoved()) {
         onRemoved.run();
       }
       return;

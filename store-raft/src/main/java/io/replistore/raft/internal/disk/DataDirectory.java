@@ -95,7 +95,7 @@ final class DataDirectory implements AutoCloseable {
         root,
         directory -> {
           directory.identify(cluster, member);
-          Quarantine.check(directory.metaDirectory());
+          Quarantine.check(directory.metaDirectory(), member);
           DurableFiles.deleteTree(directory.snapshotDirectory().resolve(UNFINISHED));
           directory.finishAdoption();
           DurableFiles.deleteTree(directory.stagingDirectory());

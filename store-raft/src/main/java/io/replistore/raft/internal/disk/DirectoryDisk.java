@@ -230,6 +230,11 @@ public final class DirectoryDisk implements MemberDisk {
     quarantine(Quarantine.CLONED, reason);
   }
 
+  @Override
+  public void recordReplacement(String reason) {
+    quarantine(Quarantine.REPLACED, reason);
+  }
+
   private void quarantine(Quarantine marker, String reason) {
     try {
       marker.write(directory.metaDirectory(), reason);

@@ -83,6 +83,9 @@ public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
   /** Like {@link #recordDivergence}, for a copy of a storage that is in use. */
   default void recordClone(String reason) {}
 
+  /** Like {@link #recordDivergence}, for a storage whose successor is in use. */
+  default void recordReplacement(String reason) {}
+
   /** Releases the storage. Idempotent. */
   @Override
   void close();

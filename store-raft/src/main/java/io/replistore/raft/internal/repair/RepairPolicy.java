@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  * it has no vote, and its cluster was restored or recovered          REPAIR
  * no leader responds                                                 WAIT
  * the cluster has no ID yet, so it cannot readmit a member           WAIT
+ * it was replaced, and its successor runs or was removed             STOP
  * the leader sees a running member with this name                    WAIT
  * the healthy other voters are no majority of all voters             WAIT
  * another member is receiving its copy                               YIELD
@@ -36,21 +37,27 @@ final class RepairPolicy {
   /** How long to wait for a damaged member to go first. Its self-repair may be disabled. */
   static final Duration YIELD_MAX = Duration.ofSeconds(30);
 
+  /** How long a report from before this member stopped may take to reach the leader. */
+  static final Duration REPORT_DELAY_MAX = Duration.ofSeconds(2);
+
   private RepairPolicy() {}
 
   /**
    * The input of the decision.
    *
+   * @param isReplaced whether the cluster has admitted a newer incarnation of this member
    * @param stoppedFor how long this member had been stopped when it began the survey
    * @param yieldedFor how long the decision has been {@link Action#YIELD}
    */
-  record Situation(MemberId self, Survey survey, Duration stoppedFor, Duration yieldedFor) {}
+  record Situation(MemberId self, boolean isReplaced, Survey survey, Duration stoppedFor, Duration yieldedFor) {}
 
   enum Action {
     /** The data must not be touched. */
     WAIT,
     /** It is another member's turn. */
     YIELD,
+    /** The member must never rejoin, or two processes would take turns under one name. */
+    STOP,
     REPAIR
   }
 
@@ -74,6 +81,12 @@ final class RepairPolicy {
     if (!now.survey().hasClusterId()) {
       return new Decision(Action.WAIT, "a cluster with members on 0.1.0 cannot readmit a member");
     }
+    if (now.isReplaced() && !names(cluster, member -> true).contains(now.self())) {
+      return new Decision(Action.STOP, "this member was removed from the cluster");
+    }
+    if (now.isReplaced() && names(cluster, member -> isRunning(member, now)).contains(now.self())) {
+      return new Decision(Action.STOP, "a newer incarnation of this member is running");
+    }
     if (names(cluster, member -> !hasFailed(member)).contains(now.self())) {
       return new Decision(Action.WAIT, "the leader still reports this member as running");
     }
@@ -96,6 +109,13 @@ final class RepairPolicy {
 
   private static boolean hasFailed(MemberHealth member) {
     return member.condition() == Condition.STOPPED || member.condition() == Condition.UNREACHABLE;
+  }
+
+  /** Judged by a report that is too recent to be this member's own from before it stopped. */
+  private static boolean isRunning(MemberHealth member, Situation now) {
+    Duration ageMax = now.stoppedFor().minus(REPORT_DELAY_MAX);
+    return !hasFailed(member)
+        && member.lastContact().filter(age -> age.compareTo(ageMax) <= 0).isPresent();
   }
 
   private static boolean isIntact(MemberHealth member, ClusterHealth cluster, Situation now) {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles a member's failures. Damage suspends the member; a thread then waits until {@link
  * RepairPolicy} agrees, restarts the member empty, and resumes it once it has caught up. Any other
- * failure stops the member.
+ * failure stops the member. The directory of a replaced incarnation counts as damage.
  */
 public final class Repairer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Repairer.class);
@@ -58,10 +58,13 @@ public final class Repairer implements AutoCloseable {
   /** Held while the member restarts, which closing must not interrupt. */
   private final ReentrantLock restarting = new ReentrantLock();
 
-  /** When the recent repairs began. Guarded by this. */
+  /** When the recent repairs restarted the member. Guarded by this. */
   private final Deque<Long> recent = new ArrayDeque<>();
 
   private volatile boolean isStarted;
+
+  /** Whether the cluster has replaced the current incarnation. */
+  private volatile boolean isReplaced;
 
   /** The member that is repaired. */
   public interface Member {
@@ -72,6 +75,9 @@ public final class Repairer implements AutoCloseable {
 
     /** Moves the data aside and starts as a new incarnation. Blocks. */
     void restartEmpty();
+
+    /** Stops the member as removed, and keeps its directory from being opened again. Blocks. */
+    void retire();
 
     /** Completes normally if this member is admitted and has applied all acknowledged writes. */
     CompletableFuture<Void> catchUp();
@@ -95,6 +101,12 @@ public final class Repairer implements AutoCloseable {
     return hasRemedy ? damage : new CorruptionException(message + REMEDY, damage.getCause());
   }
 
+  /** The failure of a replaced incarnation; {@code removal} stops it if it cannot be repaired. */
+  public static CorruptionException asDamage(MemberRemovedException removal) {
+    return new CorruptionException(
+        "this data directory is obsolete: the member has used a newer one since", removal);
+  }
+
   private void onFailure(StoreException cause) {
     // A member that was removed, or is a clone, must not rejoin.
     boolean isExcluded =
@@ -103,9 +115,26 @@ public final class Repairer implements AutoCloseable {
       state.abort(cause);
     } else if (!(cause instanceof CorruptionException damage)) {
       state.stop(cause);
-    } else if (!mayRepair()) {
+    } else if (damage.getCause() instanceof MemberRemovedException removal) {
+      onReplaced(damage, removal);
+    } else if (mayRepair()) {
+      suspend(damage);
+    } else {
       state.stop(withRemedy(damage));
-    } else if (state.suspend(withRemedy(damage)) && isStarted) {
+    }
+  }
+
+  private void onReplaced(CorruptionException damage, MemberRemovedException removal) {
+    if (mayRepair()) {
+      isReplaced = true;
+      suspend(damage);
+    } else {
+      onFailure(removal);
+    }
+  }
+
+  private void suspend(CorruptionException damage) {
+    if (state.suspend(withRemedy(damage)) && isStarted) {
       boolean unused = Tasks.isTaken(thread, this::repair);
     }
   }
@@ -164,13 +193,17 @@ public final class Repairer implements AutoCloseable {
       }
       Decision decision =
           RepairPolicy.decide(
-              new Situation(config.self(), survey.get(), stoppedFor, since(yielding)));
+              new Situation(config.self(), isReplaced, survey.get(), stoppedFor, since(yielding)));
       if (!decision.reason().equals(logged)) {
         logged = decision.reason();
         log(decision);
       }
       if (decision.action() == Action.REPAIR) {
         return true;
+      }
+      if (decision.action() == Action.STOP) {
+        member.retire();
+        return false;
       }
       if (decision.action() == Action.WAIT) {
         yielding = state.ticker().nanos();
@@ -184,25 +217,29 @@ public final class Repairer implements AutoCloseable {
 
   private void log(Decision decision) {
     log.warn(
-        decision.action() == Action.REPAIR
-            ? "repairing: moving the data aside and rejoining store={} member={} reason={}"
-            : "repair is waiting; the data is untouched store={} member={} reason={}",
+        switch (decision.action()) {
+          case REPAIR -> "repairing: moving the data aside and rejoining store={} member={} reason={}";
+          case STOP -> "repair is cancelled; the data is untouched store={} member={} reason={}";
+          case WAIT, YIELD -> "repair is waiting; the data is untouched store={} member={} reason={}";
+        },
         config.clusterName(),
         config.self(),
         decision.reason());
   }
 
   private void restartEmpty() {
-    synchronized (this) {
-      recent.add(state.ticker().nanos());
-    }
     restarting.lock();
     try {
       if (isActive()) {
         member.restartEmpty();
+        isReplaced = false;
       }
     } finally {
       restarting.unlock();
+    }
+    // Counted last: until it is closed, a replaced incarnation keeps reporting the same failure.
+    synchronized (this) {
+      recent.add(state.ticker().nanos());
     }
   }
 

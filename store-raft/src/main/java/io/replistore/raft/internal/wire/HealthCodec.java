@@ -62,6 +62,7 @@ public final class HealthCodec {
     writeReport(out, response.report(), isExtended);
     out.putBoolean(response.isAskerRemoved());
     if (isExtended) {
+      out.putBoolean(response.isAskerReplaced());
       out.putString(response.state().map(MemberState::name).orElse(""));
     }
     return out.toByteArray();
@@ -74,6 +75,7 @@ public final class HealthCodec {
         new ReportResponse(
             readReport(in, isExtended),
             in.takeBoolean("removed"),
+            isExtended && in.takeBoolean("replaced"),
             isExtended ? named(MemberState.values(), in.takeString("state")) : Optional.empty());
     in.expectEnd("report");
     return response;

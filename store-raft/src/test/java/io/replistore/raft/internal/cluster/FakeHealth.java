@@ -58,6 +58,7 @@ final class FakeHealth {
         () -> report(committed.getAsLong(), committed.getAsLong()),
         committed,
         id -> !withoutData.contains(id),
+        () -> {},
         () -> {});
   }
 

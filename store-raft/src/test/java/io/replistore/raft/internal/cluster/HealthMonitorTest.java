@@ -69,6 +69,7 @@ class HealthMonitorTest {
             },
             () -> 7,
             id -> true,
+            () -> {},
             () -> {});
     HealthMonitor monitor =
         new HealthMonitor(

@@ -191,7 +191,7 @@ class ReadinessTest {
   void state_leaderReportsAStall_isStalledToo() {
     serve();
     responds(
-        A, new ReportResponse(FakeHealth.report(Role.LEADER, 10, 0), false, Optional.of(STALLED)));
+        A, new ReportResponse(FakeHealth.report(Role.LEADER, 10, 0), false).with(STALLED));
     assertState(STALLED);
   }
 

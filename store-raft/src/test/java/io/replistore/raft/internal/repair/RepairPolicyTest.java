@@ -80,7 +80,7 @@ class RepairPolicyTest {
   }
 
   private static Action decide(Survey survey, Duration yielded) {
-    return RepairPolicy.decide(new Situation(SELF, survey, STOPPED_FOR, yielded)).action();
+    return RepairPolicy.decide(new Situation(SELF, false, survey, STOPPED_FOR, yielded)).action();
   }
 
   private static Action withoutLeader(boolean isLearner, MessageHeader... voters) {
@@ -108,6 +108,26 @@ class RepairPolicyTest {
   })
   void decide_followsTheTable(String members, Action expected) {
     assertThat(decide(survey(members, OURS), Duration.ZERO)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ok ok damaged, 9, REPAIR",
+    "ok ok down, 9, REPAIR",
+    "ok down damaged, 9, WAIT",
+    "ok ok ok, 1, WAIT",
+    "ok ok stale, 3, WAIT",
+    "ok ok ok, 2, STOP",
+    "ok ok empty, 2, STOP",
+    "ok ok, 0, STOP",
+  })
+  void decide_replacedIncarnation_stopsIfItsSuccessorRunsOrWasRemoved(
+      String members, int stoppedSeconds, Action expected) {
+    Situation now =
+        new Situation(
+            SELF, true, survey(members, OURS), Duration.ofSeconds(stoppedSeconds), Duration.ZERO);
+
+    assertThat(RepairPolicy.decide(now).action()).isEqualTo(expected);
   }
 
   @Test

@@ -79,7 +79,7 @@ class HealthCodecTest {
             OptionalLong.of(5),
             Set.of(alarms),
             Optional.of("x"));
-    return new ReportResponse(report, true, Optional.of(MemberState.STALLED));
+    return new ReportResponse(report, true, true, Optional.of(MemberState.STALLED));
   }
 
   @Test
