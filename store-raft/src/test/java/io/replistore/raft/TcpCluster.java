@@ -96,6 +96,9 @@ final class TcpCluster implements AutoCloseable {
   /** As {@link #startAll}, for a majority, which does not wait for the other members. */
   void bootstrap(List<String> members) {
     members.forEach(this::start);
+    if (members.size() < addresses.size()) {
+      open.values().forEach(RaftMember::beginAlone);
+    }
     open.get(members.get(0)).campaign(List.copyOf(open.values()));
   }
 

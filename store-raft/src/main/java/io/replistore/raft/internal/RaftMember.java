@@ -150,13 +150,18 @@ public final class RaftMember {
     return closed;
   }
 
+  /** Bootstraps without waiting for the other initial members, if this one has no data. */
+  public void beginAlone() {
+    member.parts().beginAlone();
+  }
+
   /**
    * Starts an election as soon as all {@code voters}, including this member, can vote, instead of
    * waiting for the election timeout.
    */
   public void campaign(List<RaftMember> voters) {
     if (voters.size() == 1) {
-      member.parts().beginAlone();
+      beginAlone();
     }
     CompletableFuture<?>[] started =
         voters.stream()
