@@ -109,7 +109,8 @@ class LostDiskTest {
   @Test
   void oldDiskIsFoundAgain_selfRepairIsOff_takesPartInNothing(@TempDir Path root)
       throws IOException {
-    try (TestCluster onDisk = TestCluster.open(o -> o.directory(root).config(c -> c.selfRepair(false)))) {
+    try (TestCluster onDisk =
+        TestCluster.open(o -> o.directory(root).config(c -> c.selfRepair(false)))) {
       TestMember lost = onDisk.followers().get(0);
       Path disk = root.resolve(lost.name());
       put(lost, "before");

@@ -10,7 +10,8 @@ import io.replistore.api.cluster.MemberId;
  * <p>This is thrown by a request that adds a member with the name of a removed one. It is also
  * thrown by every request to a member that has learned that it was removed, or that it was
  * superseded by a member of the same name with another data directory and cannot repair itself.
- * Such a member has stopped itself, and reports this exception as the failure in its {@code status()}.
+ * Such a member has stopped itself, and reports this exception as the failure in its {@code
+ * status()}.
  */
 public final class MemberRemovedException extends RequestException {
   private static final long serialVersionUID = 1L;

@@ -90,7 +90,12 @@ final class ClusterParts {
     this.others = others;
     reports =
         new MemberReports(
-            context, () -> report(state), node::committedIndex, this::hasVote, node::onRemoved, node::onReplaced);
+            context,
+            () -> report(state),
+            node::committedIndex,
+            this::hasVote,
+            node::onRemoved,
+            node::onReplaced);
     RaftProposer proposer = requests.proposer();
     replication = new JRaftReplication(node, requests.transfer(), () -> proposeNothing(proposer));
     leader =

@@ -72,7 +72,8 @@ public final class MemberReports {
       Supplier<MemberReport> own,
       LongSupplier ownCommittedIndex,
       Predicate<MemberId> hasVote,
-      Runnable onRemoved, Runnable onReplaced) {
+      Runnable onRemoved,
+      Runnable onReplaced) {
     this.members = context.members();
     this.calls = context.calls();
     this.own = own;
@@ -88,7 +89,8 @@ public final class MemberReports {
   public ReportResponse answer(Incarnation asker) {
     MemberTable table = members.table();
     boolean isGone = table.removed().contains(asker.id()) || table.replaced().contains(asker);
-    boolean isReplaced = isGone && table.get(asker.id()).isPresent() && !table.removed().contains(asker.id());
+    boolean isReplaced =
+        isGone && table.get(asker.id()).isPresent() && !table.removed().contains(asker.id());
     return new ReportResponse(own.get(), isGone, isReplaced, Optional.empty());
   }
 

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.MemberRemovedException;
 import io.replistore.core.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -49,7 +49,8 @@ final class RepairPolicy {
    * @param stoppedFor how long this member had been stopped when it began the survey
    * @param yieldedFor how long the decision has been {@link Action#YIELD}
    */
-  record Situation(MemberId self, boolean isReplaced, Survey survey, Duration stoppedFor, Duration yieldedFor) {}
+  record Situation(
+      MemberId self, boolean isReplaced, Survey survey, Duration stoppedFor, Duration yieldedFor) {}
 
   enum Action {
     /** The data must not be touched. */

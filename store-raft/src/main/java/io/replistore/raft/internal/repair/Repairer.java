@@ -218,9 +218,11 @@ public final class Repairer implements AutoCloseable {
   private void log(Decision decision) {
     log.warn(
         switch (decision.action()) {
-          case REPAIR -> "repairing: moving the data aside and rejoining store={} member={} reason={}";
+          case REPAIR ->
+              "repairing: moving the data aside and rejoining store={} member={} reason={}";
           case STOP -> "repair is cancelled; the data is untouched store={} member={} reason={}";
-          case WAIT, YIELD -> "repair is waiting; the data is untouched store={} member={} reason={}";
+          case WAIT, YIELD ->
+              "repair is waiting; the data is untouched store={} member={} reason={}";
         },
         config.clusterName(),
         config.self(),

@@ -14,7 +14,10 @@ import java.util.Optional;
  * @param state its state; empty if its release reports none, or one that this release lacks
  */
 public record ReportResponse(
-    MemberReport report, boolean isAskerRemoved, boolean isAskerReplaced, Optional<MemberState> state) {
+    MemberReport report,
+    boolean isAskerRemoved,
+    boolean isAskerReplaced,
+    Optional<MemberState> state) {
   /** A response without a state. */
   public ReportResponse(MemberReport report, boolean isAskerRemoved) {
     this(report, isAskerRemoved, false, Optional.empty());

@@ -190,8 +190,7 @@ class ReadinessTest {
   @Test
   void state_leaderReportsAStall_isStalledToo() {
     serve();
-    responds(
-        A, new ReportResponse(FakeHealth.report(Role.LEADER, 10, 0), false).with(STALLED));
+    responds(A, new ReportResponse(FakeHealth.report(Role.LEADER, 10, 0), false).with(STALLED));
     assertState(STALLED);
   }
 

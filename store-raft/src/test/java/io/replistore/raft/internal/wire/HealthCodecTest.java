@@ -104,6 +104,6 @@ class HealthCodecTest {
         new String(known, ISO_8859_1).replace("STALLED", "UNKNOWN").replace("BACKUP", "FUTURE");
 
     ReportResponse read = HealthCodec.decodeResponse(later.getBytes(ISO_8859_1));
-    assertThat(read).isEqualTo(new ReportResponse(REPORTED, true));
+    assertThat(read).isEqualTo(new ReportResponse(REPORTED, true, true, Optional.empty()));
   }
 }
