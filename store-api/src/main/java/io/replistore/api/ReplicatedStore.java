@@ -196,6 +196,9 @@ public interface ReplicatedStore extends AutoCloseable {
    * dependent action calls this method, the call does not wait for that listener or action, nor for
    * another thread that is closing the store. An interrupt does not abort the shutdown; the
    * interrupt flag stays set.
+   *
+   * <p>Under autopilot, a voter whose shutdown could be part of a scale-down that costs the quorum
+   * also waits up to 5 seconds to hand over its vote.
    */
   @Override
   void close();

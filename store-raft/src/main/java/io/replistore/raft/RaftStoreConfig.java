@@ -716,9 +716,8 @@ public final class RaftStoreConfig {
 
     /**
      * The failure domain of this member, such as the name of a data centre or an availability zone.
-     * The autopilot spreads the {@link #voters} over the zones. Among names that are numbered from
-     * 0, as in a StatefulSet, the lowest keep a majority even if they share a zone, so that scaling
-     * down keeps the quorum. Up to 64 printable ASCII characters. Default: none.
+     * The autopilot spreads the {@link #voters} over as many zones as there are. Up to 64 printable
+     * ASCII characters. Default: none.
      */
     public Builder zone(String name) {
       zone = Objects.requireNonNull(name, "name");

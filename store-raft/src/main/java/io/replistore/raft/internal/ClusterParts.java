@@ -64,6 +64,7 @@ final class ClusterParts {
   private final MembershipView membership;
   private final Announcer announcer;
   private final ArrangingLeader arranging;
+  private final ArrangingView arranged;
   private final MemberAttributes attributes;
   private final PeerFoundings others;
   private final ConfiguredPeers peers;
@@ -123,7 +124,7 @@ final class ClusterParts {
     Renewals renewals = new Renewals(context, leader, others::incarnation, this::isAnswering);
     ReplicationWatchdog watchdog =
         new ReplicationWatchdog(context, reports, replication, others::withoutData);
-    ArrangingView arranged = new ArrangingView(context, arranging, announcer);
+    arranged = new ArrangingView(context, arranging, announcer);
     readiness =
         new Readiness(
             context,
@@ -138,6 +139,7 @@ final class ClusterParts {
             watchdog::isStalled,
             others::withoutData,
             () -> onRound(watchdog, addresses, lookup, renewals));
+    arranging.pollWith(monitor::pollNow);
     health = new HealthView(context, monitor, reports, readiness);
     changes = new MemberChangeRequests(context, leader, state.serving()::reason);
     membership = new MembershipView(context, changes, requests, arranged);
@@ -191,6 +193,7 @@ final class ClusterParts {
 
   private void onLeadership(LeaderTracker.View view) {
     leader.onLeadership(view);
+    announcer.onLeadership(view);
     context.timing().retries().soon(readiness::onChange);
     if (view.isLeading()) {
       others.onLeading();
@@ -247,6 +250,11 @@ final class ClusterParts {
   /** Starts a leadership transfer; returns whether it started. */
   boolean handOver() {
     return replication.handOver();
+  }
+
+  /** See {@link ArrangingView#handOverVote}. */
+  void handOverVote() {
+    arranged.handOverVote();
   }
 
   MembershipLeader leader() {

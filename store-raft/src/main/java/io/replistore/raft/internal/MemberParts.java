@@ -377,6 +377,13 @@ final class MemberParts implements AutoCloseable {
     closer.run();
   }
 
+  /** Prepares a graceful shutdown, while this member still takes part in the cluster. */
+  void handOverVote() {
+    if (!gate.isEnded() && state.serving().failure() == null) {
+      clusterParts.handOverVote();
+    }
+  }
+
   /** Rejects new requests and fails pending ones. */
   void refuse() {
     clusterParts.close();

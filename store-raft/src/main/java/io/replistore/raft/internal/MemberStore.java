@@ -242,7 +242,11 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
 
   @Override
   public void close() {
-    threads.beginClosing();
-    closer.run();
+    try {
+      parts().handOverVote();
+    } finally {
+      threads.beginClosing();
+      closer.run();
+    }
   }
 }

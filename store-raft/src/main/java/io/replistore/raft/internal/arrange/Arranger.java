@@ -21,13 +21,16 @@ import java.util.function.Predicate;
  * <pre>
  * condition                                         action
  * ------------------------------------------------  -----------------------------------------------
+ * a voter that a {@link ScaleDown} stops gives up   without a pause: demote it if there are too many
+ *   its vote, as it does when it closes               voters; otherwise promote a caught-up learner
+ *                                                     that the scale-down keeps
  * too many voters                                   forget one that is unreachable for a pause;
  *                                                   otherwise demote one: a permanent learner, then
  *                                                   one that responds only intermittently, then the
  *                                                   last by {@link Preference}
  * an odd number of voters, one is unreachable for   forget the voter; the learner is promoted next
  *   the patience, and a learner is ready
- * a voter is leaving, has become a permanent        promote the learner; the first row then removes
+ * a voter is leaving, has become a permanent        promote the learner; the second row then removes
  *   learner, or is unreachable for the patience;      the other voter
  *   a learner is ready
  * a voter is leaving, and no learner will be ready  forget it
@@ -83,7 +86,7 @@ public final class Arranger {
     if (answering < quorum(voters.size())) {
       return rest("only " + answering + " of " + voters.size() + " voters are reachable");
     }
-    Step ofVoters = safely(stepOfVoters());
+    Step ofVoters = safely(handOverVote().orElseGet(this::stepOfVoters));
     return ofVoters instanceof Step.Rest ? stepOfLearners().orElse(ofVoters) : ofVoters;
   }
 
@@ -125,6 +128,23 @@ public final class Arranger {
     return voters.size() % 2 == 0;
   }
 
+  /** The voter waits only for seconds, so this skips every pause. */
+  private Optional<Step> handOverVote() {
+    ScaleDown down =
+        new ScaleDown(now.members().stream().map(Known::id).toList(), now.votersWanted());
+    Optional<MemberId> closing =
+        first(voters, one -> one.givesUpVote() && down.stops(one.id())).map(Known::id);
+    if (closing.isEmpty()) {
+      return Optional.empty();
+    }
+    String reason = closing.get() + " hands over its vote";
+    if (voters.size() > now.votersWanted()) {
+      return Optional.of(new Step.Demote(closing.get(), reason));
+    }
+    return first(Preference.sort(now.readyLearners(Duration.ZERO)), one -> down.keeps(one.id()))
+        .map(learner -> new Step.Promote(learner.id(), reason));
+  }
+
   private Step stepOfVoters() {
     if (!isEven() && isShorter(now.sinceVotersChanged(), now.pause())) {
       return rest("the leader or the voters have just changed");
@@ -156,9 +176,7 @@ public final class Arranger {
     if (leaving.isPresent()) {
       return new Step.Forget(leaving.get().id(), "it is leaving");
     }
-    // The same order as in improve(), or a swap could undo itself.
-    List<Known> lastFirst = new ArrayList<>(candidates());
-    lastFirst.retainAll(voters);
+    List<Known> lastFirst = new ArrayList<>(Preference.sort(voters));
     Collections.reverse(lastFirst);
     Known last =
         first(lastFirst, one -> !one.isEligible())
@@ -181,7 +199,7 @@ public final class Arranger {
     Optional<Known> replaced =
         first(voters, one -> one.wish() == Wish.LEAVES)
             .or(() -> silent)
-            .or(() -> first(voters, one -> !one.isEligible()));
+            .or(() -> first(voters, Known::givesUpVote));
     return replaced.map(this::replace);
   }
 
@@ -189,7 +207,7 @@ public final class Arranger {
     String why =
         switch (voter.wish()) {
           case LEAVES -> " is leaving";
-          case NEVER_VOTES -> " is configured with neverVotes";
+          case NEVER_VOTES -> " is configured with neverVotes or is closing";
           case MAY_VOTE -> " is unreachable";
         };
     Optional<Known> ready = bestReady();
@@ -231,18 +249,16 @@ public final class Arranger {
     if (!isCalm) {
       return Optional.empty();
     }
-    return candidates().stream()
+    List<Known> able =
+        now.members().stream()
+            .filter(one -> one.votes() || now.readyLearners().contains(one))
+            .filter(one -> one.isSteadyFor(now.patience()))
+            .toList();
+    return Preference.sort(able).stream()
         .limit(now.votersWanted())
         .filter(one -> !one.votes())
         .findFirst()
         .map(better -> new Step.Promote(better.id(), "this improves the spread of the voters"));
-  }
-
-  /** The voters, and the ready learners that have responded for the patience; the best first. */
-  private List<Known> candidates() {
-    List<Known> able = new ArrayList<>(voters);
-    now.readyLearners().stream().filter(one -> one.isSteadyFor(now.patience())).forEach(able::add);
-    return Preference.sortForVotes(able, now);
   }
 
   /** Learners do not count toward a quorum, so their steps only wait for a free slot. */

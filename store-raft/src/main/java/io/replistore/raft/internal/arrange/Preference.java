@@ -6,23 +6,18 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The order of preference for voters: the first member by name of each zone, then the second of
  * each zone, and so on. This spreads the voters over all zones. Low numbers come first, because
  * scaling down a deployment removes its highest.
  *
- * <p>In a set that is numbered from 0, as the pods of a StatefulSet are, scaling back to the number
- * of voters removes all higher numbers at once. Those members therefore get at most a minority of
- * the votes, even if that leaves a majority in one zone.
+ * <p>A member that is among the best of all is also among the best of any subset that contains it.
+ * So replacing voters one at a time terminates.
  */
 final class Preference {
   private static final Comparator<Known> BY_NAME =
       Comparator.comparing(known -> known.id().name(), Preference::compareNames);
-
-  private static final Pattern NUMBERED = Pattern.compile("(.*-)([0-9]{1,9})");
 
   private Preference() {}
 
@@ -36,28 +31,6 @@ final class Preference {
     List<Known> sorted = new ArrayList<>(members);
     sorted.sort(Comparator.<Known, Integer>comparing(places::get).thenComparing(BY_NAME));
     return sorted;
-  }
-
-  /** Like {@link #sort}, but a scale-down leaves a majority of the first {@code votersWanted}. */
-  static List<Known> sortForVotes(List<Known> candidates, Situation now) {
-    List<Known> sorted = new ArrayList<>(sort(candidates));
-    List<Known> surplus =
-        sorted.stream()
-            .filter(one -> isLostAtScaleDown(one, now))
-            .skip(now.votersWanted() / 2)
-            .toList();
-    sorted.removeAll(surplus);
-    sorted.addAll(surplus);
-    return sorted;
-  }
-
-  private static boolean isLostAtScaleDown(Known member, Situation now) {
-    Matcher name = NUMBERED.matcher(member.id().name());
-    if (!name.matches() || Integer.parseInt(name.group(2)) < now.votersWanted()) {
-      return false;
-    }
-    String first = name.group(1) + "0";
-    return now.members().stream().anyMatch(one -> one.id().name().equals(first));
   }
 
   /**

@@ -64,6 +64,11 @@ public record Situation(
       return answers && lasting.compareTo(patience) >= 0;
     }
 
+    /** Whether it asks to be a learner. The request of one that has closed since is stale. */
+    boolean givesUpVote() {
+      return answers && wish == Wish.NEVER_VOTES;
+    }
+
     /** Whether it may vote, now or later. */
     boolean isEligible() {
       return wish == Wish.MAY_VOTE;
@@ -74,7 +79,7 @@ public record Situation(
   public enum Wish {
     /** A voter or a learner, as the cluster needs. */
     MAY_VOTE,
-    /** A learner. */
+    /** A learner: by configuration, or because it is closing. */
     NEVER_VOTES,
     /** None: its application is leaving permanently. */
     LEAVES
@@ -138,7 +143,11 @@ public record Situation(
   /** Learners that can be given a vote now. */
   List<Known> readyLearners() {
     int voters = voters().size();
-    Duration steady = voters % 2 == 0 && voters < votersWanted ? Duration.ZERO : pause();
+    return readyLearners(voters % 2 == 0 && voters < votersWanted ? Duration.ZERO : pause());
+  }
+
+  /** Caught-up learners that may vote and have responded for {@code steady}. */
+  List<Known> readyLearners(Duration steady) {
     return learners().stream()
         .filter(Known::isEligible)
         .filter(one -> one.progress() == Progress.CAUGHT_UP)

@@ -7,6 +7,7 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.context.Retries;
 import io.replistore.raft.internal.wire.ArrangingCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import io.replistore.raft.internal.wire.Wishes;
@@ -28,7 +29,13 @@ public final class Announcer {
   /** How many peers are contacted at a time while there is no leader. */
   private static final int ASKED_AT_ONCE = 3;
 
+  /** Followers learn of a new leader before it accepts announcements, so these are retried. */
+  private static final int NEW_LEADER_ATTEMPTS = 10;
+
+  private static final Duration NEW_LEADER_BACKOFF = Duration.ofMillis(100);
+
   private final RaftStoreConfig config;
+  private final Retries retries;
   private final Members members;
   private final LeaderTracker leadership;
   private final LeaderCalls calls;
@@ -41,6 +48,7 @@ public final class Announcer {
   private int roundsSince;
 
   private volatile boolean isLeaving;
+  private volatile boolean isYielding;
   private volatile boolean isWaiting;
 
   /**
@@ -51,6 +59,7 @@ public final class Announcer {
   public Announcer(MemberContext context, BooleanSupplier isServing) {
     this.isServing = isServing;
     config = context.config();
+    retries = context.timing().retries();
     members = context.members();
     leadership = context.leadership();
     calls = context.calls();
@@ -66,7 +75,7 @@ public final class Announcer {
         config.zone(),
         config.voters().orElse(0),
         config.patience(),
-        config.neverVotes(),
+        config.neverVotes() || isYielding,
         isLeaving);
   }
 
@@ -75,10 +84,45 @@ public final class Announcer {
     isLeaving = leaves;
   }
 
+  /** From now on, this instance asks to be a learner. Leaders of 0.2.0 understand that too. */
+  void yieldVote() {
+    isYielding = true;
+  }
+
+  private boolean announces() {
+    boolean hasWishes = config.voters().isPresent() || config.neverVotes();
+    return hasWishes && !isLeaving && isServing.getAsBoolean() && !leadership.view().isLeading();
+  }
+
+  /**
+   * Announces to a new leader at once. Its autopilot waits for all members, and a closing voter
+   * cannot wait for their next round.
+   */
+  public void onLeadership(LeaderTracker.View view) {
+    if (view.leader() != null && members.isAdded()) {
+      retries.soon(() -> tellNewLeader(view, NEW_LEADER_ATTEMPTS));
+    }
+  }
+
+  private void tellNewLeader(LeaderTracker.View view, int attempts) {
+    if (attempts == 0 || !announces() || !view.equals(leadership.view())) {
+      return;
+    }
+    Retries.begin(
+        this::tell,
+        (isMember, error) -> {
+          if (error != null) {
+            retries.after(
+                NEW_LEADER_BACKOFF,
+                new CompletableFuture<>(),
+                () -> tellNewLeader(view, attempts - 1));
+          }
+        });
+  }
+
   /** Must be called periodically. */
   public void look() {
-    boolean hasWishes = config.voters().isPresent() || config.neverVotes();
-    if (!hasWishes || isLeaving || !isServing.getAsBoolean() || leadership.view().isLeading()) {
+    if (!announces()) {
       return;
     }
     LeaderTracker.View view = leadership.view();

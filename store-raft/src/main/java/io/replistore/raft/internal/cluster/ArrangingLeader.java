@@ -11,6 +11,7 @@ import io.replistore.core.members.MemberTable;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.arrange.Arranger;
+import io.replistore.raft.internal.arrange.ScaleDown;
 import io.replistore.raft.internal.arrange.Situation;
 import io.replistore.raft.internal.arrange.Step;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -42,6 +43,7 @@ public final class ArrangingLeader {
   private final MembershipLeader leader;
   private final MemberSurvey survey;
   private final Duration pause;
+  private volatile Runnable pollNow = () -> {};
 
   // All guarded by this. Times are those of the survey.
   private long term;
@@ -72,6 +74,11 @@ public final class ArrangingLeader {
     this.pause = Situation.pause(config.patience());
   }
 
+  /** Sets how to start an extra polling round, for a voter that cannot wait for the next one. */
+  public void pollWith(Runnable extraRound) {
+    pollNow = extraRound;
+  }
+
   /**
    * Handles an instance's announcement.
    *
@@ -84,7 +91,17 @@ public final class ArrangingLeader {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
     survey.wishes().put(told, table);
+    if (handsOverVote(told)) {
+      pollNow.run();
+    }
     return CompletableFuture.completedFuture(table.get(told.member()).isPresent());
+  }
+
+  private boolean handsOverVote(Wishes told) {
+    return told.neverVotes()
+        && members.voters().contains(told.member())
+        && new ScaleDown(members.all().stream().map(Member::id).toList(), told.voters())
+            .stops(told.member());
   }
 
   /** The address announced by an instance that wants to join; empty if it has not announced one. */
@@ -138,8 +155,13 @@ public final class ArrangingLeader {
     failed = 0;
   }
 
+  /** A failed step is retried after a pause, unless a closing voter is waiting. */
   private Optional<String> recentFailure() {
-    return failure != null && survey.time().minus(failedAt).compareTo(pause) < 0
+    return failure != null
+            && survey.time().minus(failedAt).compareTo(pause) < 0
+            && survey.dependable().stream()
+                .flatMap(id -> survey.wishes().of(id).stream())
+                .noneMatch(this::handsOverVote)
         ? Optional.of("the last step failed: " + failure)
         : Optional.empty();
   }

@@ -4,23 +4,32 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.raft.internal.arrange.ScaleDown;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.ArrangingCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The application's interface to the autopilot. Calls block. */
 public final class ArrangingView {
+  private static final Logger log = LoggerFactory.getLogger(ArrangingView.class);
   private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+
+  /** How long closing waits for a vote handover; well within a pod's default grace period. */
+  private static final Duration HANDOVER_MAX = Duration.ofSeconds(5);
 
   private final MemberContext context;
   private final ArrangingLeader leader;
@@ -92,6 +101,48 @@ public final class ArrangingView {
                 isMember
                     ? CompletableFuture.failedFuture(new NotLeaderSignal())
                     : CompletableFuture.completedFuture(true));
+  }
+
+  /**
+   * Before this member closes: if that could be part of a scale-down that costs the quorum, waits
+   * for a limited time until a learner has its vote. It stays a member.
+   */
+  public void handOverVote() {
+    Members members = context.members();
+    OptionalInt wanted = context.config().voters();
+    if (wanted.isEmpty()
+        || !members.isVoter()
+        || members.table().heldBy().isPresent()
+        || !ScaleDown.needsHandover(members.self(), members.replicated(), wanted.getAsInt())) {
+      return;
+    }
+    announcer.yieldVote();
+    long deadline = context.timing().deadlines().after(HANDOVER_MAX);
+    // Applications often close on a thread that has been interrupted.
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      Optional<Boolean> unused = untilAnswered(this::beLearner, deadline, () -> !members.isVoter());
+    } catch (UnavailableException e) {
+      wasInterrupted = true;
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (members.isVoter()) {
+      log.warn(
+          "closing without having handed over the vote; a scale-down may lose the quorum until this member restarts store={} member={} limit={}",
+          members.cluster(),
+          members.self(),
+          HANDOVER_MAX);
+    }
+  }
+
+  /** Completes if this member has no vote; otherwise repeats the request, and fails. */
+  private CompletableFuture<Boolean> beLearner() {
+    return context.members().isVoter()
+        ? tell().thenCompose(isMember -> CompletableFuture.failedFuture(new NotLeaderSignal()))
+        : CompletableFuture.completedFuture(true);
   }
 
   private CompletableFuture<Boolean> tell() {

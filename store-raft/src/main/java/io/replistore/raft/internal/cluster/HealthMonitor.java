@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ public final class HealthMonitor {
   private final Supplier<Set<MemberId>> withoutData;
   private final Runnable onRound;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean isPolling = new AtomicBoolean();
   private volatile boolean closed;
 
   /**
@@ -120,35 +122,49 @@ public final class HealthMonitor {
     return () -> listeners.remove(listener);
   }
 
+  /** Starts an extra round, unless one is running. */
+  public void pollNow() {
+    timing.retries().soon(() -> round(() -> {}));
+  }
+
   private void tick() {
     if (!closed) {
-      timing.retries().soon(this::round);
+      timing.retries().soon(() -> round(this::next));
     }
   }
 
-  private void round() {
+  private void round(Runnable then) {
     if (closed) {
       return;
     }
+    if (!isPolling.compareAndSet(false, true)) {
+      then.run();
+      return;
+    }
+    Runnable end =
+        () -> {
+          isPolling.set(false);
+          then.run();
+        };
     CompletableFuture<Void> asked;
     try {
       reports.keepOnly(Set.copyOf(members.others()));
       asked = ask(toAsk());
     } catch (RuntimeException | Error e) {
       // For example when briefly out of memory. Nothing else would restart the polling.
-      next();
+      end.run();
       throw e;
     }
-    CompletableFuture<Void> unused = asked.thenRun(this::afterRound);
+    CompletableFuture<Void> unused = asked.thenRun(() -> afterRound(end));
   }
 
-  /** Calls the listeners, and schedules the next round even if one of them throws. */
-  private void afterRound() {
+  /** Calls the listeners, and ends the round even if one of them throws. */
+  private void afterRound(Runnable end) {
     try {
       onRound.run();
       listeners.forEach(Runnable::run);
     } finally {
-      next();
+      end.run();
     }
   }
 

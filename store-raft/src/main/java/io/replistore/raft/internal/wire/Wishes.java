@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param zone its zone; empty if not set
  * @param voters the configured number of voters; 0 if not set
  * @param patience how long a member may be unreachable before it is replaced, as configured
- * @param neverVotes whether it is a permanent learner
+ * @param neverVotes whether it is a permanent learner, or hands over its vote before it closes
  * @param leaves whether it is leaving the cluster permanently
  */
 public record Wishes(

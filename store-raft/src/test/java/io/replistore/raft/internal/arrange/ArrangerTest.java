@@ -189,36 +189,49 @@ class ArrangerTest {
         new Known(id(name), votes, Wish.MAY_VOTE, zone, true, LONG, Progress.CAUGHT_UP, false));
   }
 
+  private void closing(String name, boolean answers) {
+    add(name, true, answers, SECONDS, Wish.NEVER_VOTES, Progress.CAUGHT_UP);
+  }
+
   @Test
-  void next_onlyHighOrdinalsAreInOtherZones_theyGetAMinority() {
+  void next_onlyHighOrdinalsAreInOtherZones_zonesDecide() {
     inZone("n-0", "a", true);
     inZone("n-1", "a", true);
     inZone("n-2", "a", false);
     inZone("n-3", "b", true);
     inZone("n-4", "c", false);
-    assertRests("no change is needed");
+    assertPromotes("n-4");
   }
 
   @Test
-  void next_highOrdinalsHaveTheMajority_aLowOneGetsItsVoteBack() {
-    inZone("n-0", "a", true);
-    inZone("n-3", "b", true);
-    inZone("n-4", "c", true);
-    inZone("n-1", "a", false);
-    assertPromotes("n-1");
+  void next_highOrdinalCloses_aLowOneGetsItsVoteWithoutAPause() {
+    sinceVotersChanged = Duration.ZERO;
+    voters("n-0", "n-3");
+    closing("n-4", true);
+    inZone("n-5", "c", false);
+    add("n-1", false, true, LONG, Wish.MAY_VOTE, Progress.BEHIND);
+    learner("n-2", true, Duration.ZERO);
+    assertPromotes("n-2");
 
-    members.remove(3);
-    inZone("n-1", "a", true);
+    members.remove(5);
+    voters("n-2");
     assertDemotes("n-4");
   }
 
   @Test
-  void next_namesAreNotNumberedFromZero_zonesAloneDecide() {
-    inZone("n-1", "a", true);
-    inZone("n-2", "a", true);
-    inZone("n-4", "b", true);
-    inZone("n-7", "c", false);
-    assertPromotes("n-7");
+  void next_highOrdinalClosesWhileAnotherIsDown_isDemotedAtOnce() {
+    voters("n-0", "n-1");
+    voter("n-3", false, SECONDS);
+    closing("n-4", true);
+    assertDemotes("n-4");
+  }
+
+  @Test
+  void next_voterClosedBeforeItsHandover_keepsItsVoteForThePatience() {
+    voters("n-0", "n-3");
+    closing("n-4", false);
+    learner("n-1");
+    assertRests("no change is needed");
   }
 
   /** Otherwise there would be five voters. */

@@ -53,6 +53,13 @@ class ArrangerWorldsTest {
         .forEach(one -> one.place = Place.VOTER);
     settle(world);
 
+    world.at(Place.VOTER).stream()
+        .filter(one -> one.ordinal() >= world.wanted)
+        .forEach(one -> one.wish = Wish.NEVER_VOTES);
+    for (int i = 0; world.at(Place.VOTER).stream().anyMatch(one -> !one.canVote()); i++) {
+      assertThat(i).as("-Dreplistore.seed=%s: %s", seed, world).isLessThan(ROUNDS_MAX);
+      Optional<Step> unused = world.round();
+    }
     world.instances.values().forEach(one -> one.isUp = one.ordinal() < world.wanted);
 
     assertThat(world.hasQuorum()).as("-Dreplistore.seed=%s: %s", seed, world).isTrue();
@@ -124,19 +131,12 @@ class ArrangerWorldsTest {
         members.stream().filter(one -> one.isUp && one.wish == Wish.MAY_VOTE).toList();
     if (able.size() >= world.wanted) {
       assertThat(voters).as("%s", world).hasSize(world.wanted).allMatch(able::contains);
-      assertThat(zones(voters)).as("%s", world).isGreaterThanOrEqualTo(zonesDue(world, able));
+      assertThat(zones(voters)).as("%s", world).isEqualTo(Math.min(world.wanted, zones(able)));
     } else {
       assertThat(voters).as("%s", world).hasSizeLessThanOrEqualTo(world.wanted);
       assertThat(voters).as("all that can: %s", world).containsAll(voteable(able, voters));
     }
     assertThat(world.at(Place.LEARNER)).as("%s", world).allMatch(one -> one.isUp);
-  }
-
-  /** A numbered set adds only as many zones to those of its low ordinals as a minority can. */
-  private static long zonesDue(World world, List<Instance> able) {
-    long all = Math.min(world.wanted, zones(able));
-    List<Instance> low = able.stream().filter(one -> one.ordinal() < world.wanted).toList();
-    return world.isNumbered ? Math.min(all, zones(low) + world.wanted / 2) : all;
   }
 
   private static long zones(List<Instance> instances) {
