@@ -33,18 +33,18 @@
   <modules>
     <module>store-api</module>
     <module>store-core</module>
-    <module>store-raft/kernel</module>
+    <module>build/shaded-raft</module>
     <module>store-raft</module>
-    <module>store-raft/bom</module>
+    <module>build/shaded-grpc</module>
+    <module>build/bom</module>
     <module>store-integrations</module>
-    <module>store-gateway/kernel</module>
-    <module>store-raft/cli</module>
-    <module>store-gateway</module>
-    <module>store-gateway/server</module>
-    <module>store-examples</module>
+    <module>store-tools/cli</module>
+    <module>store-tools/server</module>
+    <module>store-tools/bench</module>
+    <module>store-examples/basic</module>
+    <module>store-examples/spring</module>
     <module>store-examples/kubernetes</module>
-    <module>store-bench</module>
-    <module>store-raft/it</module>
+    <module>build/it</module>
   </modules>
 
   <properties>

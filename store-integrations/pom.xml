@@ -17,12 +17,12 @@
   <modules>
     <module>junit5</module>
     <module>micrometer</module>
-    <module>module</module>
+    <module>jpms</module>
     <module>jackson</module>
     <module>spring-boot-starter</module>
     <module>spring-integration</module>
     <module>shedlock</module>
-    <module>example</module>
+    <module>gateway</module>
   </modules>
 
   <properties>
