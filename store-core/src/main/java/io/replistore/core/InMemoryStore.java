@@ -2,7 +2,7 @@ package io.replistore.core;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.RestoreOptions;
-import io.replistore.core.engine.StateRestorer;
+import io.replistore.core.engine.state.StateRestorer;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.function.UnaryOperator;

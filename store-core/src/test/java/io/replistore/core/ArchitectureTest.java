@@ -246,7 +246,7 @@ class ArchitectureTest {
             describe(
                 "decide the state in mvcc",
                 type ->
-                    type.getPackageName().equals("io.replistore.core.mvcc")
+                    type.getPackageName().startsWith("io.replistore.core.mvcc")
                         && STATE_DECIDING.contains(outermost(type).getSimpleName())));
   }
 

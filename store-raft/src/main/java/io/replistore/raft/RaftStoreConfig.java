@@ -5,7 +5,7 @@ import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
-import io.replistore.raft.internal.founding.RecoveryPoint;
+import io.replistore.raft.internal.bootstrap.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -32,32 +32,32 @@ class ArchitectureTest {
   /** The packages of a member, and what each of them may import. */
   private static final Map<String, Set<String>> MAY_IMPORT =
       Map.ofEntries(
-          entry("arrange", Set.of()),
           entry("wire", Set.of()),
           entry("tls", Set.of()),
           entry("transport", Set.of()),
           entry("context", Set.of("wire")),
           entry("clones", Set.of("context", "wire")),
-          entry("founding", Set.of("context", "wire")),
+          entry("bootstrap", Set.of("context", "wire")),
           entry("propose", Set.of("context", "wire")),
-          entry("verify", Set.of("context", "wire")),
-          entry("repair", Set.of("context", "founding", "wire")),
+          entry("corruption", Set.of("context", "wire")),
+          entry("repair", Set.of("context", "bootstrap", "wire")),
           entry("read", Set.of("context", "wire")),
           entry("leader", Set.of("context", "propose", "read", "wire")),
-          entry("cluster", Set.of("arrange", "context", "propose", "wire")),
-          entry("jraft", Set.of("context", "founding", "read")),
-          entry("disk", Set.of("founding", "jraft")),
-          entry("memory", Set.of("founding", "jraft")),
-          entry("apply", Set.of("context", "disk", "jraft", "wire")),
-          entry("rpc", Set.of("context", "founding", "jraft", "transport", "wire")),
+          entry("membership", Set.of("context", "propose", "wire")),
+          entry("jraft", Set.of("context", "bootstrap", "read")),
+          entry("disk", Set.of("bootstrap", "jraft")),
+          entry("memory", Set.of("bootstrap", "jraft")),
+          entry("snapshot", Set.of("context", "disk", "jraft")),
+          entry("apply", Set.of("context", "jraft", "snapshot", "wire")),
+          entry("rpc", Set.of("context", "bootstrap", "jraft", "transport", "wire")),
           entry(
               "recovery",
               Set.of(
                   "member",
-                  "apply",
+                  "snapshot",
                   "context",
                   "disk",
-                  "founding",
+                  "bootstrap",
                   "jraft",
                   "rpc",
                   "transport",
@@ -96,7 +96,7 @@ class ArchitectureTest {
 
   @Test
   void packages_haveNoCycles() {
-    slices().matching(INTERNAL + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    slices().matching(INTERNAL + ".(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
   /** What is below the public package knows its options, and nothing else of it. */
@@ -132,8 +132,8 @@ class ArchitectureTest {
 
   @Test
   void libraries_areKnownToFewPackages() {
-    knownTo("alipay..", "jraft", "disk", "memory", "apply", "founding", "rpc");
-    knownTo("protobuf..", "jraft", "apply", "founding", "rpc");
+    knownTo("alipay..", "jraft", "disk", "memory", "apply", "snapshot", "bootstrap", "rpc");
+    knownTo("protobuf..", "jraft", "snapshot", "bootstrap", "rpc");
     knownTo("netty..", "transport.tcp");
     knownTo("caucho..", "wire");
   }

@@ -12,7 +12,7 @@ import io.replistore.raft.internal.MemberEnvironment;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -18,8 +18,8 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.mvcc.CompareEvaluator;
 import io.replistore.core.mvcc.MvccWriter;
+import io.replistore.core.mvcc.read.CompareEvaluator;
 import java.time.Duration;
 
 /** Applies one entry of the log. */

@@ -6,8 +6,8 @@ import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
-import io.replistore.core.mvcc.OutcomeTable;
 import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.mvcc.dedup.OutcomeTable;
 import java.util.function.Supplier;
 
 /**

@@ -6,7 +6,7 @@ import io.replistore.core.backup.format.KeyVersion;
 import io.replistore.core.codec.HistoryCodec;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.LatestCodec;
-import io.replistore.core.mvcc.KeyReader;
+import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;

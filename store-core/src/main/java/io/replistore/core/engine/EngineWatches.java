@@ -12,6 +12,8 @@ import io.replistore.api.watch.WatchListener;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.engine.request.Callbacks;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.recipes.view.RangeView;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.threads.Dispatcher;

@@ -1,6 +1,7 @@
 package io.replistore.core.engine;
 
 import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.core.engine.state.LocalState;
 import java.util.Map;
 import java.util.function.IntSupplier;
 

@@ -1,8 +1,4 @@
-/**
- * Implements the public interfaces with the packages below. Declares the interfaces that
- * replication has to implement, such as proposing a command and waiting until a read is
- * linearizable.
- */
+/** Implements the public interfaces on top of the state and the request path. */
 @NullMarked
 package io.replistore.core.engine;
 

@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.LeaseCodec;
+import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;

@@ -10,6 +10,9 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.mvcc.cache.RangeCache;
+import io.replistore.core.mvcc.cache.ReadCache;
+import io.replistore.core.mvcc.cache.WriteCache;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
@@ -60,7 +63,7 @@ public final class MvccStore implements AutoCloseable {
   }
 
   /** For tests: writes large batches in parts of {@code partBytesMax}. */
-  MvccStore(
+  public MvccStore(
       OrderedStorage storage, CommitListener listener, long cacheBytesMax, long partBytesMax) {
     this.partBytesMax = partBytesMax;
     this.storage = storage;

@@ -9,6 +9,9 @@ import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.mvcc.read.AnswerMeter;
+import io.replistore.core.mvcc.read.EntryCursor;
+import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
@@ -121,7 +124,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  EntryCursor latest(KeyRange range) {
+  public EntryCursor latest(KeyRange range) {
     EntryCursor stored = committed(range);
     return changes.isEmpty()
         ? stored
@@ -135,7 +138,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
 
   /** The count before the batch, which may be cached, plus the batch's net change. */
   @Override
-  long count(KeyRange range, long at, LongSupplier walk) {
+  public long count(KeyRange range, long at, LongSupplier walk) {
     if (at != revision() || changes.isEmpty()) {
       return base.count(range, at, walk);
     }
@@ -158,7 +161,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  StorageSnapshot snapshot() {
+  public StorageSnapshot snapshot() {
     return base.snapshot();
   }
 
@@ -321,7 +324,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   /** Defers {@code change} until the commit. */
-  void atCommit(Consumer<StorageBatch> change) {
+  public void atCommit(Consumer<StorageBatch> change) {
     batch.atCommit(change);
   }
 

@@ -2,6 +2,7 @@ package io.replistore.core.mvcc;
 
 import io.replistore.api.Bytes;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.mvcc.read.EntryCursor;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;

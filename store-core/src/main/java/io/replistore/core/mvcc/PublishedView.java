@@ -2,6 +2,8 @@ package io.replistore.core.mvcc;
 
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.mvcc.cache.Gaps;
+import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;

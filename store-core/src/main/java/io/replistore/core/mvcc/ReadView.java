@@ -7,6 +7,10 @@ import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.mvcc.cache.Gaps;
+import io.replistore.core.mvcc.cache.RangeCache;
+import io.replistore.core.mvcc.read.EntryCursor;
+import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import io.replistore.core.util.UseCount;
@@ -103,13 +107,13 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  @Nullable IndexEntry latest(Bytes key) {
+  public @Nullable IndexEntry latest(Bytes key) {
     byte[] entry = snapshot.get(Table.INDEX, LatestCodec.key(key));
     return entry == null ? null : LatestCodec.decode(entry, entry.length);
   }
 
   @Override
-  EntryCursor latest(KeyRange range) {
+  public EntryCursor latest(KeyRange range) {
     if (gaps.isEmpty()) {
       return ranges.walk(snapshot, range, revision());
     }
@@ -124,12 +128,12 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  long count(KeyRange range, long at, LongSupplier walk) {
+  public long count(KeyRange range, long at, LongSupplier walk) {
     return counts.count(this, range, at, walk);
   }
 
   @Override
-  StorageSnapshot snapshot() {
+  public StorageSnapshot snapshot() {
     return snapshot;
   }
 }

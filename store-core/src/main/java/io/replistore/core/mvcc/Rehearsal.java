@@ -3,6 +3,7 @@ package io.replistore.core.mvcc;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.mvcc.read.EntryCursor;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.core.codec.HistoryCodec;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.nio.ByteBuffer;

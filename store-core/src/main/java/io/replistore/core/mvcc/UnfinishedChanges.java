@@ -7,6 +7,7 @@ import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;

@@ -3,7 +3,7 @@ package io.replistore.core.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
 import io.replistore.core.storage.OrderedStorage;

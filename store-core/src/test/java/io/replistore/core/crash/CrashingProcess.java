@@ -2,7 +2,7 @@ package io.replistore.core.crash;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import java.io.IOException;

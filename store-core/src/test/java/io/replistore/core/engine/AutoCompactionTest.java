@@ -11,6 +11,7 @@ import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.engine.compaction.CompactionPolicy;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;

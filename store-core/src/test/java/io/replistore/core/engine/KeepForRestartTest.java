@@ -9,6 +9,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;

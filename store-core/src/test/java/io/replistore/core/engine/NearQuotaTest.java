@@ -13,6 +13,8 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.InMemoryOptions;
 import io.replistore.core.codec.StoreSize;
+import io.replistore.core.engine.compaction.QuotaWarning;
+import io.replistore.core.engine.state.Quota;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;

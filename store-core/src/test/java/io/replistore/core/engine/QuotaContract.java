@@ -26,20 +26,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A quota of 10 entries of 1000 bytes: S11_1, D12. */
-abstract class QuotaContract {
-  static final long QUOTA = 10_000;
+public abstract class QuotaContract {
+  public static final long QUOTA = 10_000;
 
   final ManualTicker ticker = new ManualTicker();
-  ReplicatedStore store;
+  public ReplicatedStore store;
 
-  abstract OrderedStorage newStorage();
+  public abstract OrderedStorage newStorage();
 
   @BeforeEach
-  void open() {
+  public void open() {
     store = open(newStorage(), QUOTA);
   }
 
-  final ReplicatedStore open(OrderedStorage storage, long quotaBytes) {
+  public final ReplicatedStore open(OrderedStorage storage, long quotaBytes) {
     StoreLimits limits =
         StoreLimits.builder().quotaBytes(quotaBytes).leaseTtlMin(Duration.ofMillis(1)).build();
     return LocalStore.open(storage, limits, Optional.of(ticker));
@@ -51,11 +51,11 @@ abstract class QuotaContract {
   }
 
   /** Puts an entry that counts 1000 bytes. */
-  final void put(String key) {
+  public final void put(String key) {
     store.kv().put(Bytes.utf8(key), Bytes.of(new byte[1000 - 256 - key.length()]));
   }
 
-  final void fill() {
+  public final void fill() {
     for (int i = 0; i < 10; i++) {
       put("k" + i);
     }
@@ -64,7 +64,7 @@ abstract class QuotaContract {
     assertRefused(() -> store.kv().put("x", ""));
   }
 
-  final void assertRefused(ThrowingCallable request) {
+  public final void assertRefused(ThrowingCallable request) {
     Revision before = store.status().revision();
     long used = store.status().liveBytes();
     assertThatThrownBy(request)
@@ -79,7 +79,7 @@ abstract class QuotaContract {
     assertThat(store.status().alarms()).containsExactly(Alarm.NO_SPACE);
   }
 
-  final void assertNoAlarm() {
+  public final void assertNoAlarm() {
     assertThat(store.status().alarms()).isEmpty();
   }
 

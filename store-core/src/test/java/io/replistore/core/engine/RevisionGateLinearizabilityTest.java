@@ -1,6 +1,7 @@
 package io.replistore.core.engine;
 
 import io.replistore.core.Linearizability;
+import io.replistore.core.engine.state.RevisionGate;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.Queue;

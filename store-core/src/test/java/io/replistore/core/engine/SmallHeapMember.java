@@ -11,6 +11,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.core.time.ManualTicker;

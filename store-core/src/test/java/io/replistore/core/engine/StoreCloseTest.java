@@ -20,6 +20,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.OwnThread;
+import io.replistore.core.engine.state.RevisionGate;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;

@@ -17,6 +17,8 @@ import io.replistore.core.OwnThread;
 import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StepCounter;
 import io.replistore.core.mvcc.StoreHasher;

@@ -15,6 +15,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.command.Command;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;

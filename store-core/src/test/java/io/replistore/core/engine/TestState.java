@@ -3,6 +3,8 @@ package io.replistore.core.engine;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.time.Ticker;

@@ -15,6 +15,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.HistoryCodec;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.mvcc.read.AnswerMeter;
+import io.replistore.core.mvcc.read.RangeReader;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import io.replistore.core.storage.memory.InMemoryStorage;

@@ -10,6 +10,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;

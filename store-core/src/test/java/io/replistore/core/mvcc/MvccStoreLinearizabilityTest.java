@@ -91,7 +91,7 @@ public class MvccStoreLinearizabilityTest {
   }
 
   /**
-   * Most races of the cache are found by {@link ReadCacheTest}, and much sooner. So this runs each
+   * Most races of the cache are found by {@code ReadCacheTest}, and much sooner. So this runs each
    * scenario 200 times, and 1,000 times with {@code -Dreplistore.full=true}.
    */
   @Test

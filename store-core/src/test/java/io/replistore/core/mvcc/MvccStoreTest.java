@@ -13,6 +13,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.core.OwnThread;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
+import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +38,7 @@ class ArchitectureTest {
           .layer("auth")
           .definedBy(ROOT + ".auth")
           .layer("service")
-          .definedBy(ROOT + ".service")
+          .definedBy(ROOT + ".service..")
           .layer("console")
           .definedBy(ROOT + ".console")
           .layer("rpc")
@@ -60,6 +61,10 @@ class ArchitectureTest {
           .mayOnlyAccessLayers("translate")
           .whereLayer("translate")
           .mayNotAccessAnyLayer();
+
+  @ArchTest
+  static final ArchRule services_haveNoCycles =
+      SlicesRuleDefinition.slices().matching(ROOT + ".(*).(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule publicSignatures_nameNothingRelocated =

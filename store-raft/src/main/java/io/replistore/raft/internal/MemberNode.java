@@ -4,7 +4,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.TimingListener.LogStep;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.LocalState;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.JRaftNode;

@@ -1,11 +1,11 @@
 package io.replistore.raft.internal;
 
-import io.replistore.core.engine.LocalState;
-import io.replistore.raft.internal.apply.SnapshotCounts;
-import io.replistore.raft.internal.cluster.HealthView;
-import io.replistore.raft.internal.cluster.StateNotifier;
+import io.replistore.core.engine.state.LocalState;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.membership.StateNotifier;
+import io.replistore.raft.internal.membership.health.HealthView;
+import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;

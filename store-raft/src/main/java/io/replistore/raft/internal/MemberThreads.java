@@ -1,7 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.engine.StateThreads;
+import io.replistore.core.engine.state.StateThreads;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.threads.ElasticPool;

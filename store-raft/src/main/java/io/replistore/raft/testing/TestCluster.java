@@ -6,7 +6,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

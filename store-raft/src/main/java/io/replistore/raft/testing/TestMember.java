@@ -10,7 +10,7 @@ import io.replistore.raft.internal.MemberEnvironment;
 import io.replistore.raft.internal.RaftMember;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.testing.MemberStateException.State;
 import java.io.IOException;
 import java.util.List;

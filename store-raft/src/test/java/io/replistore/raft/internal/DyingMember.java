@@ -2,8 +2,8 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.apply.SnapshotCounts;
-import io.replistore.raft.internal.apply.SnapshotCounts.Step;
+import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.snapshot.SnapshotCounts.Step;
 import java.util.Arrays;
 import java.util.List;
 

@@ -7,7 +7,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.NodeParts;
 import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.memory.MemoryDisk;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.EntryMeta;

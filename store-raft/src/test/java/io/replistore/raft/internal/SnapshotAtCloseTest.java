@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.apply.SnapshotCounts;
-import io.replistore.raft.internal.apply.SnapshotCounts.Step;
 import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.transport.InProcessNetwork;
+import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.snapshot.SnapshotCounts.Step;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.replistore.gateway.http;
 
 import io.replistore.gateway.service.Callers;
-import io.replistore.gateway.service.Connection;
-import io.replistore.gateway.service.UploadLimits;
+import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.flow.UploadLimits;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpDecoderConfig;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpServerCodec;

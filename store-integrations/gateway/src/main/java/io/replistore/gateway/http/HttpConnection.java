@@ -3,7 +3,7 @@ package io.replistore.gateway.http;
 import io.replistore.gateway.http.WholeRequests.Request;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Callers;
-import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.service.flow.Connection;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandlerContext;
 import io.replistore.gateway.shaded.netty.channel.SimpleChannelInboundHandler;

@@ -1,8 +1,8 @@
 package io.replistore.gateway.http;
 
-import io.replistore.gateway.service.MemoryBudget;
-import io.replistore.gateway.service.MemoryBudget.Account.Reservation;
-import io.replistore.gateway.service.UploadLimits;
+import io.replistore.gateway.service.flow.MemoryBudget;
+import io.replistore.gateway.service.flow.MemoryBudget.Account.Reservation;
+import io.replistore.gateway.service.flow.UploadLimits;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.shaded.netty.buffer.ByteBuf;

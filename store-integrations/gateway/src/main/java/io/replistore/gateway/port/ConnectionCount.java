@@ -1,6 +1,6 @@
 package io.replistore.gateway.port;
 
-import io.replistore.gateway.service.LogThrottle;
+import io.replistore.gateway.service.flow.LogThrottle;
 import io.replistore.gateway.shaded.netty.channel.Channel;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;

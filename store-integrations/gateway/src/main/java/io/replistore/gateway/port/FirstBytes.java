@@ -3,7 +3,7 @@ package io.replistore.gateway.port;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.replistore.gateway.rpc.GrpcCallers;
-import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.service.flow.Connection;
 import io.replistore.gateway.shaded.grpc.Attributes;
 import io.replistore.gateway.shaded.grpc.Grpc;
 import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;

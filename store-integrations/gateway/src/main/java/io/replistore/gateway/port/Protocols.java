@@ -1,7 +1,7 @@
 package io.replistore.gateway.port;
 
 import io.replistore.gateway.http.HttpCalls;
-import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.service.flow.Connection;
 import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.replistore.gateway.rpc;
 
-import io.replistore.gateway.service.Answers;
 import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.flow.Answers;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;

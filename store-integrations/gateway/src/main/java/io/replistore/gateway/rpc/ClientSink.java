@@ -1,6 +1,6 @@
 package io.replistore.gateway.rpc;
 
-import io.replistore.gateway.service.Answers;
+import io.replistore.gateway.service.flow.Answers;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 

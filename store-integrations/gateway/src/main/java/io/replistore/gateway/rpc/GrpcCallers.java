@@ -2,7 +2,7 @@ package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Callers;
-import io.replistore.gateway.service.Connection;
+import io.replistore.gateway.service.flow.Connection;
 import io.replistore.gateway.shaded.grpc.Attributes;
 import io.replistore.gateway.shaded.grpc.Context;
 import io.replistore.gateway.shaded.grpc.Deadline;

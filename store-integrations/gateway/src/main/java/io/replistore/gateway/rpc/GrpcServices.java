@@ -1,11 +1,11 @@
 package io.replistore.gateway.rpc;
 
-import io.replistore.gateway.service.Answers;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Gate;
-import io.replistore.gateway.service.Pending;
-import io.replistore.gateway.service.SendBudget;
+import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.Pending;
+import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.ServerCallHandler;
 import io.replistore.gateway.shaded.grpc.ServerServiceDefinition;

@@ -1,10 +1,10 @@
 package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Call;
-import io.replistore.gateway.service.Connection;
-import io.replistore.gateway.service.MemoryBudget;
-import io.replistore.gateway.service.MemoryBudget.Account.Reservation;
-import io.replistore.gateway.service.UploadLimits;
+import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.flow.MemoryBudget;
+import io.replistore.gateway.service.flow.MemoryBudget.Account.Reservation;
+import io.replistore.gateway.service.flow.UploadLimits;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;

@@ -5,9 +5,11 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.auth.Guard;
 import io.replistore.gateway.auth.Rules;
+import io.replistore.gateway.service.flow.Steps;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseLeasesRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.google.protobuf.Message;
+import io.replistore.gateway.translate.Failures;
 import io.replistore.gateway.translate.Refusal;
 import java.util.Collection;
 import java.util.List;
@@ -158,7 +160,7 @@ public final class Admission {
   private static CompletableFuture<Boolean> check(
       long lease, Caller caller, List<KeyRange> forbidden) {
     // The request itself reports a missing lease.
-    return LeaseCalls.unlessUnknown(
+    return Failures.unlessLeaseUnknown(
             caller.async().leases().hasKeyIn(LeaseId.of(lease), forbidden),
             () -> CompletableFuture.completedFuture(false))
         .thenApply(

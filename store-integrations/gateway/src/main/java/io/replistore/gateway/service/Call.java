@@ -1,5 +1,6 @@
 package io.replistore.gateway.service;
 
+import io.replistore.gateway.service.flow.Answers;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;

@@ -5,6 +5,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnOptions;
+import io.replistore.gateway.service.flow.Connection;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ public record Caller(
     certificates = List.copyOf(certificates);
   }
 
-  Caller with(Permit permit) {
+  public Caller with(Permit permit) {
     return new Caller(
         store,
         async,
@@ -57,19 +58,19 @@ public record Caller(
         permit);
   }
 
-  Permit permit() {
+  public Permit permit() {
     return Objects.requireNonNull(admitted, "the request was not admitted");
   }
 
-  GetOptions limited(GetOptions options) {
+  public GetOptions limited(GetOptions options) {
     return options.timeout(timeout);
   }
 
-  RangeOptions limited(RangeOptions options) {
+  public RangeOptions limited(RangeOptions options) {
     return options.timeout(timeout);
   }
 
-  TxnOptions limited(TxnOptions options) {
+  public TxnOptions limited(TxnOptions options) {
     return options.timeout(timeout);
   }
 }

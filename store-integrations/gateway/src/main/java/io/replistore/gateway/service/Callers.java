@@ -2,6 +2,7 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.gateway.service.flow.Connection;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;

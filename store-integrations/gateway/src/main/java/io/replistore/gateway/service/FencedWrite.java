@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  * keys need not include the users. The write is then authorized after a read barrier, so it misses
  * only an auth change that is committed while it is in flight.
  */
-final class FencedWrite<T> {
+public final class FencedWrite<T> {
   private final AsyncStore store;
   private final Write<T> write;
   private final Permit permit;
@@ -28,7 +28,7 @@ final class FencedWrite<T> {
 
   /** One attempt of a write. */
   @FunctionalInterface
-  interface Write<T> {
+  public interface Write<T> {
     CompletableFuture<T> to(AsyncStore store, Duration timeout);
   }
 
@@ -40,7 +40,7 @@ final class FencedWrite<T> {
   }
 
   /** Commits {@code write} if the caller is authorized at the revision of the commit. */
-  static <T> CompletableFuture<T> commit(Caller caller, Write<T> write) {
+  public static <T> CompletableFuture<T> commit(Caller caller, Write<T> write) {
     return commit(caller, true, write);
   }
 
@@ -49,13 +49,14 @@ final class FencedWrite<T> {
    *
    * @param returnsKeys if not, the response is so small that another thread would cost more
    */
-  static <T> CompletableFuture<T> commit(Caller caller, boolean returnsKeys, Write<T> write) {
+  public static <T> CompletableFuture<T> commit(
+      Caller caller, boolean returnsKeys, Write<T> write) {
     AsyncStore store = returnsKeys ? caller.async() : caller.direct();
     return new FencedWrite<>(caller, store, write).attempt(caller.timeout());
   }
 
   /** The same for a transaction. */
-  static CompletableFuture<TxnResult> commit(Caller caller, TxnRequest request) {
+  public static CompletableFuture<TxnResult> commit(Caller caller, TxnRequest request) {
     return commit(caller, (store, timeout) -> store.txn(request, o -> o.timeout(timeout)));
   }
 

@@ -1,6 +1,9 @@
 package io.replistore.gateway.service;
 
 import io.replistore.api.cluster.Subscription;
+import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.MemoryBudget;
+import io.replistore.gateway.service.flow.Steps;
 import io.replistore.gateway.shaded.etcd.ElectionGrpc;
 import io.replistore.gateway.shaded.etcd.ElectionPb.CampaignRequest;
 import io.replistore.gateway.shaded.etcd.LockGrpc;

@@ -5,6 +5,9 @@ import io.replistore.api.Header;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.kv.GetResult;
 import io.replistore.gateway.auth.Guard;
+import io.replistore.gateway.service.members.Invitations;
+import io.replistore.gateway.service.members.MemberNotes;
+import io.replistore.gateway.service.members.MemberUrls;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import io.replistore.gateway.translate.Identity;
 import io.replistore.gateway.translate.Refusal;
@@ -42,12 +45,12 @@ public record Home(
     AtomicReference<@Nullable Instant> lastSnapshot) {
   private static final Bytes ANY_KEY = Bytes.of((byte) 0);
 
-  ResponseHeader header(Header header) {
+  public ResponseHeader header(Header header) {
     return identity.header(header);
   }
 
   /** A header with this member's current state. */
-  ResponseHeader header(Caller caller) {
+  public ResponseHeader header(Caller caller) {
     StoreStatus status = caller.store().status();
     return identity.header(status.revision(), status.term());
   }
@@ -56,21 +59,21 @@ public record Home(
    * A header that reads only the revision. It is available immediately, so the client's next write
    * has a later revision.
    */
-  CompletableFuture<Header> position(Caller caller) {
+  public CompletableFuture<Header> position(Caller caller) {
     return caller.direct().kv().get(ANY_KEY, o -> o.serializable()).thenApply(GetResult::header);
   }
 
   /** Completes when there is a leader, or fails after the request timeout. */
-  CompletableFuture<GetResult> led(Caller caller) {
+  public CompletableFuture<GetResult> led(Caller caller) {
     return caller.async().kv().get(ANY_KEY, caller::limited);
   }
 
   /** Runs {@code call} on a thread that may block. */
-  <T> CompletableFuture<T> blocking(Supplier<T> call) {
+  public <T> CompletableFuture<T> blocking(Supplier<T> call) {
     return on(blocking, call);
   }
 
-  static <T> CompletableFuture<T> on(Executor executor, Supplier<T> call) {
+  public static <T> CompletableFuture<T> on(Executor executor, Supplier<T> call) {
     try {
       return CompletableFuture.supplyAsync(call, executor);
     } catch (RejectedExecutionException e) {

@@ -8,6 +8,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.auth.Guard;
 import io.replistore.gateway.auth.Users;
+import io.replistore.gateway.service.flow.Steps;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * The authorization of one request or watch. It remembers the users that it was granted with, and
  * is checked again whenever newer ones differ.
  */
-final class Permit implements AutoCloseable {
+public final class Permit implements AutoCloseable {
   /** The result of a check that had nothing to wait for. */
-  static final CompletableFuture<Boolean> GRANTED = CompletableFuture.completedFuture(true);
+  public static final CompletableFuture<Boolean> GRANTED = CompletableFuture.completedFuture(true);
 
   private final Guard guard;
   private final Caller caller;
@@ -57,7 +58,7 @@ final class Permit implements AutoCloseable {
   }
 
   /** Grants a permit for {@code rule}, which needs no lease, or throws the rejection. */
-  static Permit granted(Guard guard, Caller caller, Consumer<Access> rule) {
+  public static Permit granted(Guard guard, Caller caller, Consumer<Access> rule) {
     Permit permit =
         new Permit(
             guard,
@@ -71,7 +72,7 @@ final class Permit implements AutoCloseable {
   }
 
   /** Whether {@code failure} rejects the client, unlike a check that could not be completed. */
-  static boolean isRejection(Throwable failure) {
+  public static boolean isRejection(Throwable failure) {
     return Failures.unwrapped(failure) instanceof StatusRuntimeException rejection
         && rejection.getStatus().getCode() != Status.Code.UNAVAILABLE;
   }
@@ -86,7 +87,7 @@ final class Permit implements AutoCloseable {
   }
 
   /** The same for a rule that needs no lease; throws the rejection. */
-  void require(Users users) {
+  public void require(Users users) {
     if (!apply(users).isDone()) {
       throw new IllegalStateException("this rule has to wait for the store");
     }
@@ -112,7 +113,7 @@ final class Permit implements AutoCloseable {
   }
 
   /** What they let the client do. */
-  Access access() {
+  public Access access() {
     return Objects.requireNonNull(grant).access();
   }
 
@@ -138,12 +139,12 @@ final class Permit implements AutoCloseable {
   }
 
   /** Checks against all that this member has applied, and so against all that was read here. */
-  CompletableFuture<Boolean> confirm() {
+  public CompletableFuture<Boolean> confirm() {
     return guard.current().applied().thenCompose(this::checkIfChanged);
   }
 
   /** The same for what was read at {@code revision}, which is often known without a lookup. */
-  CompletableFuture<Boolean> confirm(Revision revision) {
+  public CompletableFuture<Boolean> confirm(Revision revision) {
     // A view could be another store, with other revisions.
     return seesUsers()
         ? guard.current().through(revision).thenCompose(this::checkIfChanged)
@@ -155,7 +156,7 @@ final class Permit implements AutoCloseable {
   }
 
   /** The outcome of {@code read} once the permit is confirmed. An error reveals something, too. */
-  <T> CompletableFuture<T> after(CompletableFuture<T> read) {
+  public <T> CompletableFuture<T> after(CompletableFuture<T> read) {
     Steps<T> confirmed =
         Steps.always(read, result -> confirmRead(result).thenCompose(granted -> read));
     confirmed.cancelWith(read);
@@ -170,7 +171,7 @@ final class Permit implements AutoCloseable {
   }
 
   /** Calls {@code action} when an auth change takes the permit away. */
-  void whenRevoked(Consumer<StatusRuntimeException> action) {
+  public void whenRevoked(Consumer<StatusRuntimeException> action) {
     Subscription made = guard.onChange(() -> onChange(action));
     synchronized (this) {
       changes = made;

@@ -34,8 +34,10 @@ import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -144,5 +146,15 @@ public final class Failures {
       case "learnersMax" -> Refusal.TOO_MANY_LEARNERS;
       default -> Refusal.TOO_LARGE;
     };
+  }
+
+  /** The result of {@code call}, or {@code otherwise} if there is no such lease. */
+  public static <T> CompletableFuture<T> unlessLeaseUnknown(
+      CompletableFuture<T> call, Supplier<CompletableFuture<T>> otherwise) {
+    return call.exceptionallyCompose(
+        failure ->
+            unwrapped(failure) instanceof LeaseNotFoundException
+                ? otherwise.get()
+                : CompletableFuture.failedFuture(failure));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import io.replistore.gateway.service.flow.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

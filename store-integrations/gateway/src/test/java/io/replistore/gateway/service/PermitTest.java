@@ -7,6 +7,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.gateway.GatewayAuth;
 import io.replistore.gateway.auth.Guard;
+import io.replistore.gateway.service.flow.Connection;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,4 @@
-/**
- * Applies committed Raft entries to the store's state, and saves and loads that state as snapshots.
- */
+/** Applies committed Raft entries to the store's state. */
 @NullMarked
 package io.replistore.raft.internal.apply;
 

@@ -9,7 +9,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.bootstrap.Founding;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.bootstrap.Founding;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;

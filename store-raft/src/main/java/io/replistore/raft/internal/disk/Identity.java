@@ -6,7 +6,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
-import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.bootstrap.Founding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.DataLostException;
-import io.replistore.raft.internal.founding.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.FoundingGuard;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;

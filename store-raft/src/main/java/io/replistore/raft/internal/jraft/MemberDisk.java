@@ -3,7 +3,7 @@ package io.replistore.raft.internal.jraft;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
-import io.replistore.raft.internal.founding.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.FoundingGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 
 /**

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.jraft;
 
-import io.replistore.raft.internal.founding.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.FoundingGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;

@@ -8,7 +8,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.engine.LeaseAuthority;
+import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.NotLeaderSignal;

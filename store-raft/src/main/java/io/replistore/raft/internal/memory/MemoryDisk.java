@@ -2,7 +2,7 @@ package io.replistore.raft.internal.memory;
 
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
-import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.bootstrap.Founding;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.read;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.core.engine.ReadBarrier;
+import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.util.StackRoom;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.RaftPort;

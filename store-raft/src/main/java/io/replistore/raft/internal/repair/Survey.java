@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.repair;
 
 import io.replistore.api.cluster.ClusterHealth;
-import io.replistore.raft.internal.founding.MessageHeader;
+import io.replistore.raft.internal.bootstrap.MessageHeader;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.rpc;
 
 import io.replistore.core.threads.Tasks;
-import io.replistore.raft.internal.transport.CallFailedException;
-import io.replistore.raft.internal.transport.CallListener;
+import io.replistore.raft.internal.transport.call.CallFailedException;
+import io.replistore.raft.internal.transport.call.CallListener;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.InvokeTimeoutException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.InvokeCallback;
 import io.replistore.raft.shaded.protobuf.InvalidProtocolBufferException;

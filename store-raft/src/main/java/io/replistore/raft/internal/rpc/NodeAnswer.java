@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.rpc;
 
-import io.replistore.raft.internal.transport.RequestHandler.Reply;
+import io.replistore.raft.internal.transport.call.RequestHandler.Reply;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.Connection;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcContext;

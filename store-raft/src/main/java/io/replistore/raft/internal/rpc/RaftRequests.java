@@ -1,14 +1,14 @@
 package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.error.StoreException;
+import io.replistore.raft.internal.bootstrap.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.MessageHeader;
+import io.replistore.raft.internal.bootstrap.PeerFoundings;
 import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.founding.FoundingGuard;
-import io.replistore.raft.internal.founding.MessageHeader;
-import io.replistore.raft.internal.founding.PeerFoundings;
 import io.replistore.raft.internal.jraft.AppendAtOnce;
 import io.replistore.raft.internal.jraft.PeerIds;
-import io.replistore.raft.internal.transport.RequestHandler;
+import io.replistore.raft.internal.transport.call.RequestHandler;
 import io.replistore.raft.internal.wire.RpcCodec;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;

@@ -73,7 +73,7 @@ public final class Frame {
   }
 
   /** A frame without a type, an id and a body. */
-  static Frame of(Kind kind) {
+  public static Frame of(Kind kind) {
     return new Frame(kind, 0, 0, NO_BODY);
   }
 

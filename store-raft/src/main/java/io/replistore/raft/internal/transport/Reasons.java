@@ -8,11 +8,11 @@ public final class Reasons {
 
   private Reasons() {}
 
-  static byte[] encode(String reason) {
+  public static byte[] encode(String reason) {
     return clean(reason).getBytes(UTF_8);
   }
 
-  static String decode(byte[] bytes) {
+  public static String decode(byte[] bytes) {
     return clean(new String(bytes, 0, Math.min(bytes.length, LENGTH_MAX * 2), UTF_8));
   }
 

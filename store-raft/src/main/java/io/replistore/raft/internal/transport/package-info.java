@@ -2,14 +2,14 @@
  * The transport between members, independent of Raft.
  *
  * <pre>
- * {@link io.replistore.raft.internal.transport.Peers}: calls with responses and deadlines
+ * {@link io.replistore.raft.internal.transport.call.Peers}: calls with responses and deadlines
  *   {@link io.replistore.raft.internal.transport.Network}: connections that carry frames,
  *     in-process with fault injection for tests, or over TCP
  * </pre>
  *
  * <p>Threads: a network has its own threads, which call listeners; a listener never blocks them.
  * Incoming requests run on the executors chosen by the {@link
- * io.replistore.raft.internal.transport.RequestHandler}.
+ * io.replistore.raft.internal.transport.call.RequestHandler}.
  */
 @NullMarked
 package io.replistore.raft.internal.transport;

@@ -19,6 +19,8 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.RaftPort;
 import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.JRaftPort;
+import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.snapshot.SnapshotReads;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Iterator;

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.context;
 
-import io.replistore.core.engine.ReadYourWrites;
-import io.replistore.core.engine.RevisionGate;
+import io.replistore.core.engine.request.ReadYourWrites;
+import io.replistore.core.engine.state.RevisionGate;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.RaftStoreConfig;
 import java.nio.file.Path;

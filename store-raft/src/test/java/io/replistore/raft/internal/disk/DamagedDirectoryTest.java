@@ -8,7 +8,7 @@ import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.founding.Founding;
+import io.replistore.raft.internal.bootstrap.Founding;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.engine.LeaseAuthority;
+import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.FakeContext;

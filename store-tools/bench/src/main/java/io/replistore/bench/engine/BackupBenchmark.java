@@ -9,7 +9,7 @@ import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.kv.Op;
 import io.replistore.core.Backup;
 import io.replistore.core.backup.format.BackupSource;
-import io.replistore.core.engine.StateRestorer;
+import io.replistore.core.engine.state.StateRestorer;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;

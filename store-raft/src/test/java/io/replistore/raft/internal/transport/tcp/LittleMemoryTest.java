@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.tls.TestCertificates;
-import io.replistore.raft.internal.transport.Peers;
+import io.replistore.raft.internal.transport.call.Peers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

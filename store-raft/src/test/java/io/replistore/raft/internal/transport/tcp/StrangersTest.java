@@ -3,7 +3,7 @@ package io.replistore.raft.internal.transport.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.raft.internal.transport.Introduction;
-import io.replistore.raft.internal.transport.Peers;
+import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.wire.Hostile;
 import java.io.DataInputStream;
 import java.io.IOException;

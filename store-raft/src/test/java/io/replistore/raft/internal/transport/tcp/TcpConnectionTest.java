@@ -3,7 +3,7 @@ package io.replistore.raft.internal.transport.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.raft.internal.transport.Peers;
+import io.replistore.raft.internal.transport.call.Peers;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,0 +1,320 @@
+package io.replistore.core.engine.backup;
+
+import io.replistore.api.backup.BackupSchedule;
+import io.replistore.api.backup.BackupStatus;
+import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.backup.BackupTarget;
+import io.replistore.api.backup.ScheduledBackups;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.backup.ArchiveFile;
+import io.replistore.core.backup.BackupName;
+import io.replistore.core.backup.CheckedFiles;
+import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Ticker;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes backups on a schedule while this member is the leader. A new leader reads the time of the
+ * last backup from the target, so no state needs to be replicated.
+ */
+final class BackupJob implements ScheduledBackups {
+  private static final Logger log = LoggerFactory.getLogger(BackupJob.class);
+
+  /** The longest interval between checks of whether a backup is due and this member leads. */
+  private static final Duration LOOK_MAX = Duration.ofMinutes(1);
+
+  private static final int LOOKS_PER_BACKUP = 10;
+
+  /** The longest retry delay after a failure. */
+  private static final Duration RETRY_MAX = Duration.ofMinutes(15);
+
+  private static final int RETRIES_PER_BACKUP = 4;
+
+  /** The longest wait for the corruption check; also at most a quarter of the schedule. */
+  private static final Duration CHECK_WAIT_MAX = Duration.ofMinutes(15);
+
+  /** Lets the task that requested the check finish before the next one starts. */
+  private static final Duration WAKE_DELAY = Duration.ofMillis(10);
+
+  private final BackupMaker maker;
+  private final ClusterState cluster;
+  private final Ticker ticker;
+  private final BackupTarget target;
+  private final BackupSchedule schedule;
+  private final Duration interval;
+  private final Executor executor;
+  private final Runnable whenClosed;
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+
+  /** Written by the running task. */
+  private volatile BackupProgress progress = BackupProgress.NONE;
+
+  // Confined to the running task, down to "hasFailed".
+  private final ChangesJob changes;
+  private final OwnFiles ownFiles;
+
+  /** Whether the last attempt at a full backup failed. */
+  private boolean hasFailed;
+
+  /** The corruption check that the next full backup waits for; null if none is due. */
+  private @Nullable CompletableFuture<Void> check;
+
+  private long checkDeadlineNanos;
+  private volatile Ticker.@Nullable Timer next;
+  private volatile boolean isClosed;
+
+  /**
+   * Creates an unstarted job.
+   *
+   * @param executor runs the blocking work
+   * @param whenClosed shuts the executor down
+   */
+  BackupJob(
+      BackupMaker maker,
+      ClusterState cluster,
+      Ticker ticker,
+      BackupTarget target,
+      BackupSchedule schedule,
+      Executor executor,
+      Runnable whenClosed) {
+    this.maker = maker;
+    this.cluster = cluster;
+    this.ticker = ticker;
+    this.target = target;
+    this.schedule = schedule;
+    this.executor = executor;
+    this.whenClosed = whenClosed;
+    this.ownFiles = new OwnFiles(target, maker, cluster);
+    this.changes = new ChangesJob(maker, ticker, target, schedule, () -> newName(false));
+    this.interval =
+        Stream.of(
+                schedule.every().dividedBy(LOOKS_PER_BACKUP).plusNanos(1),
+                schedule.changesEvery().orElse(LOOK_MAX),
+                LOOK_MAX)
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+  }
+
+  /** Starts the periodic check. */
+  void start() {
+    scheduleLook(Duration.ZERO);
+  }
+
+  private void scheduleLook(Duration delay) {
+    next = ticker.schedule(delay, this::look);
+    if (isClosed) {
+      cancelLook();
+    }
+  }
+
+  private void cancelLook() {
+    Ticker.Timer timer = next;
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  /** Runs on the ticker thread, so it must not block. */
+  private void look() {
+    wake();
+    scheduleLook(interval);
+  }
+
+  private void wake() {
+    if (isRunning.compareAndSet(false, true)) {
+      Tasks.executeOrRetry(executor, ticker, this::run, () -> {}); // rejected only after close()
+    }
+  }
+
+  private void run() {
+    try {
+      if (cluster.role() != Role.LEADER) {
+        progress = progress.notInCharge();
+        check = null;
+        return;
+      }
+      if (!progress.isInCharge()) {
+        takeCharge();
+      }
+      if (maker.dataCheck().isDisputed()) {
+        // Retention would replace the last backups that are known to be correct.
+        check = null;
+        if (isDue() || !hasFailed) {
+          onFailure(new UnavailableException("members hold different data (alarm CORRUPT)"));
+        }
+        return;
+      }
+      boolean isNeeded = keepChanges();
+      if ((check != null || isDue() || (isNeeded && !hasFailed)) && isChecked()) {
+        makeOne();
+        hasFailed = false;
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      onFailure(e);
+      freeSpace();
+    } finally {
+      isRunning.set(false);
+    }
+  }
+
+  /**
+   * Takes an incremental backup if one is due, and returns whether a full backup is needed instead.
+   * A failure neither postpones nor triggers a full backup.
+   */
+  private boolean keepChanges() {
+    try {
+      boolean isNews = changes.isDue() && !hasFailed;
+      boolean isNeeded = changes.run();
+      if (isNews) {
+        progress = progress.recovered(); // any recorded failure was an incremental backup's
+      }
+      return isNeeded;
+    } catch (IOException | RuntimeException | Error e) {
+      note(e, progress.dueNanos());
+      freeSpace();
+      return false;
+    }
+  }
+
+  /**
+   * Requests a corruption check, and returns whether the wait for it is over. A member that differs
+   * from the majority has stopped by then. Incremental backups continue meanwhile.
+   */
+  private boolean isChecked() {
+    if (check == null) {
+      check = maker.dataCheck().compare();
+      checkDeadlineNanos =
+          ticker.nanos() + Math.min(CHECK_WAIT_MAX.toNanos(), schedule.every().toNanos() / 4);
+      if (!check.isDone()) {
+        CompletableFuture<?> unused = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
+      }
+    }
+    if (!check.isDone() && ticker.nanos() - checkDeadlineNanos < 0) {
+      return false;
+    }
+    check = null;
+    return !maker.dataCheck().isDisputed();
+  }
+
+  private boolean isDue() {
+    return ticker.nanos() - progress.dueNanos() >= 0;
+  }
+
+  private void takeCharge() throws IOException {
+    hasFailed = false;
+    long now = ticker.nanos();
+    progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
+    List<ArchiveFile> files = ownFiles.list();
+    changes.goOnAfter(files);
+    Optional<Instant> newest =
+        files.stream().filter(ArchiveFile::isFull).findFirst().map(ArchiveFile::time);
+    Duration age = newest.map(time -> age(time, schedule.every())).orElse(Duration.ZERO);
+    progress = progress.inCharge(now, newest, age, schedule.every());
+  }
+
+  /**
+   * The age of a backup, at most {@code longest}. A backup dated far in the future counts as old;
+   * otherwise every new leader would postpone the next one.
+   */
+  private Duration age(Instant begun, Duration longest) {
+    Duration age = Duration.between(begun, time()).abs();
+    return age.compareTo(longest) < 0 ? age : longest;
+  }
+
+  private Instant time() {
+    return Instant.ofEpochMilli(ticker.epochMillis());
+  }
+
+  private BackupName newName(boolean isWhole) {
+    return ownFiles.newName(time(), isWhole);
+  }
+
+  private void makeOne() throws IOException {
+    long begun = ticker.nanos();
+    ownFiles.listNames(); // Listing may have failed when this member became leader.
+    BackupName name = newName(true);
+    BackupSummary made =
+        CheckedFiles.write(
+            target, name.text(), out -> maker.write(out, schedule.options()).summary());
+    progress = progress.succeeded(begun, name.time(), schedule.every());
+    changes.onBackup(made.revision());
+    log.info("backup completed name={} revision={}", name.text(), made.revision());
+    deleteOld(name);
+  }
+
+  /** A failure here does not affect the new backup; deletion is retried after the next one. */
+  private void deleteOld(BackupName made) {
+    try {
+      ownFiles.deleteExpired(schedule, made);
+    } catch (IOException | RuntimeException e) {
+      if (!isClosed) {
+        log.warn("cannot delete old backups cluster={}", cluster.name(), e);
+      }
+    }
+  }
+
+  /** Runs after any failure, because targets have no common way to report that they are full. */
+  private void freeSpace() {
+    try {
+      if (!isClosed) {
+        ownFiles.deleteExpired(schedule);
+      }
+    } catch (IOException | RuntimeException e) {
+      log.debug("cannot delete old backups after a failure cluster={}", cluster.name(), e);
+    }
+  }
+
+  /** Delays the next attempt, even if incremental backups are blocked until it succeeds. */
+  private void onFailure(Throwable cause) {
+    hasFailed = true;
+    Duration retry = schedule.every().dividedBy(RETRIES_PER_BACKUP);
+    retry = retry.compareTo(RETRY_MAX) < 0 ? retry : RETRY_MAX;
+    note(cause, ticker.nanos() + retry.toNanos());
+  }
+
+  private void note(Throwable cause, long dueNanos) {
+    if (!isClosed) {
+      progress = progress.failed(StoreException.describe(cause), dueNanos);
+      log.warn("scheduled backup failed; will retry cluster={}", cluster.name(), cause);
+    }
+  }
+
+  @Override
+  public BackupStatus status() {
+    return progress.status(ticker.nanos(), schedule.every());
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Whether the job needs an operator's attention. */
+  boolean needsAttention() {
+    BackupStatus status = status();
+    return status.isLate() || (status.isInCharge() && status.lastFailure().isPresent());
+  }
+
+  @Override
+  public void close() {
+    if (!isClosed) {
+      isClosed = true;
+      cancelLook();
+      whenClosed.run();
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.replistore.core.engine.compaction;
+
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.core.apply.WriteCost;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.request.Proposer;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.util.Futures;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Proposes a member's writes, and compacts the oldest history before it fills the quota. {@code
+ * Quota} decides when and how far. There are three triggers:
+ *
+ * <ul>
+ *   <li>A write of this member has used space. This keeps pace with any write rate.
+ *   <li>A write was rejected because those in flight outran the compaction. It is retried after the
+ *       compaction, which is safe because a rejected command has changed nothing.
+ *   <li>The leader polls while the store is near its quota. This covers a store that is opened
+ *       full, deletes, and writes by members of older releases.
+ * </ul>
+ *
+ * <p>All of this happens outside the state machine, with commands that every release can apply.
+ */
+final class QuotaCompactor implements Proposer, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(QuotaCompactor.class);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final CompletableFuture<Boolean> NOT_COMPACTED =
+      CompletableFuture.completedFuture(false);
+
+  private final LocalState state;
+  private final Proposer proposer;
+  private final ReadBarrier barrier;
+  private final BooleanSupplier isLeader;
+  private final Duration timeout;
+  private final AtomicBoolean isPolling = new AtomicBoolean();
+
+  /** The compaction in flight, which all triggers share. */
+  private final AtomicReference<@Nullable CompletableFuture<Boolean>> inFlight =
+      new AtomicReference<>();
+
+  private volatile boolean closed;
+
+  QuotaCompactor(
+      LocalState state,
+      Proposer proposer,
+      ReadBarrier barrier,
+      BooleanSupplier isLeader,
+      Duration timeout) {
+    this.state = state;
+    this.proposer = proposer;
+    this.barrier = barrier;
+    this.isLeader = isLeader;
+    this.timeout = timeout;
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(Command command, Duration limit) {
+    long cost = WriteCost.LOWER_BOUND.of(command);
+    if (cost == 0) {
+      // Applications delete and then compact at that revision, which fails if this comes first.
+      return proposer.propose(command, limit);
+    }
+    Write write =
+        new Write(
+            command, cost, limit, state.ticker().nanos(), state.store().meta().compactRevision());
+    return proposer.propose(command, limit).thenCompose(outcome -> onOutcome(write, outcome));
+  }
+
+  /** One attempt of a write, and the compact revision that this member had before it. */
+  private record Write(
+      Command command, long cost, Duration limit, long beganNanos, long compactRevision) {}
+
+  private CompletableFuture<Outcome> onOutcome(Write write, Outcome outcome) {
+    if (!(outcome instanceof Outcome.Refused refused
+        && refused.reason() instanceof NoSpaceException)) {
+      CompletableFuture<?> unused = compactIfDue(0);
+      return CompletableFuture.completedFuture(outcome);
+    }
+    // A follower may not have applied the writes that filled the store yet.
+    return Futures.of(() -> barrier.await(write.limit()))
+        .thenCompose(applied -> compactIfDue(write.cost()))
+        .exceptionally(failure -> false)
+        .thenCompose(compacted -> retry(write, outcome, compacted));
+  }
+
+  /** Retries only after a compaction, so a store that is full of current data rejects at once. */
+  private CompletableFuture<Outcome> retry(Write write, Outcome rejection, boolean compacted) {
+    boolean hasFreed =
+        compacted || state.store().meta().compactRevision() > write.compactRevision();
+    Duration left = write.limit().minusNanos(state.ticker().nanos() - write.beganNanos());
+    return hasFreed && left.toMillis() > 0
+        ? propose(write.command(), left)
+        : CompletableFuture.completedFuture(rejection);
+  }
+
+  /** Starts polling if the store is near its quota. Cheap enough to call after every commit. */
+  void pollIfNear() {
+    if (!closed
+        && state.quota().isNear(state.store().meta().size().liveBytes())
+        && isPolling.compareAndSet(false, true)) {
+      state.ticker().schedule(POLL_INTERVAL, this::poll);
+    }
+  }
+
+  private void poll() {
+    isPolling.set(false);
+    pollIfNear();
+    if (isLeader.getAsBoolean()) {
+      CompletableFuture<?> unused = compactIfDue(0);
+    }
+  }
+
+  /** Completes with whether history was compacted, by this member or another. Never throws. */
+  private CompletableFuture<Boolean> compactIfDue(long cost) {
+    if (closed || state.quota().historyToRetain(state.store().meta(), cost).isEmpty()) {
+      return NOT_COMPACTED;
+    }
+    CompletableFuture<Boolean> own = new CompletableFuture<>();
+    CompletableFuture<Boolean> other = inFlight.compareAndExchange(null, own);
+    if (other != null) {
+      return other;
+    }
+    // Inside a stage, so that not even an OutOfMemoryError leaves the compaction in flight forever.
+    CompletableFuture<?> unused =
+        NOT_COMPACTED
+            .thenCompose(none -> compact(cost))
+            .whenComplete(
+                (compacted, failure) -> {
+                  inFlight.set(null);
+                  own.complete(failure == null && compacted);
+                  if (failure != null) {
+                    log.debug("compaction near the quota failed; it will be retried", failure);
+                  }
+                });
+    return own;
+  }
+
+  private CompletableFuture<Boolean> compact(long cost) {
+    // Decided again: another compaction may have completed since the caller checked.
+    StoreMeta meta = state.store().meta();
+    OptionalLong retained = state.quota().historyToRetain(meta, cost);
+    if (retained.isEmpty()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    long revision = state.store().read(view -> view.revisionRetaining(retained.getAsLong()));
+    return proposer
+        .propose(new Command.Compact(revision), timeout)
+        .thenApply(outcome -> onCompacted(outcome, revision, meta));
+  }
+
+  private boolean onCompacted(Outcome outcome, long revision, StoreMeta before) {
+    if (outcome instanceof Outcome.Refused refused) {
+      return refused.reason() instanceof CompactedException;
+    }
+    log.info(
+        "compacted the oldest history because the store was near its quota; raise the quota to"
+            + " retain more member={} compactRevision={} revision={} usedBytes={} quotaBytes={}",
+        state.self(),
+        revision,
+        before.revision(),
+        before.size().liveBytes(),
+        state.quota().bytes());
+    return true;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

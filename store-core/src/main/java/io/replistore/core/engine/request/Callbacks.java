@@ -1,0 +1,104 @@
+package io.replistore.core.engine.request;
+
+import io.replistore.api.error.OverloadedException;
+import io.replistore.core.threads.Tasks;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Completes futures on designated threads, so that their dependent stages run there. If the
+ * application's callbacks fall too far behind, its further requests are rejected.
+ */
+public final class Callbacks implements Executor {
+  /** How many completed futures may wait for a thread before requests are rejected. */
+  static final int WAITING_MAX = 50_000;
+
+  private final Executor threads;
+  private final int waitingMax;
+  private final AtomicInteger waiting = new AtomicInteger();
+
+  private Callbacks(Executor threads, int waitingMax) {
+    this.threads = threads;
+    this.waitingMax = waitingMax;
+  }
+
+  public static Callbacks ofApplication(Executor threads) {
+    return new Callbacks(threads, WAITING_MAX);
+  }
+
+  /** Uses the application's {@code threads}, falling back to {@code own} if they reject a task. */
+  public static Callbacks ofApplication(Executor threads, Executor own) {
+    return ofApplication(
+        task -> {
+          try {
+            threads.execute(task);
+          } catch (RejectedExecutionException | OutOfMemoryError e) {
+            own.execute(task);
+          }
+        });
+  }
+
+  /**
+   * Never rejects: the requests include lease renewals, and are bounded by the number of sessions.
+   */
+  public static Callbacks ofLibrary(Executor threads) {
+    return new Callbacks(threads, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Sends {@code request} and applies {@code function} to its response. The function and all
+   * dependent stages of the returned future run on these threads, even after a failure, and never
+   * on the apply thread.
+   */
+  public <T, R> CompletableFuture<R> after(
+      Supplier<CompletableFuture<T>> request, Function<? super T, R> function) {
+    return waiting.get() >= waitingMax
+        ? CompletableFuture.failedFuture(new OverloadedException("callbacksMax", waitingMax))
+        : Waiting.later(request.get(), function, this);
+  }
+
+  /**
+   * Like {@link #after}, for a response that must be consumed while {@code function} runs. The
+   * function passes it to its second argument, which runs all dependent stages registered so far.
+   */
+  public <T, R> CompletableFuture<R> afterUsing(
+      Supplier<CompletableFuture<T>> request, BiConsumer<? super T, Consumer<R>> function) {
+    CompletableFuture<R> answer = new CompletableFuture<>();
+    CompletableFuture<?> unused =
+        after(
+                request,
+                value -> {
+                  if (!answer.isDone()) {
+                    function.accept(value, answer::complete);
+                  }
+                  return true;
+                })
+            .whenComplete(
+                (done, failure) -> {
+                  if (failure != null) {
+                    answer.completeExceptionally(failure);
+                  }
+                });
+    return answer;
+  }
+
+  /**
+   * Runs {@code task} on one of the threads, or on the caller's if the store has shut them down.
+   */
+  @Override
+  public void execute(Runnable task) {
+    waiting.incrementAndGet();
+    Tasks.executeOrRun(
+        threads,
+        () -> {
+          waiting.decrementAndGet();
+          task.run();
+        });
+  }
+}

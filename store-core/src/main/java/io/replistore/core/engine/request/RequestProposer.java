@@ -1,0 +1,190 @@
+package io.replistore.core.engine.request;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.Revision;
+import io.replistore.api.WriteCondition;
+import io.replistore.api.cluster.TimingListener.Operation;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.CompactOptions;
+import io.replistore.api.kv.DeleteOptions;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.TxnOptions;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
+import io.replistore.core.util.StackRoom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the writes that applications request, and proposes them as commands. */
+public final class RequestProposer {
+  private final LocalState state;
+  private final Proposer proposer;
+  private final ReadBarrier barrier;
+  private final RequestValidator validator;
+  private final Duration defaultTimeout;
+  private final long quotaBytes;
+
+  public RequestProposer(
+      LocalState state, Proposer proposer, ReadBarrier barrier, Duration defaultTimeout) {
+    this(state, proposer, barrier, defaultTimeout, state.quota().bytes());
+  }
+
+  private RequestProposer(
+      LocalState state,
+      Proposer proposer,
+      ReadBarrier barrier,
+      Duration defaultTimeout,
+      long quotaBytes) {
+    this.quotaBytes = quotaBytes;
+    this.state = state;
+    this.proposer = proposer;
+    this.barrier = barrier;
+    this.validator = new RequestValidator(state.limits());
+    this.defaultTimeout = defaultTimeout;
+  }
+
+  /** A proposer whose writes may use the reserve above the quota. */
+  public RequestProposer withReserve() {
+    Proposer keepingAlarm =
+        (command, timeout) -> {
+          // Latches the alarm before this write clears it in the state machine.
+          boolean unused = state.isFull();
+          return proposer.propose(command, timeout);
+        };
+    return new RequestProposer(
+        state, keepingAlarm, barrier, defaultTimeout, state.quota().withReserve());
+  }
+
+  /** A proposer whose writes are applied only if {@code condition} holds. */
+  public RequestProposer when(WriteCondition condition) {
+    validator.checkCondition(condition);
+    Proposer conditional =
+        (command, timeout) ->
+            proposer.propose(new Command.Conditional(condition, command), timeout);
+    return new RequestProposer(state, conditional, barrier, defaultTimeout, quotaBytes);
+  }
+
+  public RequestValidator validator() {
+    return validator;
+  }
+
+  public CompletableFuture<Outcome> put(Bytes key, @Nullable Bytes value, PutOptions options) {
+    Op.Put put = new Op.Put(key, value, options);
+    validator.checkPut(put);
+    return propose(Operation.PUT, new Command.Put(put, quotaBytes), options.timeout());
+  }
+
+  public CompletableFuture<Outcome> delete(KeyRange range, DeleteOptions options) {
+    validator.checkRange(range);
+    return propose(
+        Operation.DELETE,
+        new Command.Delete(new Op.Delete(range, options), state.answers().changeBytesMax()),
+        options.timeout());
+  }
+
+  /** Proposes a transaction that may write, according to {@link TxnRequest#onlyReads}. */
+  public CompletableFuture<Outcome> txn(TxnRequest request, TxnOptions options) {
+    return propose(
+        Operation.TXN,
+        new Command.Txn(request, state.answers().changeBytesMax(), quotaBytes),
+        options.timeout());
+  }
+
+  /**
+   * Proposes a compaction and waits until this member has applied it; with the physical option,
+   * also until this member has removed the old versions.
+   */
+  public CompletableFuture<Outcome> compact(Revision revision, CompactOptions options) {
+    long begin = state.ticker().nanos();
+    Duration timeout = options.timeout().orElse(defaultTimeout);
+    return propose(Operation.COMPACT, new Command.Compact(revision.value()), options.timeout())
+        .thenCompose(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Done done)) {
+                return CompletableFuture.completedFuture(outcome);
+              }
+              Duration left = timeout.minusNanos(state.ticker().nanos() - begin);
+              CompletableFuture<Void> here =
+                  options.physical() ? whenRemoved(revision, left) : whenCompacted(done, left);
+              return here.handle((none, failure) -> answer(done, failure));
+            });
+  }
+
+  private CompletableFuture<Void> whenRemoved(Revision revision, Duration timeout) {
+    CompletableFuture<Void> removed = state.compactor().whenFinished(revision.value());
+    Ticker.Timer timer = state.ticker().schedule(timeout, () -> removed.cancel(false));
+    return removed.whenComplete((none, failure) -> timer.cancel());
+  }
+
+  /** A compaction creates no revision that this member could wait for. */
+  private CompletableFuture<Void> whenCompacted(Outcome.Done done, Duration timeout) {
+    return done.result().header().member().equals(state.self())
+        ? CompletableFuture.completedFuture(null)
+        : barrier.await(timeout);
+  }
+
+  private static Outcome answer(Outcome.Done done, @Nullable Throwable failure) {
+    if (failure != null) {
+      throw new IndeterminateException(
+          "the compaction was committed, but this member may still have old versions",
+          done.result().header().revision(),
+          Futures.cause(failure));
+    }
+    return done;
+  }
+
+  public CompletableFuture<Outcome> grant(LeaseId id, Duration ttl, Duration timeout) {
+    if (id.isNone()) {
+      throw new InvalidArgumentException("lease", id.toString(), "must not be LeaseId.NONE");
+    }
+    long ttlMillis = validator.leaseTtlMillis(ttl);
+    return propose(
+        Operation.LEASE_GRANT,
+        new Command.LeaseGrant(id, ttlMillis, quotaBytes),
+        Optional.of(timeout));
+  }
+
+  /** A random id that no lease known to this member has. */
+  public LeaseId newLeaseId() {
+    while (true) {
+      LeaseId id = LeaseId.of(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+      if (!state.leases().contains(id)) {
+        return id;
+      }
+    }
+  }
+
+  public CompletableFuture<Outcome> revoke(LeaseId id, KeyRange within, Duration timeout) {
+    validator.checkRange(within);
+    if (id.isNone()) {
+      return CompletableFuture.completedFuture(new Outcome.Refused(new LeaseNotFoundException(id)));
+    }
+    return propose(
+        Operation.LEASE_REVOKE, new Command.LeaseRevoke(id, within), Optional.of(timeout));
+  }
+
+  private CompletableFuture<Outcome> propose(
+      Operation operation, Command command, Optional<Duration> timeout) {
+    StackRoom.check();
+    StoreException refusal = state.serving().refusal();
+    return refusal == null
+        ? state
+            .timings()
+            .measureLater(
+                operation, () -> proposer.propose(command, timeout.orElse(defaultTimeout)))
+        : CompletableFuture.failedFuture(refusal);
+  }
+}

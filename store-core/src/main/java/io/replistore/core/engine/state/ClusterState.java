@@ -1,0 +1,32 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.Term;
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.Role;
+import io.replistore.core.members.ClusterVersion;
+import java.util.Optional;
+
+/**
+ * The cluster as this member knows it, with additional information for the engine. Never blocks.
+ */
+public interface ClusterState extends Cluster {
+  @Override
+  String name();
+
+  /** The role of this member. */
+  Role role();
+
+  /** The term that this member is in. */
+  Term term();
+
+  /** The release that all members are known to run. A store without peers runs this one. */
+  default ClusterVersion version() {
+    return ClusterVersion.CURRENT;
+  }
+
+  /** The autopilot status, if this member is the leader. */
+  default Optional<Arrangement> arrangement() {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,493 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.watch.Event;
+import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.apply.MvccStateMachine;
+import io.replistore.core.apply.StateMachine;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.health.CertificateMonitor;
+import io.replistore.core.health.DataCheck;
+import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.mvcc.CommitListener;
+import io.replistore.core.mvcc.Compactor;
+import io.replistore.core.mvcc.LeaseTable;
+import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.mvcc.StateCopy;
+import io.replistore.core.recipes.config.RejectedConfigs;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.core.time.Ticker;
+import io.replistore.core.watch.WatchHub;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The local part of a member: the data, the state machine that changes it, and the watchers. It
+ * does not know how commands are replicated, nor when a read is linearizable.
+ */
+public final class LocalState implements AutoCloseable {
+  /**
+   * The events of a commit are held for the watchers up to this many bytes: 1/32 of the heap, from
+   * 2 to 64 MiB. Those of a larger one are read from the storage.
+   */
+  private static final long EVENT_BYTES_MAX =
+      Math.max(2L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 32));
+
+  /**
+   * The total budget for read responses: 1/8 of the heap. In a small heap, 1 MiB values take up to
+   * twice their size.
+   */
+  private static final long ANSWER_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
+
+  private final MemberId self;
+  private final StoreLimits limits;
+  private final AnswerRoom answers;
+  private final StateThreads threads;
+  private final Serving serving = new Serving();
+  private final MvccStore store;
+  private final LeaseTable leases;
+  private final Compactor compactor;
+  private final MvccStateMachine machine;
+  private final WatchHub hub;
+  private final RevisionGate gate;
+  private final Ticker ticker;
+  private final Timings timings;
+  private final Quota quota;
+  private final QuotaAlarm quotaAlarm;
+  private final StoredAges ages;
+  private final List<Runnable> observers = new CopyOnWriteArrayList<>();
+  private final CertificateMonitor certificates;
+  private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
+  private volatile Consumer<StoreException> whenFailed = cause -> {};
+  private volatile Consumer<StoreException> failureHandler = this::stop;
+  private volatile BooleanSupplier lacksBackup = () -> false;
+  private volatile DataCheck dataCheck = DataCheck.NONE;
+  private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
+
+  /**
+   * Opens the state with the content of {@code storage}. The storage is closed with it, or
+   * immediately if this throws.
+   *
+   * @param cacheBytesMax the size of the cache of newest versions on the heap
+   */
+  public LocalState(
+      MemberId self,
+      StoreLimits limits,
+      OrderedStorage storage,
+      long cacheBytesMax,
+      Ticker ticker,
+      StateThreads threads,
+      LeaseListener leaseListener) {
+    this.self = self;
+    this.limits = limits;
+    this.quota = new Quota(limits.quotaBytes());
+    this.quotaAlarm = new QuotaAlarm(quota);
+    this.answers = new AnswerRoom(limits.answerBytesMax(), ANSWER_BYTES_MAX);
+    this.ticker = ticker;
+    this.timings = new Timings(ticker);
+    this.threads = threads;
+    this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
+    Commits commits = new Commits();
+    this.store = openStore(storage, commits, cacheBytesMax);
+    try {
+      this.hub =
+          new WatchHub(
+              new History(store),
+              threads.ofWatchers(),
+              ticker,
+              limits.watcherBacklogEventsMax(),
+              limits.watchersMax());
+      this.gate = new RevisionGate(store.revision(), ticker, limits.waitingReadsMax());
+      commits.ready = true;
+      this.leases = readLeases(store);
+      this.compactor = new Compactor(store, threads.compaction());
+      this.machine =
+          new MvccStateMachine(
+              self, store, leases, compactor, leaseListener, answers.changeBytesMax());
+      this.ages = new StoredAges(store, ticker, threads.compaction());
+      compactor.start();
+    } catch (RuntimeException | Error e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private static MvccStore openStore(
+      OrderedStorage storage, CommitListener listener, long cacheBytesMax) {
+    try {
+      return new MvccStore(storage, listener, cacheBytesMax);
+    } catch (RuntimeException | Error e) {
+      storage.close();
+      throw e;
+    }
+  }
+
+  private static LeaseTable readLeases(MvccStore store) {
+    try (ReadView view = store.read()) {
+      return new LeaseTable(view);
+    }
+  }
+
+  /** Notifies the watchers, and the reads that wait for a revision, of each commit. */
+  private final class Commits implements CommitListener {
+    /** Whether the watchers exist: they come after the store, but before the first commit. */
+    private boolean ready;
+
+    @Override
+    public boolean wantsEvents() {
+      return ready && hub.wantsEvents();
+    }
+
+    @Override
+    public boolean wantsPrevious() {
+      return ready && hub.wantsPrevious();
+    }
+
+    @Override
+    public void onCommit(long revision, List<Event> events) {
+      hub.onCommit(revision, events);
+      onRevision(revision);
+    }
+
+    @Override
+    public long eventBytesMax() {
+      return EVENT_BYTES_MAX;
+    }
+
+    @Override
+    public void onLargeCommit(long revision) {
+      hub.onLargeCommit(revision);
+      onRevision(revision);
+    }
+
+    @Override
+    public void onJump(long revision) {
+      hub.onEmptyJump(revision);
+      onRevision(revision);
+    }
+
+    @Override
+    public void onReset(long revision) {
+      hub.onReset();
+      onRevision(revision);
+    }
+
+    private void onRevision(long revision) {
+      gate.reached(revision);
+      ages().record(revision);
+      observers.forEach(Runnable::run);
+    }
+
+    @Override
+    public void onFailure(StoreException cause) {
+      fail(cause);
+    }
+  }
+
+  /** The member whose state this is. */
+  public MemberId self() {
+    return self;
+  }
+
+  public StoreLimits limits() {
+    return limits;
+  }
+
+  public Quota quota() {
+    return quota;
+  }
+
+  /** Whether the store has exceeded its quota, and has not shrunk enough since. */
+  public boolean isFull() {
+    return quotaAlarm.update(store.meta());
+  }
+
+  /** How old the revisions are. */
+  public RevisionAges ages() {
+    return ages.ages();
+  }
+
+  /** Runs {@code observer} now, and on the apply thread after each commit. It must not block. */
+  public void observe(Runnable observer) {
+    observers.add(observer);
+    observer.run();
+  }
+
+  /** The memory budget for responses. */
+  public AnswerRoom answers() {
+    return answers;
+  }
+
+  /** The data. */
+  public MvccStore store() {
+    return store;
+  }
+
+  /** The leases that exist. */
+  public LeaseTable leases() {
+    return leases;
+  }
+
+  /** The cluster's members. */
+  public MemberBook members() {
+    return machine.members();
+  }
+
+  /**
+   * What this member reports about itself.
+   *
+   * @param committedIndex the last log entry that it knows to be committed
+   * @param appliedIndex the last one that it has applied; not all of them change the data
+   */
+  public MemberReport report(Role role, Term term, long committedIndex, long appliedIndex) {
+    StoreMeta meta = store.meta();
+    return new MemberReport(
+        role,
+        term,
+        committedIndex,
+        appliedIndex,
+        Revision.of(meta.revision()),
+        meta.size().liveBytes(),
+        storageBytes(),
+        alarms(meta),
+        Optional.ofNullable(serving.failure()).map(StoreException::describe));
+  }
+
+  /** The alarms that are raised. */
+  public Set<Alarm> alarms() {
+    return alarms(store.meta());
+  }
+
+  public Set<Alarm> alarms(StoreMeta meta) {
+    Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
+    alarms.addAll(certificates.alarms());
+    if (serving.isRepairing()) {
+      alarms.add(Alarm.CORRUPT);
+    }
+    if (!rejectedConfigs.byPrefix().isEmpty()) {
+      alarms.add(Alarm.CONFIG_REJECTED);
+    }
+    if (quotaAlarm.update(meta)) {
+      alarms.add(Alarm.NO_SPACE);
+    }
+    // Members of 0.1.0 do not know this alarm and could not decode the report.
+    MemberTable table = members().table();
+    if ((table.isEmpty() || table.founding() != 0) && lacksBackup.getAsBoolean()) {
+      alarms.add(Alarm.NO_BACKUP);
+    }
+    if (dataCheck.isDisputed()) {
+      alarms.add(Alarm.CORRUPT);
+    }
+    conditions.forEach(
+        (alarm, condition) -> {
+          if (condition.getAsBoolean()) {
+            alarms.add(alarm);
+          }
+        });
+    return alarms;
+  }
+
+  /** Sets the check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */
+  public void checkDataWith(DataCheck check) {
+    dataCheck = check;
+  }
+
+  public DataCheck dataCheck() {
+    return dataCheck;
+  }
+
+  /** Raises {@code alarm} while {@code condition} is true. */
+  public void raiseWhen(Alarm alarm, BooleanSupplier condition) {
+    conditions.put(alarm, condition);
+  }
+
+  /** Raises {@link Alarm#NO_BACKUP} while {@code lacking} is true. */
+  public void raiseNoBackupWhen(BooleanSupplier lacking) {
+    lacksBackup = lacking;
+  }
+
+  /** The approximate storage size in bytes; empty if the storage has failed or is being closed. */
+  public OptionalLong storageBytes() {
+    try {
+      return OptionalLong.of(store.storageBytes());
+    } catch (StoreException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  public Compactor compactor() {
+    return compactor;
+  }
+
+  public StateMachine machine() {
+    return machine;
+  }
+
+  /** The watchers. */
+  public WatchHub hub() {
+    return hub;
+  }
+
+  /** Where reads wait for a revision. */
+  public RevisionGate gate() {
+    return gate;
+  }
+
+  /** Watches the expiry of this member's certificates. */
+  public CertificateMonitor certificates() {
+    return certificates;
+  }
+
+  public RejectedConfigs rejectedConfigs() {
+    return rejectedConfigs;
+  }
+
+  public Ticker ticker() {
+    return ticker;
+  }
+
+  /** Records request latencies. */
+  public Timings timings() {
+    return timings;
+  }
+
+  public StateThreads threads() {
+    return threads;
+  }
+
+  /** Whether requests are served. */
+  public Serving serving() {
+    return serving;
+  }
+
+  /** Throws if the reader of {@code copy} must stop because its data is going away. */
+  public void checkReadable(StateCopy copy) {
+    serving.check();
+    serving.checkReadable(copy.meta().revision());
+    if (copy.isRecalled().getAsBoolean()) {
+      throw new UnavailableException(
+          "the read was aborted because this member installed a snapshot from the leader; retry");
+    }
+  }
+
+  public <T> T read(Function<ReadView, T> reader) {
+    return serving.read(store, reader);
+  }
+
+  /** Reports a failure of this member. Only the first one counts. By default, it stops. */
+  public void fail(StoreException cause) {
+    failureHandler.accept(cause);
+  }
+
+  /** Lets {@code handler} choose between {@link #stop} and {@link #suspend} for each failure. */
+  public void handleFailuresBy(Consumer<StoreException> handler) {
+    failureHandler = handler;
+  }
+
+  /** Stops serving: all watchers end with {@code cause}, and every later request fails with it. */
+  public void stop(StoreException cause) {
+    if (serving.stop(cause)) {
+      abort(cause);
+      whenFailed.accept(cause);
+    }
+  }
+
+  /** Like {@link #stop}, for a member that is suspended. */
+  public void abort(StoreException cause) {
+    serving.abort(cause);
+    hub.fail(cause);
+    gate.fail(cause);
+  }
+
+  /** Stops serving until {@link #resume}. Returns false if this member had already failed. */
+  public boolean suspend(CorruptionException damage) {
+    if (!serving.suspend(damage)) {
+      return false;
+    }
+    hub.invalidate();
+    whenFailed.accept(damage);
+    return true;
+  }
+
+  /** Closes the damaged storage, then continues on {@code empty}. Apply must have stopped. */
+  public void restartOn(Supplier<OrderedStorage> empty) {
+    // While the files are moved, status and metrics must still find a storage.
+    machine.reloadAfter(() -> store.replaceStorage(new InMemoryStorage()));
+    OrderedStorage next = empty.get();
+    machine.reloadAfter(() -> store.replaceStorage(next));
+    hub.rewind();
+    gate.reached(store.revision());
+    serving.restart();
+  }
+
+  /** Serves again once the data is replaced. Returns false if this member has failed meanwhile. */
+  public boolean resume() {
+    boolean isServing = serving.resume(store.revision());
+    if (isServing) {
+      hub.releaseHeld();
+    }
+    return isServing;
+  }
+
+  /**
+   * Calls {@code listener} with the failure that stops or suspends this member, on whichever thread
+   * detects it. An earlier failure is not reported.
+   */
+  public void whenFailed(Consumer<StoreException> listener) {
+    whenFailed = listener;
+  }
+
+  /**
+   * Ends the watchers, makes the applied changes durable, and closes the storage. No command may be
+   * applied any more.
+   */
+  @Override
+  public void close() {
+    endServing();
+    try {
+      ages.save();
+      machine.flush();
+    } finally {
+      store.close();
+    }
+  }
+
+  /** Closes it as a crash would: changes that were not flushed are lost. */
+  public void abandon() {
+    endServing();
+    store.close();
+  }
+
+  private void endServing() {
+    serving.abort(new StoreClosedException());
+    gate.fail(new StoreClosedException());
+    ages.stop();
+    compactor.stop();
+    certificates.close();
+    hub.close();
+  }
+}

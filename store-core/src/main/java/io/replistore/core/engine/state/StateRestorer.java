@@ -1,0 +1,35 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.StoreLimits;
+import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.backup.RestoreOptions;
+import io.replistore.core.backup.Restoration;
+import io.replistore.core.backup.format.BackupSource;
+import io.replistore.core.recipes.session.HeldKeys;
+import io.replistore.core.storage.OrderedStorage;
+
+/**
+ * Restores a backup into an empty storage as the initial state of a new cluster.
+ *
+ * @param options what to restore
+ * @param limits the limits of the new store
+ */
+public record StateRestorer(RestoreOptions options, StoreLimits limits) {
+  /**
+   * Loads {@code backup} as the state after log entry {@code index} of {@code term}. The same
+   * backup, options and entry produce the same state on every member. If this throws, the storage
+   * must be discarded.
+   *
+   * @return the summary of the backup
+   * @throws io.replistore.api.error.InvalidBackupException if the backup is unusable
+   * @throws io.replistore.api.error.LimitExceededException if it exceeds the limits
+   * @throws io.replistore.api.error.CompactedException if the requested revision is older than its
+   *     history
+   * @throws io.replistore.api.error.FutureRevisionException if the requested revision is newer than
+   *     the backup
+   * @throws io.replistore.api.error.InvalidArgumentException if {@code storage} is not empty
+   */
+  public BackupSummary load(BackupSource backup, OrderedStorage storage, long index, long term) {
+    return new Restoration(options, limits, HeldKeys::contains).load(backup, storage, index, term);
+  }
+}

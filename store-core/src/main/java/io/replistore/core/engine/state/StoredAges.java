@@ -1,0 +1,100 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Persists a member's {@link RevisionAges}, once something retains data by time. They are saved on
+ * close, and at doubling intervals so that a process that keeps crashing early still makes
+ * progress.
+ */
+final class StoredAges {
+  private static final Logger log = LoggerFactory.getLogger(StoredAges.class);
+  private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
+  private static final Duration INTERVAL_MAX = Duration.ofMinutes(10);
+
+  private final MvccStore store;
+  private final Ticker ticker;
+  private final Executor executor;
+  private final RevisionAges ages;
+  private final AtomicBoolean isUsed = new AtomicBoolean();
+  private volatile Ticker.@Nullable Timer next;
+  private volatile boolean stopped;
+
+  /** Loads the ages from {@code store}; {@code executor} may block on the disk. */
+  StoredAges(MvccStore store, Ticker ticker, Executor executor) {
+    this.store = store;
+    this.ticker = ticker;
+    this.executor = executor;
+    this.ages = new RevisionAges(ticker, this::onUse);
+    byte[] stored = store.read(ReadView::revisionAges);
+    ages.merge(stored);
+    ages.record(store.revision());
+    if (stored.length > 0) {
+      onUse();
+    }
+  }
+
+  RevisionAges ages() {
+    return ages;
+  }
+
+  private void onUse() {
+    if (!isUsed.get() && isUsed.compareAndSet(false, true)) {
+      schedule(INTERVAL_MIN);
+    }
+  }
+
+  private void schedule(Duration interval) {
+    next = ticker.schedule(interval, () -> onDue(interval));
+  }
+
+  private void onDue(Duration interval) {
+    if (!stopped) {
+      Duration doubled = interval.multipliedBy(2);
+      schedule(doubled.compareTo(INTERVAL_MAX) < 0 ? doubled : INTERVAL_MAX);
+      boolean unused = Tasks.isTaken(executor, this::saveDurably);
+    }
+  }
+
+  private void saveDurably() {
+    if (stopped) {
+      return;
+    }
+    try {
+      save();
+      // The open view keeps a snapshot from replacing the storage during the flush.
+      try (ReadView unused = store.read()) {
+        store.flush();
+      }
+    } catch (StoreException e) {
+      log.debug("cannot save the ages of revisions", e);
+      store.onFailure(e);
+    }
+  }
+
+  /** Writes the ages if they are used; the next flush makes them durable. */
+  void save() {
+    if (isUsed.get()) {
+      store.putRevisionAges(ages.export());
+    }
+  }
+
+  void stop() {
+    stopped = true;
+    Ticker.Timer timer = next;
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+}

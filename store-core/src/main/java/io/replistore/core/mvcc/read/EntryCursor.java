@@ -1,0 +1,52 @@
+package io.replistore.core.mvcc.read;
+
+import io.replistore.api.Bytes;
+import io.replistore.core.codec.IndexEntry;
+
+/**
+ * Iterates over keys in ascending order, with their versions at one revision. Keys and entries are
+ * decoded on demand, so counting is cheap. Not thread-safe.
+ */
+public interface EntryCursor extends AutoCloseable {
+  /** An empty cursor. */
+  EntryCursor NONE =
+      new EntryCursor() {
+        @Override
+        public boolean isValid() {
+          return false;
+        }
+
+        @Override
+        public void next() {
+          throw new IllegalStateException("the cursor is empty");
+        }
+
+        @Override
+        public Bytes key() {
+          throw new IllegalStateException("the cursor is empty");
+        }
+
+        @Override
+        public IndexEntry entry() {
+          throw new IllegalStateException("the cursor is empty");
+        }
+
+        @Override
+        public void close() {}
+      };
+
+  /** Whether the cursor is positioned on a key. */
+  boolean isValid();
+
+  /** Advances to the next key. */
+  void next();
+
+  /** The current key. */
+  Bytes key();
+
+  /** The version of that key. */
+  IndexEntry entry();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,45 @@
+package io.replistore.core.mvcc.read;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.storage.StorageIterator;
+import io.replistore.core.storage.StorageSnapshot;
+import io.replistore.core.storage.Table;
+
+/** Iterates over the newest versions in a snapshot. */
+public final class LatestCursor implements EntryCursor {
+  private final StorageIterator iterator;
+
+  public LatestCursor(StorageSnapshot snapshot, KeyRange range) {
+    iterator =
+        snapshot.iterator(
+            Table.INDEX, LatestCodec.key(range.start()), LatestCodec.end(range.endExclusive()));
+  }
+
+  @Override
+  public boolean isValid() {
+    return iterator.isValid();
+  }
+
+  @Override
+  public void next() {
+    iterator.next();
+  }
+
+  @Override
+  public Bytes key() {
+    return iterator.readKey(LatestCodec::decodeKey);
+  }
+
+  @Override
+  public IndexEntry entry() {
+    return iterator.readValue(LatestCodec::decode);
+  }
+
+  @Override
+  public void close() {
+    iterator.close();
+  }
+}

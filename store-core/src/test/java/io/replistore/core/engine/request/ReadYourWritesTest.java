@@ -1,0 +1,146 @@
+package io.replistore.core.engine.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.Header;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.DeadlineExceededException;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.PutResult;
+import io.replistore.core.apply.LogEntry;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.TestState;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** When an answer of another member is passed on. */
+class ReadYourWritesTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Op.Put PUT =
+      new Op.Put(Bytes.utf8("a"), Bytes.utf8("1"), PutOptions.DEFAULT);
+
+  private final ManualTicker ticker = new ManualTicker();
+  private final LocalState state = TestState.open(new InMemoryStorage(), ticker);
+  private final ReadYourWrites readYourWrites =
+      new ReadYourWrites(state.self(), state.gate(), ticker);
+
+  @AfterEach
+  void close() {
+    state.close();
+  }
+
+  @Test
+  void outcome_aheadOfThisMember_waitsUntilItIsApplied() {
+    CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
+
+    assertThat(held).isNotDone();
+    state.machine().apply(List.of(new LogEntry(1, 1, new Command.Put(PUT, 0), true)));
+
+    assertThat(held).isCompletedWithValue(putAt(2));
+  }
+
+  @Test
+  void outcome_appliedBefore_isGivenAtOnce() {
+    state.machine().apply(List.of(new LogEntry(1, 1, new Command.Put(PUT, 0), true)));
+    CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
+
+    assertThat(held).isCompletedWithValue(putAt(2));
+  }
+
+  @Test
+  void outcome_whenTheTimeIsOver_isIndeterminate() {
+    CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
+
+    ticker.advance(TIMEOUT.minusMillis(1));
+    assertThat(held).isNotDone();
+    ticker.advance(Duration.ofMillis(1));
+
+    assertThatThrownBy(held::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            IndeterminateException.class,
+            late -> assertThat(late.appliedAt()).contains(Revision.of(2)));
+  }
+
+  @Test
+  void outcome_whenTheMemberStops_isGivenAllTheSame() {
+    CompletableFuture<Outcome> held = readYourWrites.outcome(putAt(2), TIMEOUT);
+
+    state.fail(new StoreClosedException());
+
+    assertThat(held).isCompletedWithValue(putAt(2));
+  }
+
+  @Test
+  void result_isHeldForWhatIsLeftOfTheTime() {
+    CompletableFuture<PutResult> answer = new CompletableFuture<>();
+    CompletableFuture<PutResult> held = readYourWrites.result(answer, TIMEOUT);
+    ticker.advance(Duration.ofSeconds(3));
+    answer.complete(resultAt(2));
+
+    ticker.advance(Duration.ofMillis(1999));
+    assertThat(held).isNotDone();
+    ticker.advance(Duration.ofMillis(1));
+
+    assertThat(held)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(DeadlineExceededException.class);
+  }
+
+  @Test
+  void result_comesTooLateAndAheadOfThisMember_isNotHeldForEver() {
+    CompletableFuture<PutResult> answer = new CompletableFuture<>();
+    CompletableFuture<PutResult> held = readYourWrites.result(answer, TIMEOUT);
+    ticker.advance(TIMEOUT.plusMillis(1));
+    answer.complete(resultAt(2));
+
+    ticker.advance(Duration.ZERO);
+    assertThat(held)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(DeadlineExceededException.class);
+  }
+
+  @Test
+  void result_thatFails_failsAtOnce() {
+    CompletableFuture<PutResult> answer = new CompletableFuture<>();
+    CompletableFuture<PutResult> held = readYourWrites.result(answer, TIMEOUT);
+
+    answer.completeExceptionally(new StoreClosedException());
+
+    assertThat(held).isCompletedExceptionally();
+  }
+
+  /** It was read from what is published, of which the gate hears a moment later. */
+  @Test
+  void result_ofThisMemberItself_waitsForNothing() {
+    PutResult own = new PutResult(new Header(state.self(), Revision.of(2), new Term(1)), null);
+    CompletableFuture<PutResult> answer = CompletableFuture.completedFuture(own);
+
+    assertThat(readYourWrites.result(answer, TIMEOUT)).isCompletedWithValue(own);
+  }
+
+  private static Outcome.Done putAt(long revision) {
+    return new Outcome.Done(resultAt(revision));
+  }
+
+  private static PutResult resultAt(long revision) {
+    return new PutResult(
+        new Header(MemberId.of("leader"), Revision.of(revision), new Term(1)), null);
+  }
+}

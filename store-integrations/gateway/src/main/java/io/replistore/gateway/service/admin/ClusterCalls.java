@@ -1,0 +1,222 @@
+package io.replistore.gateway.service.admin;
+
+import io.replistore.api.cluster.Cluster;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.Caller;
+import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.members.Invitations.Invitation;
+import io.replistore.gateway.service.members.MemberNotes.Known;
+import io.replistore.gateway.shaded.etcd.ClusterGrpc;
+import io.replistore.gateway.shaded.etcd.ClusterPb;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberAddRequest;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberAddResponse;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListRequest;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberListResponse;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberPromoteRequest;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberPromoteResponse;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveResponse;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberUpdateRequest;
+import io.replistore.gateway.shaded.etcd.ClusterPb.MemberUpdateResponse;
+import io.replistore.gateway.translate.Refusal;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The Cluster service. All calls except the member list block. */
+public final class ClusterCalls {
+  private final Home home;
+
+  public ClusterCalls(Home home) {
+    this.home = home;
+  }
+
+  public List<Call<?, ?>> all() {
+    return List.of(
+        new Call.Single<>(ClusterGrpc.getMemberAddMethod(), this::add),
+        new Call.Single<>(ClusterGrpc.getMemberRemoveMethod(), this::remove),
+        new Call.Single<>(ClusterGrpc.getMemberUpdateMethod(), this::update),
+        new Call.Single<>(ClusterGrpc.getMemberListMethod(), this::list),
+        new Call.Single<>(ClusterGrpc.getMemberPromoteMethod(), this::promote));
+  }
+
+  private CompletableFuture<MemberListResponse> list(MemberListRequest request, Caller caller) {
+    return home.blocking(
+        () -> {
+          List<Member> members =
+              request.getLinearizable()
+                  ? caller.store().cluster().membership().list()
+                  : caller.store().cluster().members();
+          Known known = home.notes().read(o -> request.getLinearizable() ? o : o.serializable());
+          return MemberListResponse.newBuilder()
+              .setHeader(home.header(caller))
+              .addAllMembers(messages(members, known, caller))
+              .build();
+        });
+  }
+
+  private CompletableFuture<MemberAddResponse> add(MemberAddRequest request, Caller caller) {
+    String address = address(request.getPeerURLsList());
+    return home.blocking(
+        () -> {
+          Cluster cluster = caller.store().cluster();
+          Invitation made = home.invitations().invite(address, request.getIsLearner(), cluster);
+          return MemberAddResponse.newBuilder()
+              .setHeader(home.header(caller))
+              .setMember(message(made))
+              .addAllMembers(messages(cluster.members(), caller))
+              .build();
+        });
+  }
+
+  private CompletableFuture<MemberRemoveResponse> remove(
+      MemberRemoveRequest request, Caller caller) {
+    return ofMember(
+        caller,
+        () -> {
+          Cluster cluster = caller.store().cluster();
+          boolean isWithdrawn = home.invitations().withdraw(request.getID(), cluster);
+          // Read now: the responding member may be the one that is removed.
+          Known known = home.notes().read(o -> o);
+          List<Member> left =
+              isWithdrawn ? cluster.members() : remove(numbered(request.getID(), cluster), cluster);
+          return MemberRemoveResponse.newBuilder()
+              .setHeader(home.header(caller))
+              .addAllMembers(messages(left, known, caller))
+              .build();
+        });
+  }
+
+  private List<Member> remove(MemberId member, Cluster cluster) {
+    // etcd operators reuse the name.
+    List<Member> left = cluster.membership().forget(member);
+    home.notes().remove(member);
+    return left;
+  }
+
+  private CompletableFuture<MemberUpdateResponse> update(
+      MemberUpdateRequest request, Caller caller) {
+    String address = address(request.getPeerURLsList());
+    return ofMember(
+        caller,
+        () -> {
+          Cluster cluster = caller.store().cluster();
+          boolean isInvited = home.invitations().changeAddress(request.getID(), address, cluster);
+          List<Member> members =
+              isInvited
+                  ? cluster.members()
+                  : changeAddress(cluster, member(request.getID(), caller), address);
+          return MemberUpdateResponse.newBuilder()
+              .addAllMembers(messages(members, caller))
+              .setHeader(home.header(caller))
+              .build();
+        });
+  }
+
+  private static List<Member> changeAddress(Cluster cluster, MemberId member, String address) {
+    try {
+      return cluster.membership().changeAddress(member, address);
+    } catch (InvalidArgumentException e) {
+      throw Refusal.MEMBER_URLS_INVALID.exception();
+    }
+  }
+
+  private CompletableFuture<MemberPromoteResponse> promote(
+      MemberPromoteRequest request, Caller caller) {
+    return ofMember(
+        caller,
+        () -> {
+          Cluster cluster = caller.store().cluster();
+          home.invitations().requireNone(request.getID());
+          List<Member> members = cluster.membership().promote(member(request.getID(), caller));
+          return MemberPromoteResponse.newBuilder()
+              .setHeader(home.header(caller))
+              .addAllMembers(messages(members, caller))
+              .build();
+        });
+  }
+
+  /** Runs a call that names a member. The application may have removed that one meanwhile. */
+  private <T> CompletableFuture<T> ofMember(Caller caller, Supplier<T> call) {
+    return home.blocking(
+        () -> {
+          try {
+            return call.get();
+          } catch (MemberRemovedException e) {
+            // If this member was the one removed, other members can respond.
+            throw e.member().equals(caller.store().cluster().self())
+                ? e
+                : Refusal.MEMBER_NOT_FOUND.exception();
+          }
+        });
+  }
+
+  private MemberId member(long id, Caller caller) {
+    Known unused = home.notes().read(o -> o);
+    return numbered(id, caller.store().cluster());
+  }
+
+  /** The member with the ID {@code id}, according to the last metadata read. */
+  private MemberId numbered(long id, Cluster cluster) {
+    return cluster.members().stream()
+        .map(Member::id)
+        .filter(member -> home.identity().id(member) == id)
+        .findFirst()
+        .orElseThrow(Refusal.MEMBER_NOT_FOUND::exception);
+  }
+
+  /** A member has only one address here, so the first is used. */
+  private static String address(List<String> urls) {
+    if (!urls.isEmpty()) {
+      try {
+        URI url = new URI(urls.get(0));
+        String authority = url.getRawAuthority();
+        boolean isPlain = url.getRawPath() == null || url.getRawPath().isEmpty();
+        // URI does not parse the host or port of names with an underscore.
+        if (authority != null && authority.matches(".+:[0-9]*[1-9][0-9]*") && isPlain) {
+          return authority;
+        }
+      } catch (URISyntaxException e) {
+        // Rejected below.
+      }
+    }
+    throw Refusal.MEMBER_URLS_INVALID.exception();
+  }
+
+  private List<ClusterPb.Member> messages(List<Member> members, Caller caller) {
+    return messages(members, home.notes().read(o -> o), caller);
+  }
+
+  private List<ClusterPb.Member> messages(List<Member> members, Known known, Caller caller) {
+    Cluster cluster = caller.store().cluster();
+    // Several members may be queried for their client URLs, and an unreachable one is slow.
+    List<ClusterPb.Member> there =
+        members.parallelStream().map(member -> message(member, known, cluster)).toList();
+    return Stream.concat(there.stream(), known.invited().stream().map(this::message)).toList();
+  }
+
+  private ClusterPb.Member message(Invitation invitation) {
+    return ClusterPb.Member.newBuilder()
+        .setID(invitation.id())
+        .addPeerURLs(home.urls().ofPeer(invitation.address()))
+        .setIsLearner(invitation.isLearner())
+        .build();
+  }
+
+  private ClusterPb.Member message(Member member, Known known, Cluster cluster) {
+    return ClusterPb.Member.newBuilder()
+        .setID(home.identity().id(member.id()))
+        .setName(member.id().name())
+        .addAllPeerURLs(home.urls().ofPeers(member))
+        .addAllClientURLs(home.urls().ofClients(member.id(), cluster, known))
+        .setIsLearner(!member.voter())
+        .build();
+  }
+}

@@ -1,0 +1,201 @@
+package io.replistore.gateway.service.admin;
+
+import io.replistore.api.Revision;
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.maintenance.StoreHash;
+import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.Caller;
+import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.Versions;
+import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmMember;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmRequest.AlarmAction;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmResponse;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmType;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DefragmentRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DefragmentResponse;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeRequest.DowngradeAction;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.DowngradeResponse;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.HashKVRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.HashKVResponse;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.HashRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.HashResponse;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.MoveLeaderRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.MoveLeaderResponse;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
+import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
+import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.Wire;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The Maintenance service of this member. */
+public final class MaintenanceCalls {
+  /** Clients treat 0 as an unknown size. */
+  private static final long SIZE_MIN = 4096;
+
+  private static final long NEVER = -1;
+
+  private final Home home;
+
+  /** The revision at which a NOSPACE alarm was last reported. */
+  private final AtomicLong fullAt = new AtomicLong(NEVER);
+
+  public MaintenanceCalls(Home home) {
+    this.home = home;
+  }
+
+  public List<Call<?, ?>> all() {
+    return List.of(
+        new Call.Single<>(MaintenanceGrpc.getAlarmMethod(), this::alarm),
+        new Call.Single<>(MaintenanceGrpc.getStatusMethod(), this::status),
+        new Call.Single<>(MaintenanceGrpc.getDefragmentMethod(), this::defragment),
+        new Call.Single<>(MaintenanceGrpc.getHashMethod(), this::hash),
+        new Call.Single<>(MaintenanceGrpc.getHashKVMethod(), this::hashKeyValues),
+        new Call.Streamed<>(
+            MaintenanceGrpc.getSnapshotMethod(),
+            (answers, caller) -> new SnapshotStream(home, answers, caller)),
+        new Call.Single<>(MaintenanceGrpc.getMoveLeaderMethod(), this::moveLeader),
+        new Call.Single<>(MaintenanceGrpc.getDowngradeMethod(), this::downgrade));
+  }
+
+  /**
+   * Alarms clear automatically. But a client that disarms one lists the alarms first, after freeing
+   * space; so a reported alarm stays listed until the next write.
+   */
+  private CompletableFuture<AlarmResponse> alarm(AlarmRequest request, Caller caller) {
+    if (request.getAction() == AlarmAction.ACTIVATE) {
+      throw Status.UNIMPLEMENTED
+          .withDescription("alarms are raised and cleared automatically by the store")
+          .asRuntimeException();
+    }
+    AlarmResponse.Builder answer = AlarmResponse.newBuilder().setHeader(home.header(caller));
+    StoreStatus status = caller.store().status();
+    long revision = status.revision().value();
+    boolean isFull = status.alarms().contains(Alarm.NO_SPACE);
+    if ((isFull || fullAt.get() == revision) && request.getAlarm() != AlarmType.CORRUPT) {
+      answer.addAlarms(
+          AlarmMember.newBuilder()
+              .setMemberID(home.identity().selfId())
+              .setAlarm(AlarmType.NOSPACE));
+      fullAt.set(request.getAction() == AlarmAction.GET ? revision : NEVER);
+    }
+    if (status.alarms().contains(Alarm.CORRUPT) && request.getAlarm() != AlarmType.NOSPACE) {
+      answer.addAlarms(
+          AlarmMember.newBuilder()
+              .setMemberID(home.identity().selfId())
+              .setAlarm(AlarmType.CORRUPT));
+    }
+    return CompletableFuture.completedFuture(answer.build());
+  }
+
+  private CompletableFuture<StatusResponse> status(StatusRequest request, Caller caller) {
+    return home.blocking(() -> status(caller.store().status(), caller.store().metrics()));
+  }
+
+  private StatusResponse status(StoreStatus status, StoreMetrics metrics) {
+    long inUse = Math.max(SIZE_MIN, status.liveBytes());
+    long applied = Math.max(1, status.appliedIndex());
+    return StatusResponse.newBuilder()
+        .setHeader(home.identity().header(status.revision(), status.term()))
+        .setVersion(Versions.SERVER)
+        .setStorageVersion(Versions.CLUSTER)
+        .setDbSize(Math.max(inUse, status.storageBytes().orElse(0)))
+        .setDbSizeInUse(inUse)
+        .setDbSizeQuota(status.quotaBytes())
+        .setLeader(status.leader().map(home.identity()::id).orElse(0L))
+        // Read at different moments.
+        .setRaftIndex(Math.max(applied, metrics.commitIndex()))
+        .setRaftAppliedIndex(applied)
+        .setRaftTerm(status.term().value())
+        .setIsLearner(status.role() == Role.LEARNER)
+        .addAllErrors(errors(status))
+        .build();
+  }
+
+  private static List<String> errors(StoreStatus status) {
+    List<String> errors = new ArrayList<>();
+    if (status.leader().isEmpty()) {
+      errors.add("etcdserver: no leader");
+    }
+    if (status.alarms().contains(Alarm.NO_SPACE)) {
+      errors.add("alarm:NOSPACE");
+    }
+    if (status.alarms().contains(Alarm.CORRUPT)) {
+      errors.add("alarm:CORRUPT");
+    }
+    return errors;
+  }
+
+  /** A no-op; many clusters run a job that calls it. */
+  private CompletableFuture<DefragmentResponse> defragment(
+      DefragmentRequest request, Caller caller) {
+    return CompletableFuture.completedFuture(DefragmentResponse.getDefaultInstance());
+  }
+
+  private CompletableFuture<HashResponse> hash(HashRequest request, Caller caller) {
+    return home.blocking(
+        () -> {
+          StoreHash hash = hash(caller, 0);
+          return HashResponse.newBuilder()
+              .setHeader(home.header(hash.header()))
+              .setHash(Long.hashCode(hash.hash()))
+              .build();
+        });
+  }
+
+  private CompletableFuture<HashKVResponse> hashKeyValues(HashKVRequest request, Caller caller) {
+    return home.blocking(
+        () -> {
+          StoreHash hash = hash(caller, request.getRevision());
+          return HashKVResponse.newBuilder()
+              .setHeader(home.header(hash.header()))
+              .setHash(Long.hashCode(hash.hash()))
+              .setCompactRevision(hash.compactRevision().map(Revision::value).orElse(-1L))
+              .setHashRevision(hash.at().value())
+              .build();
+        });
+  }
+
+  private static StoreHash hash(Caller caller, long revision) {
+    Revision at = revision > 0 ? Wire.revision(revision) : caller.store().status().revision();
+    return caller.store().maintenance().hash(at);
+  }
+
+  private CompletableFuture<MoveLeaderResponse> moveLeader(
+      MoveLeaderRequest request, Caller caller) {
+    return home.blocking(
+        () -> {
+          MemberId target =
+              caller.store().cluster().members().stream()
+                  .map(Member::id)
+                  .filter(member -> home.identity().id(member) == request.getTargetID())
+                  .findFirst()
+                  .orElseThrow(Refusal.BAD_LEADER::exception);
+          caller.store().cluster().transferLeadership(target);
+          return MoveLeaderResponse.getDefaultInstance();
+        });
+  }
+
+  /** As in etcd, cancelling succeeds even if there is nothing to cancel. */
+  private CompletableFuture<DowngradeResponse> downgrade(DowngradeRequest request, Caller caller) {
+    if (request.getAction() != DowngradeAction.CANCEL) {
+      throw Refusal.DOWNGRADE_INVALID.exception();
+    }
+    return CompletableFuture.completedFuture(
+        DowngradeResponse.newBuilder()
+            .setHeader(home.header(caller))
+            .setVersion(Versions.CLUSTER_MINOR)
+            .build());
+  }
+}

@@ -1,0 +1,135 @@
+package io.replistore.gateway.service.kv;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.Revision;
+import io.replistore.api.kv.AsyncKeyValueStore;
+import io.replistore.api.kv.CompactResult;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.kv.TxnOptions;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.Caller;
+import io.replistore.gateway.service.FencedWrite;
+import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.flow.Steps;
+import io.replistore.gateway.shaded.etcd.KVGrpc;
+import io.replistore.gateway.shaded.etcd.KvPb.CompactionRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.CompactionResponse;
+import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeResponse;
+import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.PutResponse;
+import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
+import io.replistore.gateway.shaded.etcd.KvPb.TxnRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.TxnResponse;
+import io.replistore.gateway.translate.Changes;
+import io.replistore.gateway.translate.Reads;
+import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.Transactions;
+import io.replistore.gateway.translate.Wire;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The KV service: reads, writes and transactions. */
+public final class KeyValueCalls {
+  private final Home home;
+
+  public KeyValueCalls(Home home) {
+    this.home = home;
+  }
+
+  public List<Call<?, ?>> all() {
+    return List.of(
+        new Call.Single<>(KVGrpc.getRangeMethod(), this::range),
+        new Call.Single<>(KVGrpc.getPutMethod(), this::put),
+        new Call.Single<>(KVGrpc.getDeleteRangeMethod(), this::delete),
+        new Call.Single<>(KVGrpc.getTxnMethod(), this::txn),
+        new Call.Single<>(KVGrpc.getCompactMethod(), this::compact));
+  }
+
+  private CompletableFuture<RangeResponse> range(RangeRequest request, Caller caller) {
+    KeyRange range = Reads.range(request);
+    if (Reads.isGet(request)) {
+      return caller
+          .async()
+          .kv()
+          .get(range.start(), o -> caller.limited(Reads.getOptions(request)))
+          .thenApply(result -> Reads.answer(request, result, home.header(result.header())));
+    }
+    return caller
+        .async()
+        .kv()
+        .range(range, o -> caller.limited(Reads.rangeOptions(request)))
+        .thenApply(result -> Reads.answer(request, result, home.header(result.header())));
+  }
+
+  private CompletableFuture<PutResponse> put(PutRequest request, Caller caller) {
+    Op.Put put = Changes.op(request);
+    return FencedWrite.commit(
+            caller, request.getPrevKv(), (store, timeout) -> put(store.kv(), put, timeout))
+        .thenApply(result -> Changes.answer(result, home.header(result.header())));
+  }
+
+  private static CompletableFuture<PutResult> put(
+      AsyncKeyValueStore kv, Op.Put put, Duration timeout) {
+    Bytes value = put.value();
+    return value == null
+        ? kv.touch(put.key(), o -> put.options().timeout(timeout))
+        : kv.put(put.key(), value, o -> put.options().timeout(timeout));
+  }
+
+  private CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request, Caller caller) {
+    Op.Delete delete = Changes.op(request);
+    return FencedWrite.commit(
+            caller,
+            request.getPrevKv(),
+            (store, timeout) ->
+                store.kv().delete(delete.range(), o -> delete.options().timeout(timeout)))
+        .thenApply(result -> Changes.answer(result, home.header(result.header())));
+  }
+
+  private CompletableFuture<TxnResponse> txn(TxnRequest request, Caller caller) {
+    io.replistore.api.kv.TxnRequest txn =
+        Transactions.request(request, () -> caller.store().status().compactRevision().isPresent());
+    Function<TxnResult, TxnResponse> response =
+        result -> Transactions.answer(request, result, home.header(result.header()));
+    if (!txn.onlyReads()) {
+      return FencedWrite.commit(caller, txn).thenApply(response);
+    }
+    TxnOptions options = caller.limited(TxnOptions.DEFAULT);
+    CompletableFuture<TxnResult> read =
+        caller
+            .async()
+            .txn(txn, o -> Transactions.isSerializable(request) ? options.serializable() : options);
+    return caller.permit().after(read).thenApply(response);
+  }
+
+  private CompletableFuture<CompactionResponse> compact(CompactionRequest request, Caller caller) {
+    if (request.getRevision() < 0) {
+      throw Refusal.COMPACTED.exception();
+    }
+    Revision revision = Wire.revision(request.getRevision());
+    CompletableFuture<CompactResult> compacted =
+        request.getPhysical()
+            // Removing old versions may take long. Finding a leader must not.
+            ? Steps.of(home.led(caller))
+                .then(
+                    led ->
+                        FencedWrite.commit(
+                            caller,
+                            (store, timeout) ->
+                                store
+                                    .kv()
+                                    .compact(
+                                        revision, o -> o.physically().timeout(caller.patience()))))
+            : FencedWrite.commit(
+                caller, (store, timeout) -> store.kv().compact(revision, o -> o.timeout(timeout)));
+    return compacted.thenApply(
+        result -> CompactionResponse.newBuilder().setHeader(home.header(result.header())).build());
+  }
+}

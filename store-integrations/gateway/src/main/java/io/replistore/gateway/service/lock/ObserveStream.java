@@ -1,0 +1,135 @@
+package io.replistore.gateway.service.lock;
+
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.RangeResult;
+import io.replistore.api.watch.WatchSignal;
+import io.replistore.api.watch.Watcher;
+import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.Caller;
+import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.Permit;
+import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderRequest;
+import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderResponse;
+import io.replistore.gateway.translate.Outcomes;
+import io.replistore.gateway.translate.Wire;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams an election's leader and its proclaimed value on every change. A short-lived leader may
+ * be skipped.
+ */
+final class ObserveStream implements Call.Requests<LeaderRequest> {
+  private final Home home;
+  private final Answers<LeaderResponse> answers;
+  private final Caller caller;
+
+  /** Not 0 while the leader is being read; more than 1 if it has to be read once more. */
+  private final AtomicInteger looks = new AtomicInteger();
+
+  /** Whether there is no watcher: not yet, or because its events were compacted. */
+  private volatile boolean isBlind = true;
+
+  private volatile @Nullable Permit permit;
+  private volatile @Nullable Watcher watcher;
+  private volatile boolean isClosed;
+  private Revision told = Revision.ZERO; // owned by the read in progress
+
+  ObserveStream(Home home, Answers<LeaderResponse> answers, Caller caller) {
+    this.home = home;
+    this.answers = answers;
+    this.caller = caller;
+  }
+
+  @Override
+  public CompletableFuture<?> next(LeaderRequest request) {
+    KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
+    Permit granted =
+        Permit.granted(home.guard(), caller, access -> access.requireRead(queue.range()));
+    permit = granted;
+    granted.whenRevoked(answers::fail);
+    look(queue);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private void on(WatchSignal signal, KeyQueue queue) {
+    if (signal instanceof WatchSignal.Events) {
+      look(queue);
+    } else if (signal instanceof WatchSignal.Compacted) {
+      isBlind = true;
+      look(queue);
+    } else if (signal instanceof WatchSignal.Closed && !isClosed) {
+      answers.fail(new StoreClosedException());
+    }
+  }
+
+  private void look(KeyQueue queue) {
+    if (looks.getAndIncrement() == 0) {
+      read(queue);
+    }
+  }
+
+  private void read(KeyQueue queue) {
+    int wanted = looks.get();
+    try {
+      watch(queue);
+    } catch (StoreException e) {
+      answers.fail(e);
+      return;
+    }
+    Outcomes.of(
+        Objects.requireNonNull(permit).after(queue.first()),
+        (result, failure) -> {
+          if (failure != null) {
+            answers.fail(failure);
+            return;
+          }
+          tell(result);
+          if (looks.addAndGet(-wanted) != 0 && !isClosed) {
+            read(queue);
+          }
+        });
+  }
+
+  /** Opens a watcher if there is none, so that no change after the read is missed. */
+  private void watch(KeyQueue queue) {
+    if (isBlind) {
+      isBlind = false;
+      watcher = caller.store().watch().watch(queue.range(), o -> o, signal -> on(signal, queue));
+      if (isClosed) {
+        onClosed();
+      }
+    }
+  }
+
+  private void tell(RangeResult result) {
+    KeyValue leader = result.first();
+    if (leader != null && !leader.modRevision().equals(told)) {
+      told = leader.modRevision();
+      answers.send(
+          LeaderResponse.newBuilder()
+              .setHeader(home.header(result.header()))
+              .setKv(Wire.keyValue(leader))
+              .build());
+    }
+  }
+
+  @Override
+  public void onClosed() {
+    isClosed = true;
+    Permit granted = permit;
+    if (granted != null) {
+      granted.close();
+    }
+    Watcher opened = watcher;
+    if (opened != null) {
+      opened.close();
+    }
+  }
+}

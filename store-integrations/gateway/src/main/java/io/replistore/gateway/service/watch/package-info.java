@@ -1,0 +1,5 @@
+/** The Watch service. */
+@NullMarked
+package io.replistore.gateway.service.watch;
+
+import org.jspecify.annotations.NullMarked;

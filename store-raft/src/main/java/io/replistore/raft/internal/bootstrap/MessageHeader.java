@@ -1,0 +1,117 @@
+package io.replistore.raft.internal.bootstrap;
+
+import io.replistore.core.members.Incarnation;
+import io.replistore.raft.internal.wire.HessianReader;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The header that describes the sender in each request and response between members:
+ *
+ * <pre>
+ * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it reads extended
+ * health reports, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing;
+ * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
+ * </pre>
+ *
+ * <p>Older releases neither send nor understand it.
+ *
+ * @param founding the sender's cluster ID
+ * @param hasEntries whether it has log entries
+ * @param incarnation the number of its {@link Incarnation}
+ * @param base identifies the backup that its cluster was restored from; 0 if it started empty
+ * @param readsExtendedHealth false for 0.2.0, which ignores this flag and rejects longer reports
+ * @param isConfiguredAsPeer whether it is configured as one of several initial members
+ * @param needsLeader whether it has no data and cannot wait any longer for unreachable members
+ * @param isPreparing whether it has no data and is not ready to bootstrap yet
+ */
+public record MessageHeader(
+    Founding founding,
+    boolean hasEntries,
+    int incarnation,
+    long base,
+    boolean readsExtendedHealth,
+    boolean isConfiguredAsPeer,
+    boolean needsLeader,
+    boolean isPreparing) {
+  public static final int LENGTH = 22;
+
+  private static final byte VERSION = 1;
+  private static final int CERTAIN = 1;
+  private static final int HAS_ENTRIES = 2;
+  private static final int EXTENDED_HEALTH = 4;
+  private static final int CONFIGURED_AS_PEER = 8;
+  private static final int NEEDS_LEADER = 16;
+  private static final int PREPARING = 32;
+
+  /** A header as 0.2.0 sends it. */
+  public MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
+    this(founding, hasEntries, incarnation, base, false, false, false, false);
+  }
+
+  /** This header serialized, followed by {@code message}. */
+  public byte[] before(byte[] message) {
+    int flags =
+        (founding.isCertain() ? CERTAIN : 0)
+            | (hasEntries ? HAS_ENTRIES : 0)
+            | (readsExtendedHealth ? EXTENDED_HEALTH : 0)
+            | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
+            | (needsLeader ? NEEDS_LEADER : 0)
+            | (isPreparing ? PREPARING : 0);
+    return ByteBuffer.allocate(LENGTH + message.length)
+        .put(VERSION)
+        .put((byte) flags)
+        .putLong(founding.id())
+        .putInt(incarnation)
+        .putLong(base)
+        .put(message)
+        .array();
+  }
+
+  /**
+   * Reads the header of {@code bytes}.
+   *
+   * @throws io.replistore.api.error.CorruptionException if there is none that this release reads
+   */
+  public static MessageHeader of(byte[] bytes) {
+    if (bytes.length < LENGTH) {
+      throw HessianReader.malformed("header");
+    }
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    HessianReader.requireVersion("a message between members", in.get(), VERSION);
+    int flags = in.get();
+    Founding founding = new Founding(in.getLong(), (flags & CERTAIN) != 0);
+    return new MessageHeader(
+        founding,
+        (flags & HAS_ENTRIES) != 0,
+        in.getInt(),
+        in.getLong(),
+        (flags & EXTENDED_HEALTH) != 0,
+        (flags & CONFIGURED_AS_PEER) != 0,
+        (flags & NEEDS_LEADER) != 0,
+        (flags & PREPARING) != 0);
+  }
+
+  /** The message after the header. */
+  public static byte[] rest(byte[] bytes) {
+    return Arrays.copyOfRange(bytes, LENGTH, bytes.length);
+  }
+
+  /** Whether the two members have data from different bootstraps. */
+  public boolean isStrangerTo(MessageHeader other) {
+    if (founding.isCertain() && other.founding.isCertain()) {
+      return founding.id() != other.founding.id();
+    }
+    return isNewerThan(other) || other.isNewerThan(this);
+  }
+
+  /**
+   * Whether {@code other} has data of an older release, and this cluster was bootstrapped later.
+   */
+  private boolean isNewerThan(MessageHeader other) {
+    return founding.isCertain()
+        && Founding.isOfNewCluster(founding.id())
+        && other.founding.id() == 0
+        && other.hasEntries;
+  }
+}

@@ -1,0 +1,298 @@
+package io.replistore.raft.internal.corruption;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.health.DataCheck;
+import io.replistore.core.members.ClusterVersion.Feature;
+import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.wire.CheckCodec;
+import io.replistore.raft.internal.wire.CheckCodec.Message;
+import io.replistore.raft.internal.wire.CheckCodec.Progress;
+import io.replistore.raft.internal.wire.CheckCodec.Result;
+import io.replistore.raft.internal.wire.CheckCodec.Round;
+import io.replistore.raft.internal.wire.CheckCodec.Stage;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member's part in the corruption check. Each member tracks when its own data is due, and asks
+ * the leader until it has been compared. Failovers, restarts and missed rounds therefore need no
+ * replicated state.
+ */
+public final class CorruptionCheck implements DataCheck, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(CorruptionCheck.class);
+
+  /** Data is due this long after a start, because files may have changed in the meantime. */
+  private static final Duration START_DELAY = Duration.ofSeconds(10);
+
+  /** How often a member that remains due asks the same leader again. */
+  private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
+
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+
+  private final MemberContext context;
+  private final Members members;
+  private final Ticker ticker;
+  private final LocalState state;
+  private final Duration interval;
+  private final CheckLeader leader;
+  private volatile boolean isDisputed;
+
+  // All guarded by this.
+  private long dueNanos;
+  private long askedTerm;
+  private long askedNanos;
+  private @Nullable HashScan scan;
+  private long polledNanos;
+  private boolean isClosed;
+
+  public CorruptionCheck(MemberContext context, LocalState state) {
+    this.context = context;
+    this.members = context.members();
+    this.ticker = context.ticker();
+    this.state = state;
+    this.interval = context.config().corruptionCheckInterval();
+    this.leader = new CheckLeader(context, new Local());
+    this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
+  }
+
+  private long atMostInterval(Duration delay) {
+    return Math.min(delay.toNanos(), interval.toNanos());
+  }
+
+  private boolean isEnabled() {
+    return !interval.isZero()
+        && !members.isAlone()
+        && members.table().version().supports(Feature.CORRUPTION_CHECK)
+        && state.serving().failure() == null;
+  }
+
+  /** To be called after each round of health checks, which saves a timer. */
+  public void onRound() {
+    if (members.isAlone()) {
+      isDisputed = false;
+    }
+    LeaderTracker.View view = context.leadership().view();
+    MemberId target = view.leader();
+    if (target != null && isEnabled() && shouldAsk(view.term())) {
+      CompletableFuture<?> unused = send(target, new CheckCodec.Due());
+    }
+    leader.startIfRequested();
+  }
+
+  private synchronized boolean shouldAsk(long term) {
+    long now = ticker.nanos();
+    if (now - dueNanos < 0
+        || (term == askedTerm && now - askedNanos < atMostInterval(RETRY_DELAY))) {
+      return false;
+    }
+    askedTerm = term;
+    askedNanos = now;
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<Void> compare() {
+    return isEnabled() && context.leadership().view().isLeading()
+        ? leader.request()
+        : CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public boolean isDisputed() {
+    return isDisputed;
+  }
+
+  /** Handles a request of the leader or of a member that is due, and returns the response. */
+  public byte[] handle(Message message) {
+    if (message instanceof Round round) {
+      return CheckCodec.encode(progressOf(round));
+    }
+    if (message instanceof Result result) {
+      onResult(result);
+    } else {
+      CompletableFuture<?> unused = compare();
+    }
+    return new byte[0];
+  }
+
+  private Progress progressOf(Round round) {
+    HashScan replaced;
+    HashScan started;
+    synchronized (this) {
+      if (isClosed || state.serving().failure() != null) {
+        return Progress.UNABLE;
+      }
+      polledNanos = ticker.nanos();
+      if (scan != null && scan.round().equals(round)) {
+        return scan.progress();
+      }
+      replaced = scan;
+      started = new HashScan(round, state.store(), ticker, state.threads().background());
+      scan = started;
+    }
+    cancel(replaced);
+    started.start();
+    return started.progress();
+  }
+
+  private void onResult(Result result) {
+    Verdict verdict = Verdict.of(result);
+    boolean tookPart = finishScan(result);
+    if (verdict.kind() == Verdict.Kind.DISPUTED) {
+      onDispute(result);
+    } else if (verdict.kind() == Verdict.Kind.CONSISTENT
+        || verdict.kind() == Verdict.Kind.MINORITY_DIFFERS) {
+      onMajority(result, verdict, tookPart);
+    }
+  }
+
+  /** Returns whether {@code result} has the hash of the data that this member holds now. */
+  private boolean finishScan(Result result) {
+    HashScan finished;
+    synchronized (this) {
+      finished = scan;
+      if (finished == null || !finished.round().equals(result.round())) {
+        return false;
+      }
+      scan = null;
+    }
+    Progress own = finished.progress();
+    finished.cancel();
+    Long reported = result.hashes().get(members.self());
+    return reported != null && own.equals(new Progress(Stage.DONE, reported));
+  }
+
+  private void onDispute(Result result) {
+    if (!isDisputed) {
+      log.error(
+          "members hold different data and no majority of voters agrees: start the voters that are down, or choose the correct member and recover the cluster from it store={} member={} revision={} hashes={}",
+          members.cluster(),
+          members.self(),
+          result.round().revision(),
+          describe(result));
+    }
+    isDisputed = true;
+    dueIn(atMostInterval(RETRY_DELAY));
+  }
+
+  private void onMajority(Result result, Verdict verdict, boolean tookPart) {
+    if (!tookPart) {
+      return;
+    }
+    if (isDisputed) {
+      isDisputed = false;
+      log.info("corruption alarm cleared store={} member={}", members.cluster(), members.self());
+    }
+    dueIn(interval.toNanos());
+    if (verdict.members().contains(members.self())) {
+      state.fail(
+          new CorruptionException(
+              "the data of member "
+                  + members.self()
+                  + " differs from that of a majority of voters at revision "
+                  + result.round().revision()
+                  + " (hashes: "
+                  + describe(result)
+                  + ")"));
+    } else if (!verdict.members().isEmpty()) {
+      log.warn(
+          "members differ from the majority and are stopped store={} member={} others={} revision={} hashes={}",
+          members.cluster(),
+          members.self(),
+          verdict.members(),
+          result.round().revision(),
+          describe(result));
+    }
+  }
+
+  private synchronized void dueIn(long nanos) {
+    dueNanos = ticker.nanos() + nanos;
+  }
+
+  /** The hashes, each with the members that have it. */
+  static String describe(Result result) {
+    return Verdict.groups(result).entrySet().stream()
+        .map(
+            group ->
+                new TreeSet<>(group.getValue()) + "=" + HexFormat.of().toHexDigits(group.getKey()))
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private CompletableFuture<byte[]> send(MemberId target, Message message) {
+    try {
+      if (target.equals(members.self())) {
+        return CompletableFuture.completedFuture(handle(message));
+      }
+      return context
+          .calls()
+          .call(target, RpcCodec.Kind.CORRUPTION_CHECK, CheckCodec.encode(message), CALL_TIMEOUT)
+          .thenApply(CorruptionCheck::payload);
+    } catch (RuntimeException | Error e) {
+      // Also when briefly out of memory: a poll that never completes would end all checks.
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private static byte[] payload(RpcCodec.Answer answer) {
+    if (answer instanceof RpcCodec.Answer.Done done) {
+      return done.payload().bytes();
+    }
+    throw new UnavailableException("the member rejected the corruption check");
+  }
+
+  /** Releases the storage snapshot of a running scan. */
+  @Override
+  public void close() {
+    HashScan running;
+    synchronized (this) {
+      isClosed = true;
+      running = scan;
+      scan = null;
+    }
+    cancel(running);
+  }
+
+  private static void cancel(@Nullable HashScan scan) {
+    if (scan != null) {
+      scan.cancel();
+    }
+  }
+
+  private final class Local implements CheckLeader.Local {
+    @Override
+    public CompletableFuture<byte[]> send(MemberId target, Message message) {
+      return CorruptionCheck.this.send(target, message);
+    }
+
+    @Override
+    public StoreMeta meta() {
+      return state.store().meta();
+    }
+
+    @Override
+    public Optional<Round> unfinished() {
+      synchronized (CorruptionCheck.this) {
+        return Optional.ofNullable(scan)
+            .filter(last -> ticker.nanos() - polledNanos < RETRY_DELAY.toNanos())
+            .filter(last -> last.progress().stage() != Stage.UNABLE)
+            .map(HashScan::round);
+      }
+    }
+  }
+}

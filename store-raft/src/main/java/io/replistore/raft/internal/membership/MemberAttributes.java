@@ -1,0 +1,68 @@
+package io.replistore.raft.internal.membership;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.engine.state.OwnAttributes;
+import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Member attributes. Each member keeps its own in memory and returns them on request. They are not
+ * in the log, so updates are free and older releases need not support them.
+ */
+public final class MemberAttributes {
+  private final Members members;
+  private final LeaderCalls calls;
+  private final Duration timeout;
+  private final OwnAttributes own = new OwnAttributes();
+  private final Map<MemberId, Map<String, String>> heard = new ConcurrentHashMap<>();
+
+  public MemberAttributes(MemberContext context) {
+    members = context.members();
+    calls = context.calls();
+    timeout = context.config().electionTimeout();
+  }
+
+  /** This member's attributes. */
+  public Map<String, String> own() {
+    return own.all();
+  }
+
+  void set(String name, String value) {
+    own.set(name, value);
+  }
+
+  /** The attributes of {@code member}, or the last known ones if it does not respond. */
+  Map<String, String> of(MemberId member) {
+    if (member.equals(members.self())) {
+      return own();
+    }
+    try {
+      heard.put(member, ask(member).get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException | RuntimeException e) {
+      // The member is unreachable, or its release does not know this request.
+    }
+    heard.keySet().removeIf(id -> !members.contains(id));
+    return heard.getOrDefault(member, Map.of());
+  }
+
+  private CompletableFuture<Map<String, String>> ask(MemberId member) {
+    return calls
+        .call(member, RpcCodec.Kind.ATTRIBUTES, new byte[0], timeout)
+        .thenApply(
+            answer ->
+                answer instanceof RpcCodec.Answer.Done done
+                    ? Map.copyOf(RpcCodec.decodeAttributes(done.payload().bytes()))
+                    : heard.getOrDefault(member, Map.of()));
+  }
+}

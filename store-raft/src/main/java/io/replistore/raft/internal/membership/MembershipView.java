@@ -1,0 +1,238 @@
+package io.replistore.raft.internal.membership;
+
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Membership;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.LearnerNotReadyException;
+import io.replistore.api.error.MemberNotFoundException;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.threads.Rethrown;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.membership.autopilot.ArrangingView;
+import io.replistore.raft.internal.membership.change.MemberChangeRequests;
+import io.replistore.raft.internal.wire.AddressForm;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The application's interface for membership changes. The requests go to the leader. */
+public final class MembershipView implements Membership {
+  /** How often to try to promote a learner that is still catching up. */
+  private static final long CATCH_UP_LOOK_MILLIS = 50;
+
+  private final Members members;
+  private final MemberChangeRequests requests;
+  private final ReadBarrier barrier;
+  private final Deadlines deadlines;
+  private final Duration requestTimeout;
+  private final boolean isArranged;
+  private final ArrangingView arranging;
+
+  public MembershipView(
+      MemberContext context,
+      MemberChangeRequests requests,
+      ReadBarrier barrier,
+      ArrangingView arranging) {
+    this.members = context.members();
+    this.requests = requests;
+    this.barrier = barrier;
+    this.deadlines = context.timing().deadlines();
+    this.requestTimeout = context.config().requestTimeout();
+    this.isArranged = context.config().voters().isPresent();
+    this.arranging = arranging;
+  }
+
+  @Override
+  public List<Member> list() {
+    requests.checkServing();
+    await(barrier.await(requestTimeout), deadlines.after(requestTimeout.multipliedBy(2)), false);
+    return members.all();
+  }
+
+  @Override
+  public List<Member> addLearner(MemberId id, String address) {
+    requireAddress(address);
+    return change(new MemberChange.AddLearner(id, address), deadline());
+  }
+
+  @Override
+  public List<Member> promote(MemberId id) {
+    return change(new MemberChange.Promote(id), deadline());
+  }
+
+  @Override
+  public List<Member> remove(MemberId id) {
+    return change(new MemberChange.Remove(id), deadline());
+  }
+
+  @Override
+  public List<Member> forget(MemberId id) {
+    return change(new MemberChange.Forget(id), deadline());
+  }
+
+  @Override
+  public List<Member> changeAddress(MemberId id, String address) {
+    requireAddress(address);
+    return change(new MemberChange.Move(id, address), deadline());
+  }
+
+  @Override
+  public List<Member> add(MemberId id, String address, Duration timeout) {
+    requireAddress(address);
+    return add(id, address, deadlines.after(timeout));
+  }
+
+  private List<Member> add(MemberId id, String address, long deadlineNanos) {
+    list();
+    Optional<Member> learner =
+        members.table().get(id).map(MemberEntry::toMember).filter(member -> !member.voter());
+    if (learner.isEmpty() || !learner.get().address().equals(address)) {
+      change(new MemberChange.AddLearner(id, address), stepDeadline(deadlineNanos));
+    }
+    while (true) {
+      try {
+        return change(new MemberChange.Promote(id), stepDeadline(deadlineNanos));
+      } catch (LearnerNotReadyException e) {
+        if (deadlines.left(deadlineNanos).isZero()) {
+          throw e;
+        }
+        pause(e);
+      }
+    }
+  }
+
+  /**
+   * The deadline for a step that starts now. It gets at least a full request timeout; otherwise the
+   * last step would often time out with an unknown outcome.
+   */
+  private long stepDeadline(long deadlineNanos) {
+    return Math.max(deadlineNanos, deadline());
+  }
+
+  private static void pause(StoreException cause) {
+    try {
+      TimeUnit.MILLISECONDS.sleep(CATCH_UP_LOOK_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw cause;
+    }
+  }
+
+  @Override
+  public List<Member> replace(MemberId lost, MemberId id, String address, Duration timeout) {
+    requireAddress(address);
+    long deadlineNanos = deadlines.after(timeout);
+    try {
+      change(new MemberChange.Remove(lost), stepDeadline(deadlineNanos));
+    } catch (MemberRemovedException e) {
+      // An earlier call has already removed it, and may have added the new member.
+      Optional<MemberEntry> there = members.table().get(id);
+      if (there.isPresent() && there.get().voter() && there.get().address().equals(address)) {
+        return list();
+      }
+    }
+    return add(id, address, deadlineNanos);
+  }
+
+  @Override
+  public Arrangement arrangement() {
+    return arranging.arrangement();
+  }
+
+  @Override
+  public List<Member> holdArranging() {
+    return change(new MemberChange.Hold(members.self(), true), deadline());
+  }
+
+  @Override
+  public List<Member> resumeArranging() {
+    return change(new MemberChange.Hold(members.self(), false), deadline());
+  }
+
+  @Override
+  public void leave(Duration timeout) {
+    requests.checkServing();
+    if (members.isOnlyVoter()) {
+      throw new QuorumAtRiskException(1, Set.of(), Set.of());
+    }
+    // Without an active autopilot, the vote is not reassigned to another member.
+    BooleanSupplier isInVain =
+        () -> !isArranged || members.table().heldBy().isPresent() || requests.isRefused();
+    if (arranging.leave(timeout, isInVain)) {
+      return;
+    }
+    try {
+      List<Member> unused = change(new MemberChange.Forget(members.self()), deadline());
+    } catch (IndeterminateException e) {
+      // A removed member is not notified, so it has to ask.
+      if (!arranging.leave(requestTimeout, requests::isRefused)) {
+        arranging.stay();
+        throw e;
+      }
+    } catch (MemberNotFoundException e) {
+      // The leader was already removing this member.
+    } catch (StoreException e) {
+      arranging.stay();
+      throw e;
+    }
+  }
+
+  private static void requireAddress(String address) {
+    AddressForm.problem(address)
+        .ifPresent(
+            requirement -> {
+              throw new InvalidArgumentException("address", address, requirement);
+            });
+  }
+
+  private long deadline() {
+    return deadlines.after(requestTimeout);
+  }
+
+  private List<Member> change(MemberChange change, long deadlineNanos) {
+    return await(requests.request(change, deadlineNanos), deadlineNanos, true);
+  }
+
+  private <T> T await(CompletableFuture<T> future, long deadlineNanos, boolean changes) {
+    // The future itself ends at the deadline, or a moment later.
+    long millis = deadlines.left(deadlineNanos).toMillis() + 1_000;
+    try {
+      return future.get(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unknown("interrupted while waiting", e, changes);
+    } catch (TimeoutException e) {
+      throw unknown("the request timed out", null, changes);
+    } catch (ExecutionException e) {
+      Throwable cause = Futures.cause(e);
+      throw cause instanceof StoreException failure
+          ? Rethrown.here(failure)
+          : unknown("the leader failed", cause, changes);
+    }
+  }
+
+  private static StoreException unknown(String reason, @Nullable Throwable cause, boolean changes) {
+    return changes
+        ? new IndeterminateException(reason, cause)
+        : new UnavailableException(reason, cause);
+  }
+}

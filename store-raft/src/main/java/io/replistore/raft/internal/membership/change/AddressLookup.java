@@ -1,0 +1,91 @@
+package io.replistore.raft.internal.membership.change;
+
+import io.replistore.raft.Discovery;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.wire.AddressForm;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Polls the application's discovery for member addresses: often without a leader, rarely with one.
+ */
+public final class AddressLookup {
+  private static final Logger log = LoggerFactory.getLogger(AddressLookup.class);
+  private static final Duration WITHOUT_LEADER = Duration.ofSeconds(5);
+  private static final Duration WITH_LEADER = Duration.ofMinutes(1);
+  private static final int ADDRESSES_MAX = 64;
+
+  private final MemberContext context;
+  private final Executor executor;
+  private final AtomicBoolean isAsking = new AtomicBoolean();
+  private volatile long askedNanos;
+  private volatile boolean isFailing;
+
+  /**
+   * Creates the lookup.
+   *
+   * @param executor runs application code, which may block
+   */
+  public AddressLookup(MemberContext context, Executor executor) {
+    this.context = context;
+    this.executor = executor;
+    askedNanos = context.ticker().nanos() - WITH_LEADER.toNanos();
+  }
+
+  /** Must be called periodically. */
+  public void look() {
+    if (context.config().discovery().isEmpty()) {
+      return;
+    }
+    boolean hasLeader = context.leadership().view().leader() != null;
+    long pause = (hasLeader ? WITH_LEADER : WITHOUT_LEADER).toNanos();
+    if (context.ticker().nanos() - askedNanos >= pause && isAsking.compareAndSet(false, true)) {
+      try {
+        executor.execute(() -> ask(context.config().discovery().get()));
+      } catch (RejectedExecutionException | OutOfMemoryError e) {
+        isAsking.set(false); // the store is being closed, or the system has no thread left
+      }
+    }
+  }
+
+  private void ask(Discovery discovery) {
+    try {
+      List<String> found = discovery.find().stream().limit(ADDRESSES_MAX).toList();
+      context.members().addresses().onDiscovered(found.stream().filter(this::isUsable).toList());
+      isFailing = false;
+    } catch (IOException | RuntimeException e) {
+      // Log only once until discovery succeeds again.
+      if (!isFailing) {
+        log.warn(
+            "member discovery failed; using the last known addresses store={} member={}",
+            context.members().cluster(),
+            context.members().self(),
+            e);
+      }
+      isFailing = true;
+    } finally {
+      askedNanos = context.ticker().nanos();
+      isAsking.set(false);
+    }
+  }
+
+  private boolean isUsable(String address) {
+    Optional<String> problem = AddressForm.problem(address);
+    problem.ifPresent(
+        reason ->
+            log.warn(
+                "a discovered address {} store={} member={} address={}",
+                reason,
+                context.members().cluster(),
+                context.members().self(),
+                address));
+    return problem.isEmpty();
+  }
+}

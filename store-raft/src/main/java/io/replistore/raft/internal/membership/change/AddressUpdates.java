@@ -1,0 +1,103 @@
+package io.replistore.raft.internal.membership.change;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.Retries;
+import io.replistore.raft.internal.membership.health.MemberReports;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Keeps the addresses in the replicated table current. Each member reports outdated addresses to
+ * the leader, or to all members if there is none: its own, and those it has learned of, because a
+ * member that has moved may not find the leader. Only addresses that the leader has verified enter
+ * the table, because a member may be configured with an unreachable one.
+ */
+public final class AddressUpdates {
+  private final MemberContext context;
+  private final Members members;
+  private final MembershipLeader leader;
+  private final MemberReports reports;
+  private final AtomicBoolean isWriting = new AtomicBoolean();
+
+  public AddressUpdates(MemberContext context, MembershipLeader leader, MemberReports reports) {
+    this.context = context;
+    this.members = context.members();
+    this.leader = leader;
+    this.reports = reports;
+  }
+
+  /** Must be called periodically. */
+  public void look() {
+    SortedMap<MemberId, String> news = members.addresses().rumours(members.others());
+    // Without a leader, this member's copy of the table may be stale.
+    if (!members.isAtKnownAddress() || context.leadership().view().leader() == null) {
+      news.put(members.self(), members.selfAddress());
+    }
+    listeners().forEach(to -> news.forEach((id, address) -> tell(to, id, address)));
+    if (context.leadership().view().isLeading()) {
+      newcomers().forEach(to -> tell(to, members.self(), members.selfAddress()));
+      // Older releases do not know this change. A cluster ID proves that none is left.
+      if (members.table().founding() != 0) {
+        write();
+      }
+    }
+  }
+
+  /** The leader includes itself, to verify that its own address is reachable. */
+  private List<MemberId> listeners() {
+    LeaderTracker.View view = context.leadership().view();
+    if (view.isLeading()) {
+      return all();
+    }
+    return view.leader() == null ? members.others() : List.of(view.leader());
+  }
+
+  /**
+   * The learners without data. They must fetch any snapshot from this member, and may only know the
+   * addresses of others.
+   */
+  private List<MemberId> newcomers() {
+    return members.learners().stream()
+        .filter(
+            id ->
+                reports
+                    .heard(id)
+                    .flatMap(MemberReports.Heard::report)
+                    .filter(report -> report.appliedIndex() == 0)
+                    .isPresent())
+        .toList();
+  }
+
+  private List<MemberId> all() {
+    return members.table().members().stream().map(MemberEntry::id).toList();
+  }
+
+  private void tell(MemberId to, MemberId moved, String address) {
+    CompletableFuture<?> unused =
+        context
+            .calls()
+            .call(
+                to,
+                RpcCodec.Kind.MOVED,
+                RpcCodec.encodeAddress(moved, address),
+                context.config().electionTimeout());
+  }
+
+  private void write() {
+    SortedMap<MemberId, String> moved = members.addresses().moved(all());
+    if (moved.isEmpty() || !isWriting.compareAndSet(false, true)) {
+      return;
+    }
+    Retries.begin(
+        () -> leader.change(new MemberChange.Relocate(moved)),
+        (done, refused) -> isWriting.set(false));
+  }
+}

@@ -1,0 +1,331 @@
+package io.replistore.raft.internal.membership.change;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTable.Pending;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.LogConfiguration;
+import io.replistore.raft.internal.context.LogConfiguration.Content;
+import io.replistore.raft.internal.context.LogConfiguration.Result;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.Retries;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Completes the pending membership change while this member is the leader. It compares the member
+ * table with the Raft configuration, takes the next step, and compares again. So it can also
+ * complete a change that a previous leader started.
+ *
+ * <pre>
+ * add      add the learner; settle
+ * promote  remove the learner, add the voter; settle. If it does not catch up: add the learner;
+ *            undo
+ * renew    remove the old incarnation, add the new one as a learner; settle
+ * remove   transfer leadership if it is this member; remove it; settle. Forget is the same
+ * demote   transfer leadership if it is this member; remove the voter, add the learner; settle
+ * </pre>
+ *
+ * <p>Promotion takes two steps because jraft does not count the acknowledgements of a node that was
+ * a learner when replication to it began. Between the two steps the node is not in the
+ * configuration, and waits.
+ */
+public final class MemberChangeDriver {
+  private static final Logger log = LoggerFactory.getLogger(MemberChangeDriver.class);
+  private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(5);
+  private static final int HAND_OVERS_MAX = 3;
+
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final LogConfiguration configuration;
+  private final Function<TermBound, CompletableFuture<Outcome>> proposer;
+  private final BooleanSupplier handOver;
+  private final Function<MemberTable, OptionalLong> founding;
+  private final Function<MemberTable, ClusterVersion> commonVersion;
+  private final Retries retries;
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+  private final AtomicLong wakes = new AtomicLong();
+  private volatile boolean closed;
+  private volatile Duration delay = Duration.ZERO;
+
+  /** The number of failed leadership transfers for the current change. Only used during a run. */
+  private int handOvers;
+
+  /** A command that may only be appended to the log in {@code term}. */
+  public record TermBound(Command command, long term, Duration timeout) {}
+
+  private enum Next {
+    /** There is nothing to do until the table or the leader changes. */
+    REST,
+    /** The step has failed; try again later. */
+    RETRY
+  }
+
+  /**
+   * Creates the driver.
+   *
+   * @param configuration the Raft configuration
+   * @param proposer commits changes to the member table
+   * @param handOver starts a leadership transfer to another voter; returns whether it started
+   * @param founding the cluster ID to assign for this table; empty while that must wait
+   * @param commonVersion the newest release that all members of this table are known to run
+   */
+  public MemberChangeDriver(
+      MemberContext context,
+      LogConfiguration configuration,
+      Function<TermBound, CompletableFuture<Outcome>> proposer,
+      BooleanSupplier handOver,
+      Function<MemberTable, OptionalLong> founding,
+      Function<MemberTable, ClusterVersion> commonVersion) {
+    this.members = context.members();
+    this.leadership = context.leadership();
+    this.retries = context.timing().retries();
+    this.configuration = configuration;
+    this.proposer = proposer;
+    this.handOver = handOver;
+    this.founding = founding;
+    this.commonVersion = commonVersion;
+  }
+
+  /** The table or the leader has changed. Starts a run on another thread. */
+  public void wake() {
+    wakes.incrementAndGet();
+    if (!closed) {
+      retries.soon(this::run);
+    }
+  }
+
+  public void close() {
+    closed = true;
+  }
+
+  private void run() {
+    if (closed || !isRunning.compareAndSet(false, true)) {
+      // The current run compares once more at its end.
+      return;
+    }
+    long seen = wakes.get();
+    Retries.begin(this::step, (next, error) -> end(next, error, seen));
+  }
+
+  private void end(@Nullable Next next, @Nullable Throwable error, long seen) {
+    isRunning.set(false);
+    if (wakes.get() != seen) {
+      delay = Duration.ZERO;
+      retries.soon(this::run);
+    } else if (next != Next.REST && !closed) {
+      delay = Retries.longer(delay);
+      retries.after(delay, leadership.changeFrom(leadership.view()), this::run);
+    }
+    if (error != null) {
+      log.warn("membership change failed and will be retried member={}", members.self(), error);
+    }
+  }
+
+  private CompletableFuture<Next> step() {
+    LeaderTracker.View view = leadership.view();
+    MemberTable table = members.table();
+    if (!view.isLeading()) {
+      return CompletableFuture.completedFuture(Next.REST);
+    }
+    if (table.isEmpty()) {
+      return members.founders().isEmpty()
+          ? CompletableFuture.completedFuture(Next.REST)
+          : found(table, members.founders(), view.term());
+    }
+    if (table.pending().isEmpty()) {
+      handOvers = 0;
+      return table.version().isBefore(commonVersion.apply(table))
+          ? found(table, table.members(), view.term())
+          : CompletableFuture.completedFuture(Next.REST);
+    }
+    Optional<Content> content = configuration.content();
+    return content.isEmpty()
+        ? CompletableFuture.completedFuture(Next.RETRY)
+        : drive(table.pending().get(), content.get(), view.term());
+  }
+
+  /** Bootstraps the cluster, or raises the version of one whose members were all upgraded. */
+  private CompletableFuture<Next> found(MemberTable table, List<MemberEntry> founders, long term) {
+    OptionalLong id =
+        table.founding() == 0 ? founding.apply(table) : OptionalLong.of(table.founding());
+    if (id.isEmpty() || founders.stream().anyMatch(founder -> founder.address().isEmpty())) {
+      // For an existing cluster, retrying is only useful once an older member has been upgraded.
+      return CompletableFuture.completedFuture(table.isEmpty() ? Next.RETRY : Next.REST);
+    }
+    if (!table.isEmpty() && id.getAsLong() == 0) {
+      return CompletableFuture.completedFuture(Next.REST);
+    }
+    MemberChange change =
+        new MemberChange.Found(founders, id.getAsLong(), commonVersion.apply(table));
+    return propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
+  }
+
+  private CompletableFuture<Next> drive(Pending pending, Content content, long term) {
+    MemberChange change = pending.change();
+    MemberId id = change.member();
+    Settler settler = new Settler(pending.number(), term);
+    if (change instanceof MemberChange.AddLearner add) {
+      return addLearner(new Incarnation(id, add.incarnation()), content, settler);
+    }
+    if (change instanceof MemberChange.Renew renew) {
+      return renew(new Incarnation(id, renew.incarnation()), content, settler);
+    }
+    if (change instanceof MemberChange.Promote) {
+      return promote(members.incarnation(id), content, settler);
+    }
+    return change instanceof MemberChange.Demote
+        ? demote(members.incarnation(id), content, settler)
+        : remove(id, content, settler);
+  }
+
+  private CompletableFuture<Next> addLearner(Incarnation member, Content content, Settler settler) {
+    return content.learners().contains(member)
+        ? settler.settle(true)
+        : configuration.addLearner(member).thenCompose(settler::settleIfDone);
+  }
+
+  /** Removes the old incarnation first. That costs nothing, because it can never vote again. */
+  private CompletableFuture<Next> renew(Incarnation member, Content content, Settler settler) {
+    Optional<Incarnation> voter = content.voter(member.id());
+    if (voter.isPresent()) {
+      return configuration
+          .removeVoter(voter.get())
+          .thenCompose(result -> addIfDone(result, member, content, settler));
+    }
+    Optional<Incarnation> learner = content.learner(member.id());
+    if (learner.isPresent() && !learner.get().equals(member)) {
+      return configuration
+          .removeLearner(learner.get())
+          .thenCompose(result -> addIfDone(result, member, content, settler));
+    }
+    return addLearner(member, content, settler);
+  }
+
+  private CompletableFuture<Next> addIfDone(
+      Result result, Incarnation member, Content content, Settler settler) {
+    return result == Result.DONE
+        ? addLearner(member, content, settler)
+        : CompletableFuture.completedFuture(Next.RETRY);
+  }
+
+  private CompletableFuture<Next> promote(Incarnation member, Content content, Settler settler) {
+    if (content.voters().contains(member)) {
+      return settler.settle(true);
+    }
+    if (content.learners().contains(member)) {
+      return configuration
+          .removeLearner(member)
+          .thenCompose(
+              result ->
+                  result == Result.DONE
+                      ? addVoter(member, settler)
+                      : CompletableFuture.completedFuture(Next.RETRY));
+    }
+    return addVoter(member, settler);
+  }
+
+  private CompletableFuture<Next> addVoter(Incarnation member, Settler settler) {
+    return configuration
+        .addVoter(member)
+        .thenCompose(
+            result ->
+                result == Result.NOT_CAUGHT_UP
+                    ? takeBack(member, settler)
+                    : settler.settleIfDone(result));
+  }
+
+  private CompletableFuture<Next> takeBack(Incarnation member, Settler settler) {
+    log.warn("learner did not catch up and was not promoted member={}", member);
+    return configuration
+        .addLearner(member)
+        .thenCompose(
+            result ->
+                result == Result.DONE
+                    ? settler.settle(false)
+                    : CompletableFuture.completedFuture(Next.RETRY));
+  }
+
+  private CompletableFuture<Next> remove(MemberId id, Content content, Settler settler) {
+    Optional<Incarnation> learner = content.learner(id);
+    if (learner.isPresent()) {
+      return configuration.removeLearner(learner.get()).thenCompose(settler::settleIfDone);
+    }
+    Optional<Incarnation> voter = content.voter(id);
+    if (voter.isEmpty()) {
+      return settler.settle(true);
+    }
+    return handsOver(id)
+        ? CompletableFuture.completedFuture(Next.RETRY)
+        : configuration.removeVoter(voter.get()).thenCompose(settler::settleIfDone);
+  }
+
+  /**
+   * Transfers leadership first if this member is to lose its vote, so that the next leader makes
+   * the change. This avoids an election timeout and leaves a leader that can settle the change.
+   */
+  private boolean handsOver(MemberId id) {
+    if (!id.equals(members.self()) || handOvers++ >= HAND_OVERS_MAX) {
+      return false;
+    }
+    boolean begun = handOver.getAsBoolean();
+    log.info(
+        "leader is about to lose its vote; transferring leadership member={} begun={}", id, begun);
+    return true;
+  }
+
+  private CompletableFuture<Next> demote(Incarnation member, Content content, Settler settler) {
+    if (content.learners().contains(member)) {
+      return settler.settle(true);
+    }
+    if (!content.voters().contains(member)) {
+      return configuration.addLearner(member).thenCompose(settler::settleIfDone);
+    }
+    // Once the vote is removed, the next run adds the member back as a learner.
+    return handsOver(member.id())
+        ? CompletableFuture.completedFuture(Next.RETRY)
+        : configuration.removeVoter(member).thenApply(result -> Next.RETRY);
+  }
+
+  private CompletableFuture<Next> propose(Command command, long term) {
+    return proposer
+        .apply(new TermBound(command, term, PROPOSAL_TIMEOUT))
+        .handle((outcome, error) -> error == null ? Next.REST : Next.RETRY);
+  }
+
+  /** Records the result of a change in the member table. */
+  private final class Settler {
+    private final long number;
+    private final long term;
+
+    Settler(long number, long term) {
+      this.number = number;
+      this.term = term;
+    }
+
+    CompletableFuture<Next> settleIfDone(Result result) {
+      return result == Result.DONE ? settle(true) : CompletableFuture.completedFuture(Next.RETRY);
+    }
+
+    CompletableFuture<Next> settle(boolean done) {
+      return propose(new Command.SettleMemberChange(number, done), term);
+    }
+  }
+}

@@ -1,0 +1,188 @@
+package io.replistore.raft.internal.membership.change;
+
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.LearnerException;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.codec.MembersCodec;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.time.OpenRequests;
+import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.context.LeaderInquiry;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.wire.MemberChangeCodec;
+import io.replistore.raft.internal.wire.MemberChangeCodec.Request;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests a membership change from the leader, and retries across leader changes until the outcome
+ * is known or the request times out. All attempts have the same number, which lets any leader
+ * recognize a request that was already executed, so the change is made only once.
+ */
+public final class MemberChangeRequests {
+  private final MemberContext context;
+  private final Members members;
+  private final MembershipLeader leader;
+  private final Supplier<@Nullable StoreException> refusal;
+  private final OpenRequests<Inquiry> open;
+
+  /**
+   * Creates the client.
+   *
+   * @param leader makes the change if this member is the leader
+   * @param refusal why requests are rejected, or null if they are not
+   */
+  public MemberChangeRequests(
+      MemberContext context, MembershipLeader leader, Supplier<@Nullable StoreException> refusal) {
+    this.context = context;
+    this.open = new OpenRequests<>(context.ticker(), Deadlines.GRACE);
+    this.members = context.members();
+    this.leader = leader;
+    this.refusal = refusal;
+  }
+
+  /** Throws if this member cannot make such requests, because it was not added or has failed. */
+  public void checkServing() {
+    StoreException refused = refusal.get();
+    if (refused != null) {
+      throw refused;
+    }
+    if (!members.isServing()) {
+      throw new LearnerException(members.self());
+    }
+  }
+
+  /** Whether all requests are rejected because this store has stopped. */
+  public boolean isRefused() {
+    return refusal.get() != null;
+  }
+
+  /** Requests {@code change}; completes with the members right after it. */
+  public CompletableFuture<List<Member>> request(MemberChange change, long deadlineNanos) {
+    checkServing();
+    context.leadership().needLeaderWithin(context.timing().deadlines().left(deadlineNanos));
+    Inquiry inquiry =
+        new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadlineNanos);
+    open.add(inquiry);
+    CompletableFuture<List<Member>> after = inquiry.begin();
+    CompletableFuture<?> unused = after.whenComplete((done, failure) -> open.remove(inquiry));
+    return after;
+  }
+
+  /** Fails all pending requests because this store has stopped with {@code cause}. */
+  public void close(StoreException cause) {
+    open.forEach(inquiry -> inquiry.stop(cause));
+  }
+
+  /** One request, whose attempts have the same number. */
+  private final class Inquiry extends LeaderInquiry<List<Member>> {
+    private final Request request;
+
+    /** Whether an earlier attempt may have begun the change. */
+    private volatile boolean isDoubtful;
+
+    /** Whether an attempt is in progress that may begin it. */
+    private volatile boolean isAsking;
+
+    Inquiry(Request request, long deadlineNanos) {
+      super(context, deadlineNanos);
+      this.request = request;
+    }
+
+    @Override
+    protected @Nullable StoreException refusal() {
+      StoreException refused = refusal.get();
+      if (refused != null) {
+        stop(refused);
+      }
+      return null;
+    }
+
+    /**
+     * Ends the request because this store has stopped. A request to remove this very member
+     * succeeds, because being removed is all that the next leader reports to it.
+     */
+    void stop(StoreException cause) {
+      boolean isRemoval =
+          request.change() instanceof MemberChange.Remove remove
+              && remove.member().equals(members.self());
+      if (isRemoval && cause instanceof MemberRemovedException) {
+        end(members.all(), null);
+      } else {
+        boolean isUnknown = isDoubtful || isAsking;
+        end(null, isUnknown ? new IndeterminateException("the store stopped", cause) : cause);
+      }
+    }
+
+    @Override
+    protected CompletableFuture<List<Member>> here(Duration left) {
+      isAsking = true;
+      return leader.change(request, left).thenApply(MemberTable::toMembers);
+    }
+
+    @Override
+    protected CompletableFuture<List<Member>> ask(MemberId to, Duration left) {
+      if (!members.contains(to)) {
+        return CompletableFuture.failedFuture(new NotLeaderSignal());
+      }
+      // A partitioned or paused leader does not respond. Limit each attempt, to leave time for
+      // another leader.
+      Duration patience = left.dividedBy(2).plusMillis(1);
+      isAsking = true;
+      return context
+          .calls()
+          .call(to, RpcCodec.Kind.CHANGE_MEMBERS, MemberChangeCodec.encode(request), patience)
+          .thenCompose(MemberChangeRequests::read)
+          .thenApply(MemberTable::toMembers);
+    }
+
+    @Override
+    protected boolean isWorthAnotherTry(StoreException failure) {
+      return failure instanceof IndeterminateException || failure instanceof NoLeaderException;
+    }
+
+    @Override
+    protected void onRetry(Throwable cause) {
+      isDoubtful |=
+          !(cause instanceof NotLeaderSignal || cause instanceof LeaderCalls.NotSentException);
+      isAsking = false;
+    }
+
+    @Override
+    protected StoreException unanswered() {
+      if (isDoubtful) {
+        return new IndeterminateException(
+            "the membership change timed out before its outcome was known");
+      }
+      return context.leadership().view().leader() == null
+          ? context.leadership().noLeader()
+          : new IndeterminateException("the leader did not respond in time");
+    }
+  }
+
+  private static CompletableFuture<MemberTable> read(RpcCodec.Answer answer) {
+    if (answer instanceof RpcCodec.Answer.Done done) {
+      return CompletableFuture.completedFuture(MembersCodec.decode(done.payload().bytes()));
+    }
+    if (answer instanceof RpcCodec.Answer.Failed failed) {
+      return CompletableFuture.failedFuture(failed.reason());
+    }
+    return CompletableFuture.failedFuture(
+        answer instanceof RpcCodec.Answer.NotLeader
+            ? new NotLeaderSignal()
+            : new UnavailableException("unexpected response from the leader"));
+  }
+}

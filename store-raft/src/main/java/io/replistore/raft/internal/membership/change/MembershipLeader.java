@@ -1,0 +1,467 @@
+package io.replistore.raft.internal.membership.change;
+
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.MemberReport;
+import io.replistore.api.cluster.Role;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.LearnerNotReadyException;
+import io.replistore.api.error.MemberExistsException;
+import io.replistore.api.error.MembershipChangeInProgressException;
+import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTable.Pending;
+import io.replistore.core.time.OpenRequests;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberAddresses;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.context.Retries;
+import io.replistore.raft.internal.membership.health.MemberReports;
+import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.wire.MemberChangeCodec.Request;
+import io.replistore.raft.internal.wire.ReportResponse;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles membership change requests while this member is the leader. It rejects a change that
+ * would put the quorum at risk; otherwise it starts the change and responds when {@link
+ * MemberChangeDriver} has completed it. A retry, which has the same number, waits for the change
+ * that the first attempt started.
+ */
+public final class MembershipLeader {
+  /** A learner can be promoted when it has this many percent of the leader's log, as in etcd. */
+  private static final int READY_PERCENT = 90;
+
+  /**
+   * The minimum time that a member gets to respond before it counts as down, if the deadline
+   * allows: a busy machine has pauses.
+   */
+  private static final Duration ANSWER_MIN = Duration.ofSeconds(2);
+
+  /** How often a promoted member is polled until it knows that it is a voter. */
+  private static final Duration KNOWING_LOOK = Duration.ofMillis(10);
+
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final RaftProposer proposer;
+  private final MemberReports reports;
+  private final ReplicationControl replication;
+  private final Function<MemberId, OptionalInt> incarnations;
+  private final Function<MemberId, Optional<String>> waiting;
+  private final LeaderCalls calls;
+  private final Deadlines deadlines;
+  private final Duration requestTimeout;
+  private final Retries retries;
+  private final OpenRequests<Waiter> waiters;
+
+  /**
+   * Creates the handler.
+   *
+   * @param incarnations the incarnations that members report
+   * @param waiting the address announced by an instance that wants to join
+   */
+  public MembershipLeader(
+      MemberContext context,
+      RaftProposer proposer,
+      MemberReports reports,
+      ReplicationControl replication,
+      Function<MemberId, OptionalInt> incarnations,
+      Function<MemberId, Optional<String>> waiting) {
+    this.members = context.members();
+    this.leadership = context.leadership();
+    this.proposer = proposer;
+    this.reports = reports;
+    this.replication = replication;
+    this.incarnations = incarnations;
+    this.waiting = waiting;
+    this.calls = context.calls();
+    this.deadlines = context.timing().deadlines();
+    this.requestTimeout = context.config().requestTimeout();
+    this.waiters = new OpenRequests<>(context.ticker(), Duration.ZERO);
+    this.retries = context.timing().retries();
+  }
+
+  /**
+   * Makes a change initiated by this leader, unless another one is in progress.
+   *
+   * @return see {@link #change(Request, Duration)}
+   */
+  public CompletableFuture<MemberTable> change(MemberChange change) {
+    return begin(new Request(ChangeNumbers.ofLeader(), change), requestTimeout);
+  }
+
+  /**
+   * Admits an instance. If an unreachable member had its address, that member is no longer there
+   * but may be elsewhere, so it only loses the address and keeps its vote.
+   */
+  public CompletableFuture<MemberTable> takeIn(MemberChange.AddLearner add) {
+    return members.table().members().stream()
+        .filter(member -> member.address().equals(add.address()))
+        .map(MemberEntry::id)
+        .findFirst()
+        .map(before -> giveUpAddress(before, add).thenCompose(done -> change(add)))
+        .orElseGet(() -> change(add));
+  }
+
+  /**
+   * Does nothing if {@code before} responds or {@code add} does not; {@code add} is then rejected.
+   */
+  private CompletableFuture<?> giveUpAddress(MemberId before, MemberChange.AddLearner add) {
+    CompletableFuture<Boolean> isSilent =
+        reports.ask(before).handle((response, error) -> response == null);
+    return ask(add, reports.timeout())
+        .handle((answer, error) -> answer instanceof RpcCodec.Answer.Done)
+        .thenCombine(isSilent, Boolean::logicalAnd)
+        .thenCompose(
+            isGone ->
+                isGone
+                    ? change(new MemberChange.Move(before, MemberAddresses.nowhere(before)))
+                    : CompletableFuture.completedFuture(members.table()));
+  }
+
+  /** Requests the status of an instance that may not be a member yet. */
+  private CompletableFuture<RpcCodec.Answer> ask(MemberChange.AddLearner add, Duration limit) {
+    byte[] asker = RpcCodec.encodeMember(members.self());
+    return calls.callAt(add.address(), add.id(), RpcCodec.Kind.REPORT, asker, limit);
+  }
+
+  /**
+   * Makes a change that an application requests.
+   *
+   * @return the table right after; fails with {@link NotLeaderSignal} if this member is not the
+   *     leader or has only just been elected, and with {@link IndeterminateException} if the change
+   *     was begun but its result is not known
+   */
+  public CompletableFuture<MemberTable> change(Request request, Duration timeout) {
+    long deadlineNanos = deadlines.after(timeout);
+    return begin(request, timeout)
+        .exceptionallyCompose(
+            refusal ->
+                Futures.cause(refusal) instanceof MembershipChangeInProgressException
+                    ? changeLater(request, deadlineNanos, refusal)
+                    : CompletableFuture.failedFuture(refusal));
+  }
+
+  /**
+   * Waits for the change in progress if a leader initiated it, because applications cannot predict
+   * those, and then makes this change.
+   */
+  private CompletableFuture<MemberTable> changeLater(
+      Request request, long deadlineNanos, Throwable refusal) {
+    Optional<Pending> pending = members.table().pending();
+    if (pending.isPresent() && !ChangeNumbers.isOfLeader(pending.get().number())) {
+      return CompletableFuture.failedFuture(refusal);
+    }
+    return pending
+        .map(one -> new Request(one.number(), one.change()))
+        .map(one -> awaitSettled(one, deadlines.left(deadlineNanos)))
+        .orElseGet(() -> CompletableFuture.completedFuture(members.table()))
+        .handle((table, failure) -> deadlines.left(deadlineNanos))
+        .thenCompose(
+            left ->
+                left.isZero() ? CompletableFuture.failedFuture(refusal) : change(request, left));
+  }
+
+  private CompletableFuture<MemberTable> begin(Request request, Duration timeout) {
+    LeaderTracker.View view = leadership.view();
+    if (!view.isLeading()) {
+      return CompletableFuture.failedFuture(new NotLeaderSignal());
+    }
+    MemberTable table = members.table();
+    if (table.isEmpty()) {
+      // This member is still bootstrapping the cluster.
+      return CompletableFuture.failedFuture(new NotLeaderSignal());
+    }
+    long number = request.number();
+    if (table.isPending(number) || table.settled(number).isPresent()) {
+      return whenSettled(request, timeout);
+    }
+    Duration answerTime = answerTime(timeout);
+    return check(table, request.change(), answerTime)
+        .thenCompose(checked -> complete(table, request.change(), answerTime))
+        .thenCompose(
+            change ->
+                proposer.proposeInTerm(
+                    new Command.BeginMemberChange(number, change), view.term(), timeout))
+        .thenCompose(outcome -> afterBegin(outcome, request, timeout));
+  }
+
+  /** How long to wait for members, leaving time to report that they did not respond. */
+  private Duration answerTime(Duration timeout) {
+    Duration half = timeout.dividedBy(2);
+    return Collections.max(List.of(reports.timeout(), Collections.min(List.of(ANSWER_MIN, half))));
+  }
+
+  private CompletableFuture<MemberTable> afterBegin(
+      Outcome outcome, Request request, Duration timeout) {
+    return outcome instanceof Outcome.Refused refused
+        ? CompletableFuture.failedFuture(refused.reason())
+        : whenSettled(request, timeout);
+  }
+
+  /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
+  private CompletableFuture<MemberChange> complete(
+      MemberTable table, MemberChange change, Duration answerTime) {
+    if (!(change instanceof MemberChange.AddLearner add) || table.founding() == 0) {
+      return CompletableFuture.completedFuture(change);
+    }
+    return ask(add, answerTime)
+        .handle((answer, error) -> answer instanceof RpcCodec.Answer.Done)
+        .thenCompose(
+            isThere -> isThere ? CompletableFuture.completedFuture(null) : checkNotElsewhere(add))
+        .thenApply(checked -> incarnations.apply(add.id()).orElse(Incarnation.FIRST))
+        .thenApply(known -> new MemberChange.AddLearner(add.id(), add.address(), known));
+  }
+
+  /**
+   * Fails if an instance with that name is waiting at another address. It is not the intended one,
+   * but may be a forgotten member that is still running, which would be found there and rejoin.
+   */
+  private CompletableFuture<?> checkNotElsewhere(MemberChange.AddLearner add) {
+    Optional<String> other = waiting.apply(add.id()).filter(at -> !at.equals(add.address()));
+    if (other.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Member instance = new Member(add.id(), other.get(), false);
+    return ask(new MemberChange.AddLearner(add.id(), other.get()), reports.timeout())
+        .handle((answer, error) -> answer instanceof RpcCodec.Answer.Done)
+        .thenAccept(
+            isElsewhere -> {
+              if (isElsewhere) {
+                throw new MemberExistsException(instance);
+              }
+            });
+  }
+
+  /** Checks whether {@code change} can be begun now; fails with the reason if not. */
+  private CompletableFuture<?> check(MemberTable table, MemberChange change, Duration answerTime) {
+    try {
+      table.check(change);
+    } catch (StoreException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    if (change instanceof MemberChange.Promote promote) {
+      return checkReady(promote.id(), answerTime)
+          .thenCompose(ready -> checkQuorum(promote.id(), true, answerTime));
+    }
+    boolean isNew =
+        change instanceof MemberChange.Demote
+            || change instanceof MemberChange.Forget
+            || change instanceof MemberChange.Hold;
+    if (isNew && table.founding() == 0) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException(
+              "some members may run an older release that does not support this change"));
+    }
+    return takesVote(change)
+        ? checkQuorum(change.member(), false, answerTime)
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private boolean takesVote(MemberChange change) {
+    boolean ends =
+        change instanceof MemberChange.Demote
+            || change instanceof MemberChange.Forget
+            || change instanceof MemberChange.Remove;
+    return ends && members.voters().contains(change.member());
+  }
+
+  /**
+   * Fails unless the learner has most of the log and is not being sent a snapshot: promoting
+   * restarts the replication to it, and the snapshot would have to be sent again.
+   */
+  private CompletableFuture<?> checkReady(MemberId learner, Duration answerTime) {
+    long leaderIndex = reports.ownCommittedIndex();
+    return reports
+        .ask(learner, answerTime)
+        .handle((response, error) -> response == null ? 0 : response.report().appliedIndex())
+        .thenAccept(
+            matched -> {
+              if (!isReady(matched, leaderIndex) || replication.isSendingSnapshot(learner)) {
+                throw new LearnerNotReadyException(learner, matched, leaderIndex);
+              }
+            });
+  }
+
+  /** Whether a learner with {@code applied} entries of the log has most of it. */
+  public static boolean isReady(long applied, long leaderIndex) {
+    return applied > 0 && applied >= leaderIndex / 100 * READY_PERCENT;
+  }
+
+  /** Polls all members that would be voters after the change, and fails if too few respond. */
+  private CompletableFuture<?> checkQuorum(MemberId changed, boolean added, Duration answerTime) {
+    Set<MemberId> after = new TreeSet<>(members.voters());
+    if (added) {
+      after.add(changed);
+    } else {
+      after.remove(changed);
+    }
+    int quorum = after.size() / 2 + 1;
+    return reports
+        .answering(List.copyOf(after), quorum, answerTime)
+        .thenAccept(
+            answering -> {
+              if (answering.size() < quorum) {
+                Set<MemberId> silent = new HashSet<>(after);
+                silent.removeAll(answering);
+                throw new QuorumAtRiskException(quorum, answering, silent);
+              }
+            });
+  }
+
+  private CompletableFuture<MemberTable> whenSettled(Request request, Duration timeout) {
+    CompletableFuture<MemberTable> settled = awaitSettled(request, timeout);
+    if (!(request.change() instanceof MemberChange.Promote promote)) {
+      return settled;
+    }
+    Knowing knowing = new Knowing(promote.id(), deadlines.after(timeout.dividedBy(2)));
+    return settled.thenCompose(table -> knowing.await().thenApply(known -> table));
+  }
+
+  /**
+   * Waits for a limited time until a promoted member knows that it votes, so that it accepts
+   * requests when the caller gets the response.
+   */
+  private final class Knowing {
+    private final MemberId id;
+    private final long deadlineNanos;
+    private final CompletableFuture<Void> future = new CompletableFuture<>();
+
+    Knowing(MemberId id, long deadlineNanos) {
+      this.id = id;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    CompletableFuture<Void> await() {
+      look();
+      return future;
+    }
+
+    private void look() {
+      Retries.begin(() -> reports.ask(id), (response, error) -> onResponse(response));
+    }
+
+    private void onResponse(@Nullable ReportResponse response) {
+      if (response == null
+          || response.report().role() != Role.LEARNER
+          || deadlines.left(deadlineNanos).isZero()) {
+        future.complete(null);
+      } else {
+        retries.after(KNOWING_LOOK, new CompletableFuture<>(), this::look);
+      }
+    }
+  }
+
+  private CompletableFuture<MemberTable> awaitSettled(Request request, Duration timeout) {
+    Waiter waiter = new Waiter(request, deadlines.after(timeout));
+    waiters.add(waiter);
+    // Register before checking, so that a change between the two lines is not missed.
+    waiter.look(members.table());
+    if (!leadership.view().isLeading()) {
+      waiter.lose();
+    }
+    return waiter.future;
+  }
+
+  /** The table has changed. */
+  public void onTable(MemberTable table) {
+    waiters.forEach(waiter -> waiter.look(table));
+  }
+
+  /**
+   * The leader has changed. If this member is no longer the leader, the next leader completes its
+   * changes.
+   */
+  public void onLeadership(LeaderTracker.View view) {
+    if (!view.isLeading()) {
+      waiters.forEach(Waiter::lose);
+    }
+  }
+
+  /** A request that waits until its change is complete. */
+  private final class Waiter implements OpenRequests.Request {
+    final CompletableFuture<MemberTable> future = new CompletableFuture<>();
+    private final Request request;
+    private final long deadlineNanos;
+
+    Waiter(Request request, long deadlineNanos) {
+      this.request = request;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    void look(MemberTable table) {
+      table
+          .settled(request.number())
+          .ifPresent(
+              settled -> {
+                if (settled.done()) {
+                  end(table, null);
+                } else {
+                  end(null, takenBack());
+                }
+              });
+    }
+
+    /**
+     * The failure of a change that was undone. This is always a promotion, whose learner was too
+     * slow.
+     */
+    private StoreException takenBack() {
+      MemberId learner = request.change().member();
+      long applied =
+          reports
+              .heard(learner)
+              .flatMap(MemberReports.Heard::report)
+              .map(MemberReport::appliedIndex)
+              .orElse(0L);
+      return new LearnerNotReadyException(learner, applied, reports.ownCommittedIndex());
+    }
+
+    void lose() {
+      end(null, new IndeterminateException("leadership was lost before the change was finished"));
+    }
+
+    private void end(@Nullable MemberTable table, @Nullable StoreException failure) {
+      waiters.remove(this);
+      if (failure == null) {
+        future.complete(table);
+      } else {
+        future.completeExceptionally(failure);
+      }
+    }
+
+    @Override
+    public long deadlineNanos() {
+      return deadlineNanos;
+    }
+
+    @Override
+    public void expire() {
+      end(null, new IndeterminateException("the membership change did not finish in time"));
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.replistore.raft.internal.transport.call;
+
+import io.replistore.core.time.Ticker;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs requests that have caused an exception. Limits the number of lines, because another member
+ * may send any number of such requests.
+ */
+final class FailureLog {
+  private static final Logger log = LoggerFactory.getLogger(FailureLog.class);
+  private static final Duration PAUSE = Duration.ofSeconds(30);
+
+  private final Ticker ticker;
+
+  // All guarded by this.
+  private boolean said;
+  private long saidNanos;
+  private long times;
+
+  FailureLog(Ticker ticker) {
+    this.ticker = ticker;
+  }
+
+  synchronized void failed(int type, Throwable cause) {
+    times++;
+    if (said && ticker.nanos() - saidNanos < PAUSE.toNanos()) {
+      return;
+    }
+    log.error("a request of another member failed type={} times={}", type, times, cause);
+    said = true;
+    saidNanos = ticker.nanos();
+    times = 0;
+  }
+}

@@ -1,0 +1,36 @@
+package io.replistore.raft.internal.transport.call;
+
+import io.replistore.raft.internal.transport.Frame;
+import io.replistore.raft.internal.transport.Reasons;
+import io.replistore.raft.internal.transport.call.CallFailedException.Reason;
+
+/** A call that is waiting for its response. It does not keep the request, which may be large. */
+final class PendingCall {
+  private long deadlineNanos;
+  private final CallListener listener;
+
+  PendingCall(long deadlineNanos, CallListener listener) {
+    this.deadlineNanos = deadlineNanos;
+    this.listener = listener;
+  }
+
+  /** Whether the call has timed out. Not thread-safe. */
+  boolean isOver(long nanos) {
+    if (deadlineNanos - nanos <= 0) {
+      deadlineNanos = nanos + listener.moreTime().toNanos();
+    }
+    return deadlineNanos - nanos <= 0;
+  }
+
+  void end(Frame answer) {
+    if (answer.kind() == Frame.Kind.ANSWER) {
+      listener.onAnswer(answer.type(), answer.body());
+    } else {
+      fail(Reason.NOT_SENT, "rejected by the other member: " + Reasons.decode(answer.body()));
+    }
+  }
+
+  void fail(Reason reason, String message) {
+    listener.onFailure(new CallFailedException(reason, message));
+  }
+}

@@ -1,0 +1,181 @@
+package io.replistore.raft.internal.transport.inprocess;
+
+import io.replistore.raft.internal.transport.ConnectFailure;
+import io.replistore.raft.internal.transport.Connection;
+import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.internal.transport.Frame;
+import io.replistore.raft.internal.transport.Introduction;
+import io.replistore.raft.internal.transport.RemoteMember;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A connection in a network of this process. Everything but sending happens on the event loop. */
+final class InProcessConnection {
+  private final InProcessNetwork network;
+  private final InProcessPort from;
+  private final RemoteMember to;
+  private final ConnectionListener caller;
+
+  // Written on the event loop.
+  private volatile boolean ended;
+
+  /** Whether a frame was lost. Nothing more is delivered then, because a stream has no gaps. */
+  private volatile boolean torn;
+
+  private @Nullable InProcessPort server;
+  private @Nullable Direction there;
+  private @Nullable Direction back;
+
+  InProcessConnection(
+      InProcessNetwork network, InProcessPort from, RemoteMember to, ConnectionListener caller) {
+    this.network = network;
+    this.from = from;
+    this.to = to;
+    this.caller = caller;
+  }
+
+  private String fromAddress() {
+    return from.local().address();
+  }
+
+  boolean isFrom(String caller, String called) {
+    return fromAddress().equals(caller) && to.address().equals(called);
+  }
+
+  boolean joins(String member) {
+    return fromAddress().equals(member) || to.address().equals(member);
+  }
+
+  boolean belongsTo(InProcessPort port) {
+    return port.equals(from) || port.equals(server);
+  }
+
+  /** Starts to connect. */
+  void begin() {
+    long delay = network.faults().delayNanos(fromAddress(), to.address());
+    network.loop().schedule(this::open, delay);
+  }
+
+  private void open() {
+    if (ended || there != null || network.faults().isFrozen(fromAddress(), to.address())) {
+      // The member is frozen. Connect when it is thawed.
+      return;
+    }
+    InProcessPort called = network.at(to.address());
+    if (from.isClosed() || isCut()) {
+      end("the address cannot be reached");
+    } else if (called == null || called.isClosed()) {
+      end(ConnectFailure.NOT_RUNNING, "nothing listens on the address");
+    } else {
+      Optional<String> refusal = Introduction.of(from.local(), to).refusedBy(called.local());
+      refusal.ifPresentOrElse(text -> end(Introduction.failureOf(text), text), () -> open(called));
+    }
+  }
+
+  private boolean isCut() {
+    return network.faults().isCut(fromAddress(), to.address())
+        || network.faults().isCut(to.address(), fromAddress());
+  }
+
+  private void open(InProcessPort called) {
+    server = called;
+    ConnectionListener accepted = called.accept(from.local().name());
+    Direction request = new Direction(this, fromAddress(), to.address(), accepted);
+    Direction answer = new Direction(this, to.address(), fromAddress(), caller);
+    there = request;
+    back = answer;
+    accepted.onOpen(new Side(answer, request));
+    caller.onOpen(new Side(request, answer));
+  }
+
+  /** Continues after a fault has ended. */
+  void resume() {
+    network.loop().schedule(this::carryOn, 0);
+  }
+
+  /**
+   * A frame was lost.
+   *
+   * @param isCut whether the link is cut, so that neither side can notice the loss until the cut
+   *     ends
+   */
+  void onLost(boolean isCut) {
+    torn = true;
+    if (!isCut) {
+      resume();
+    }
+  }
+
+  private void carryOn() {
+    if (torn) {
+      end("a frame was lost");
+    } else if (there == null || back == null) {
+      open();
+    } else {
+      there.deliver();
+      back.deliver();
+    }
+  }
+
+  void close(String reason) {
+    network.loop().schedule(() -> end(reason), 0);
+  }
+
+  /**
+   * Reports the end to both sides, except for one that has already closed its port. On the event
+   * loop.
+   */
+  void end(String reason) {
+    end(ConnectFailure.INCONCLUSIVE, reason);
+  }
+
+  private void end(ConnectFailure failure, String reason) {
+    if (ended) {
+      return;
+    }
+    ended = true;
+    network.onEnded(this);
+    if (!from.isClosed() && there == null) {
+      caller.onConnectFailed(failure, reason);
+    } else if (!from.isClosed()) {
+      caller.onClosed(reason);
+    }
+    if (there != null && server != null && !server.isClosed()) {
+      there.listener().onClosed(reason);
+    }
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  InProcessNetwork network() {
+    return network;
+  }
+
+  /** One side's view of the connection. */
+  private final class Side implements Connection {
+    private final Direction out;
+    private final Direction in;
+
+    Side(Direction out, Direction in) {
+      this.out = out;
+      this.in = in;
+    }
+
+    @Override
+    public boolean send(Frame frame) {
+      return out.send(frame);
+    }
+
+    @Override
+    public void setReading(boolean reading) {
+      in.setReading(reading);
+    }
+
+    @Override
+    public void close(String reason) {
+      InProcessConnection.this.close(reason);
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.replistore.raft.internal.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.Timing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BootstrapTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId C = MemberId.of("c");
+  private static final int SILENCES = 3;
+
+  private static final MessageHeader NEW = new MessageHeader(new Founding(5, false), false, 0, 0);
+  private static final MessageHeader FOUNDED = new MessageHeader(new Founding(5, true), true, 1, 0);
+  private static final MessageHeader BACK = new MessageHeader(new Founding(0, false), false, 77, 0);
+
+  private final List<Integer> decisions = new ArrayList<>();
+  private final ManualTicker ticker = new ManualTicker();
+
+  private Bootstrap bootstrap(Rule rule, long base) {
+    Members members = new Members("test", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
+    return bootstrap(members, rule, base);
+  }
+
+  private Bootstrap bootstrap(Members members, Rule rule, long base) {
+    Bootstrap bootstrap =
+        new Bootstrap(
+            members,
+            Timing.of(ticker, Runnable::run),
+            new Bootstrap.Settings(
+                rule,
+                base,
+                rule == Rule.ALONE ? BootstrapPolicy.WAIT_MIN : Duration.ZERO,
+                Optional.empty(),
+                Optional.empty()),
+            start -> decisions.add(start.incarnation()));
+    bootstrap.start();
+    return bootstrap;
+  }
+
+  private Bootstrap majorityWithoutC() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    bootstrap.onHeader(B, NEW);
+    miss(bootstrap, C);
+    return bootstrap;
+  }
+
+  private static void miss(Bootstrap bootstrap, MemberId id) {
+    for (int i = 0; i < SILENCES; i++) {
+      bootstrap.onSilence(id);
+    }
+  }
+
+  @Test
+  void onHeader_allAreNew_founds() {
+    Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
+    bootstrap.onHeader(B, NEW);
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("[c]");
+
+    bootstrap.onHeader(C, NEW);
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+    assertThat(bootstrap.reason()).isEmpty();
+  }
+
+  @Test
+  void majority_noRequest_bootstrapsAfterTheLongestWait() {
+    majorityWithoutC();
+    ticker.advance(BootstrapPolicy.MAJORITY_WAIT.minusMillis(1));
+    assertThat(decisions).isEmpty();
+    ticker.advance(Duration.ofMillis(1));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void majority_memberWithDataStartsLate_joinsIt() {
+    Bootstrap bootstrap = majorityWithoutC();
+    bootstrap.onRequest(Duration.ofMinutes(1));
+    ticker.advance(Duration.ofSeconds(9));
+    bootstrap.onHeader(C, FOUNDED);
+    ticker.advance(Duration.ofHours(1));
+    assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
+  }
+
+  @Test
+  void onRequest_majority_bootstrapsAtHalfOfTheShortestTimeout() {
+    Bootstrap bootstrap = majorityWithoutC();
+    ticker.advance(Duration.ofSeconds(5));
+    bootstrap.onRequest(Duration.ofSeconds(Long.MAX_VALUE));
+    bootstrap.onRequest(Duration.ofSeconds(4));
+    bootstrap.onRequest(Duration.ofSeconds(20));
+    ticker.advance(Duration.ofMillis(1_999));
+    assertThat(decisions).isEmpty();
+    ticker.advance(Duration.ofMillis(1));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
+    MessageHeader sent = new MessageHeader(Founding.NONE, false, 0, 0, true, true, true, false);
+    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
+    assertThat(decisions).isEmpty();
+    ticker.advance(BootstrapPolicy.WAIT_MIN);
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void onHeader_unreachableMemberReturnsWithEntries_isNoLongerIgnored() {
+    majorityWithoutC().onHeader(C, new MessageHeader(new Founding(5, false), true, 1, 0));
+    ticker.advance(Duration.ofHours(1));
+    assertThat(decisions).isEmpty();
+  }
+
+  @Test
+  void onSilence_nobodyAnswers_neverFounds() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    miss(bootstrap, B);
+    miss(bootstrap, C);
+    ticker.advance(Duration.ofHours(1));
+    assertThat(decisions).isEmpty();
+  }
+
+  @Test
+  void reason_mayNotFound_namesTheOptionWhenAllFoundersAreNew() {
+    Bootstrap bootstrap = bootstrap(Rule.NEVER, 0);
+    bootstrap.onHeader(B, NEW);
+    assertThat(bootstrap.reason()).get().asString().contains("[c]").doesNotContain("neverFounds");
+
+    bootstrap.onHeader(C, NEW);
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("neverFounds()");
+  }
+
+  @Test
+  void onHeader_aClusterExists_isAnotherIncarnation() {
+    for (MessageHeader known : List.of(FOUNDED, BACK)) {
+      decisions.clear();
+      Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+      bootstrap.onHeader(B, known);
+      bootstrap.onHeader(C, NEW);
+      assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
+    }
+  }
+
+  @Test
+  void onOlderRelease_beginsAsThatExpects() {
+    Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
+    bootstrap.onOlderRelease(B);
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  /** They know it from before it lost its disk; alone, it would be a quorum. */
+  @Test
+  void onOlderRelease_loneFounder_joinsThem() {
+    Members members = new Members("test", A, Map.of(A, "h:1"));
+    bootstrap(members, Rule.ALONE, 0).onOlderRelease(B);
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+    assertThat(members.founders()).isEmpty();
+    assertThat(members.isVoter()).isFalse();
+  }
+
+  @Test
+  void onHeader_othersHaveAnotherBackupOrNone_waits() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 8);
+    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(C, FOUNDED);
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("different backup", "[b, c]");
+
+    bootstrap.onHeader(B, new MessageHeader(new Founding(5, false), false, 0, 8));
+    bootstrap.onHeader(C, new MessageHeader(new Founding(5, false), false, 0, 8));
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void onHeader_emptyMemberOfARestoredCluster_joins() {
+    Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
+    bootstrap.onHeader(B, new MessageHeader(new Founding(5, true), true, 1, 8));
+    assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
+  }
+}

@@ -1,0 +1,122 @@
+package io.replistore.raft.internal.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.membership.health.FakeHealth;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Test;
+
+/** What listeners hear, when their thread gets to it at one time or another. */
+class LeadershipListenersTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+
+  private final LeaderTracker leadership = new LeaderTracker(A);
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final List<String> heard = new ArrayList<>();
+
+  private ClusterView view(Executor events) {
+    Members members = new Members("c", A, Map.of(A, "127.0.0.1:1", B, "127.0.0.1:2"));
+    MemberContext context = new FakeContext(members, leadership, new ManualTicker()).get();
+    return new ClusterView(
+        context,
+        new FollowingNode(
+            () -> {
+              throw new AssertionError("nothing is transferred here");
+            }),
+        new NoMembership(),
+        FakeHealth.view(context),
+        new MemberAttributes(context),
+        events);
+  }
+
+  private Subscription listen(ClusterView view) {
+    return view.addListener(
+        (leader, term) -> heard.add(leader.map(MemberId::name).orElse("none") + "@" + term));
+  }
+
+  private void runTasks() {
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      task.run();
+    }
+  }
+
+  @Test
+  void addListener_thenChanges_tellsHowThingsStandAndEachChange() {
+    leadership.follow(B, 1);
+    listen(view(Runnable::run));
+    leadership.follow(null, 2);
+    leadership.lead(3);
+
+    assertThat(heard).containsExactly("b@1", "none@2", "a@3");
+  }
+
+  @Test
+  void changesBeforeTheListenersTurn_areToldOnceAndNeverBackwards() {
+    listen(view(tasks::add));
+    leadership.follow(B, 1);
+    leadership.follow(null, 2);
+    runTasks();
+    leadership.lead(3);
+    runTasks();
+
+    assertThat(heard).containsExactly("none@2", "a@3");
+  }
+
+  @Test
+  void manyChangesBeforeTheListenersTurn_waitInOneCall() {
+    listen(view(tasks::add));
+    for (int term = 1; term < 1_000; term++) {
+      leadership.follow(B, term);
+    }
+
+    assertThat(tasks).hasSize(1);
+    runTasks();
+    assertThat(heard).containsExactly("b@999");
+  }
+
+  @Test
+  void changeThatListenersAreNotTold_isNoCall() {
+    leadership.follow(A, 1);
+    listen(view(Runnable::run));
+    leadership.lead(1);
+
+    assertThat(heard).containsExactly("a@1");
+  }
+
+  @Test
+  void closedSubscriptionOrStore_isNotCalled() {
+    ClusterView view = view(tasks::add);
+    listen(view).close();
+    runTasks();
+    listen(view);
+    view.close();
+    runTasks();
+
+    assertThat(heard).isEmpty();
+  }
+
+  @Test
+  void addListener_afterTheThreadsAreGone_isNeverCalled() {
+    listen(
+        view(
+            task -> {
+              throw new RejectedExecutionException();
+            }));
+
+    assertThat(heard).isEmpty();
+  }
+}

@@ -1,0 +1,115 @@
+package io.replistore.raft.internal.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.MemberNotFoundException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.membership.autopilot.Announcer;
+import io.replistore.raft.internal.membership.autopilot.ArrangingView;
+import io.replistore.raft.internal.membership.change.MemberChangeRequests;
+import io.replistore.raft.internal.wire.ArrangingCodec;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How a leaves the cluster that b leads. */
+class MembershipViewTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+
+  private final LeaderTracker leadership = new LeaderTracker(A);
+
+  /** What b was told: whether a leaves. */
+  private final List<Boolean> wishes = new ArrayList<>();
+
+  private final MemberContext context =
+      new MemberContext(
+          RaftStoreConfig.builder()
+              .clusterName("c")
+              .self("a", "127.0.0.1:1")
+              .voters(3)
+              .dataDirectory(Path.of("unused"))
+              .build(),
+          new Members("c", A, Map.of(A, "127.0.0.1:1", B, "127.0.0.1:2")),
+          leadership,
+          Timing.of(new ManualTicker(), Runnable::run),
+          (target, kind, payload, timeout) ->
+              CompletableFuture.completedFuture(answer(kind, payload)));
+
+  /** Set when the store of a has stopped. */
+  private StoreException refusal;
+
+  private boolean stopsWhenItAsks;
+  private final MemberChangeRequests requests =
+      new MemberChangeRequests(context, null, () -> refusal);
+
+  private final MembershipView membership =
+      new MembershipView(
+          context,
+          requests,
+          null,
+          new ArrangingView(context, null, new Announcer(context, () -> true)));
+
+  /** To b, a is a member until somebody asks to forget it. */
+  private RpcCodec.Answer answer(RpcCodec.Kind kind, byte[] payload) {
+    if (kind != RpcCodec.Kind.ANNOUNCE) {
+      if (stopsWhenItAsks) {
+        refusal = new StoreClosedException();
+        requests.close(refusal);
+      }
+      return new RpcCodec.Answer.Failed(new MemberNotFoundException(A));
+    }
+    wishes.add(ArrangingCodec.decodeWishes(payload).leaves());
+    return new RpcCodec.Answer.Done(new RpcCodec.Payload(ArrangingCodec.encode(true)));
+  }
+
+  @BeforeEach
+  void follow() {
+    leadership.follow(B, 1);
+  }
+
+  @Test
+  void leave_isInterrupted_staysAndSaysThatItMayBeGone() {
+    Thread.currentThread().interrupt();
+
+    assertThatThrownBy(() -> membership.leave(Duration.ofMinutes(1)))
+        .isInstanceOf(IndeterminateException.class);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(wishes).containsExactly(true, false);
+  }
+
+  @Test
+  void leave_leaderLetsItGoAtTheLastMoment_isDone() {
+    membership.leave(Duration.ZERO);
+
+    assertThat(wishes).as("it does not ask to come back").containsExactly(true);
+  }
+
+  /** It would otherwise ask until the timeout, and never tell the next leader what it wishes. */
+  @Test
+  void leave_outcomeIsUnknownAndTheStoreStops_endsAndStays() {
+    stopsWhenItAsks = true;
+
+    assertThatThrownBy(() -> membership.leave(Duration.ZERO))
+        .isInstanceOf(IndeterminateException.class);
+
+    assertThat(wishes).endsWith(true, false);
+  }
+}

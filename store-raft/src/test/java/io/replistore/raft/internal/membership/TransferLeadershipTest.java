@@ -1,0 +1,83 @@
+package io.replistore.raft.internal.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.Header;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.NoLeaderException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.membership.health.FakeHealth;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class TransferLeadershipTest {
+  private static final MemberId SELF = MemberId.of("a");
+  private static final MemberId OTHER = MemberId.of("b");
+  private static final Outcome BEGUN =
+      new Outcome.Done(new Outcome.Acknowledged(new Header(OTHER, Revision.of(9), new Term(1))));
+
+  private final LeaderTracker leadership = new LeaderTracker(SELF);
+  private final AtomicInteger asked = new AtomicInteger();
+
+  /** The leader hands over when it is asked for the {@code successful}th time. */
+  private ClusterView view(int successful, Duration requestTimeout) {
+    Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:1", OTHER, "127.0.0.1:2"));
+    leadership.follow(OTHER, 1);
+    MemberContext context =
+        new FakeContext(members, leadership, new ManualTicker())
+            .with(
+                config ->
+                    config.requestTimeout(requestTimeout).electionTimeout(Duration.ofMillis(50)));
+    return new ClusterView(
+        context,
+        new FollowingNode(
+            () -> {
+              if (asked.incrementAndGet() == successful) {
+                leadership.lead(2);
+              }
+              return CompletableFuture.completedFuture(BEGUN);
+            }),
+        new NoMembership(),
+        FakeHealth.view(context),
+        new MemberAttributes(context),
+        Runnable::run);
+  }
+
+  @Test
+  void transferLeadership_leaderGivesUpAndLeadsOn_isAskedAgain() {
+    view(3, Duration.ofMinutes(1)).transferLeadership(SELF);
+
+    assertThat(leadership.view().isLeading()).isTrue();
+    assertThat(asked).hasValue(3);
+  }
+
+  @Test
+  void transferLeadership_neverHappens_failsInTheEnd() {
+    ClusterView view = view(Integer.MAX_VALUE, Duration.ofMillis(20));
+
+    assertThatThrownBy(() -> view.transferLeadership(SELF))
+        .isInstanceOf(UnavailableException.class)
+        .hasMessageContaining("in time")
+        .hasNoCause();
+  }
+
+  @Test
+  void transferLeadership_withoutALeader_saysSo() {
+    ClusterView view = view(Integer.MAX_VALUE, Duration.ofMillis(20));
+    leadership.follow(null, 2);
+
+    assertThatThrownBy(() -> view.transferLeadership(SELF)).isInstanceOf(NoLeaderException.class);
+  }
+}

@@ -1,0 +1,75 @@
+package io.replistore.raft.internal.membership.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.raft.internal.context.FakeCalls;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What a, which does not lead, tells b. */
+class AddressUpdatesTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+
+  private final Members members = new Members("c", A, Map.of(A, "h:1"));
+  private final FakeContext context = new FakeContext(members);
+  private final List<FakeCalls.Call> told = context.calls.calls;
+
+  /** Only a leader writes, so there is none here who could. */
+  private final AddressUpdates updates = new AddressUpdates(context.get(), null, null);
+
+  private void tableHasThisMemberAt(String address) {
+    List<MemberEntry> founders =
+        List.of(new MemberEntry(A, address, true), new MemberEntry(B, "h:2", true));
+    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 5))));
+  }
+
+  private void assertTold(String address) {
+    assertThat(told)
+        .singleElement()
+        .satisfies(
+            call -> {
+              assertThat(call.target()).isEqualTo(B);
+              assertThat(RpcCodec.decodeAddress(call.payload())).isEqualTo(Map.entry(A, address));
+            });
+  }
+
+  @Test
+  void look_memberHasMoved_tellsTheLeader() {
+    tableHasThisMemberAt("old:1");
+    context.leadership.follow(B, 1);
+
+    updates.look();
+
+    assertTold("h:1");
+  }
+
+  @Test
+  void look_leaderHasTheAddress_saysNothing() {
+    tableHasThisMemberAt("h:1");
+    context.leadership.follow(B, 1);
+
+    updates.look();
+
+    assertThat(told).isEmpty();
+  }
+
+  /** The others may have given up this address since the own table was written. */
+  @Test
+  void look_nobodyLeads_tellsAllOthers() {
+    tableHasThisMemberAt("h:1");
+
+    updates.look();
+
+    assertTold("h:1");
+  }
+}

@@ -1,0 +1,340 @@
+package io.replistore.raft.internal.membership.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.Header;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.context.FakeConfiguration;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.LogConfiguration.Result;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class MemberChangeDriverTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId C = MemberId.of("c");
+  private static final Map<MemberId, String> FOUNDERS = Map.of(A, "h:1", B, "h:2");
+
+  private final LeaderTracker leadership = new LeaderTracker(A);
+  private final ManualTicker ticker = new ManualTicker();
+  private final FakeConfiguration configuration = new FakeConfiguration();
+  private final MemberBook book = new MemberBook(MemberTable.EMPTY);
+  private ClusterVersion commonVersion = ClusterVersion.V0_2;
+  private int handOvers;
+  private boolean lacksMemory;
+
+  private MemberChangeDriver driver(Members members) {
+    members.follow(book);
+    MemberChangeDriver driver =
+        new MemberChangeDriver(
+            new FakeContext(members, leadership, ticker).get(),
+            configuration,
+            this::commit,
+            () -> ++handOvers > 0,
+            table -> OptionalLong.of(7),
+            table -> commonVersion);
+    Runnable unused = members.addListener(driver::wake);
+    return driver;
+  }
+
+  private MemberChangeDriver driver() {
+    return driver(new Members("c", A, FOUNDERS));
+  }
+
+  private CompletableFuture<Outcome> commit(MemberChangeDriver.TermBound bound) {
+    if (lacksMemory) {
+      lacksMemory = false;
+      throw new OutOfMemoryError("for a moment");
+    }
+    if (bound.term() != leadership.view().term()) {
+      return CompletableFuture.failedFuture(new NotLeaderSignal());
+    }
+    MemberTable table = book.table();
+    book.publish(
+        bound.command() instanceof Command.BeginMemberChange begin
+            ? table.begin(begin.number(), begin.change())
+            : settle(table, (Command.SettleMemberChange) bound.command()));
+    return CompletableFuture.completedFuture(
+        new Outcome.Done(
+            new Outcome.Acknowledged(new Header(A, Revision.of(1), new Term(bound.term())))));
+  }
+
+  private static MemberTable settle(MemberTable table, Command.SettleMemberChange settle) {
+    return table.settle(settle.number(), settle.done());
+  }
+
+  /** A cluster of the founders and a learner c. */
+  private void found() {
+    List<MemberEntry> founders =
+        FOUNDERS.entrySet().stream()
+            .map(e -> new MemberEntry(e.getKey(), e.getValue(), true))
+            .toList();
+    book.publish(
+        MemberTable.EMPTY
+            .begin(1, new MemberChange.Found(founders))
+            .begin(2, new MemberChange.AddLearner(C, "h:3"))
+            .settle(2, true));
+    configuration.voters.addAll(Set.of(Incarnation.first(A), Incarnation.first(B)));
+    configuration.learners.add(Incarnation.first(C));
+  }
+
+  private void begin(MemberChange change) {
+    book.publish(book.table().begin(7, change));
+  }
+
+  private void assertSettled(boolean done) {
+    assertThat(book.table().pending()).isEmpty();
+    assertThat(book.table().settled(7)).contains(new MemberTable.Settled(7, done));
+    Set<Incarnation> voters = new HashSet<>();
+    Set<Incarnation> learners = new HashSet<>();
+    book.table().members().forEach(m -> (m.voter() ? voters : learners).add(m.present()));
+    assertThat(configuration.voters).as("the invariant").isEqualTo(voters);
+    assertThat(configuration.learners).as("the invariant").isEqualTo(learners);
+  }
+
+  @Test
+  void wake_firstLeader_foundsTheCluster() {
+    leadership.lead(1);
+    driver().wake();
+
+    assertThat(book.table().members()).extracting(MemberEntry::id).containsExactly(A, B);
+    assertThat(configuration.changes).isEmpty();
+  }
+
+  @Test
+  void wake_lastMemberIsUpgraded_raisesTheVersionForGood() {
+    leadership.lead(1);
+    MemberChangeDriver driver = driver();
+    driver.wake();
+    assertThat(book.table().version()).isEqualTo(ClusterVersion.V0_2);
+
+    commonVersion = ClusterVersion.V0_3;
+    driver.wake();
+    commonVersion = ClusterVersion.V0_2;
+    driver.wake();
+
+    assertThat(book.table().version()).isEqualTo(ClusterVersion.V0_3);
+    assertThat(book.table().founding()).isEqualTo(7);
+  }
+
+  @Test
+  void wake_memberThatJoins_foundsNothing() {
+    leadership.lead(1);
+    driver(Members.joining("c", A, "h:1", Map.of(B, "h:2"))).wake();
+
+    assertThat(book.table().isEmpty()).isTrue();
+  }
+
+  @Test
+  void wake_doesNotLead_doesNothing() {
+    found();
+    begin(new MemberChange.Remove(B));
+    leadership.follow(B, 1);
+    driver().wake();
+
+    assertThat(configuration.changes).isEmpty();
+    assertThat(book.table().pending()).isPresent();
+  }
+
+  @Test
+  void wake_addLearner_isReceivingThenSettled() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver driver = driver();
+    begin(new MemberChange.Remove(C));
+    assertSettled(true);
+    book.publish(book.table().begin(8, new MemberChange.AddLearner(MemberId.of("d"), "h:4")));
+
+    driver.wake();
+    assertThat(configuration.changes).containsExactly("-c?", "+d?");
+    assertThat(book.table().settled(8)).isPresent();
+  }
+
+  @Test
+  void wake_promote_leavesTheLearnersThenVotes() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    begin(new MemberChange.Promote(C));
+
+    assertThat(configuration.changes).containsExactly("-c?", "+c");
+    assertSettled(true);
+  }
+
+  @Test
+  void wake_promoteThatDoesNotCatchUp_isTakenBack() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    configuration.results.addAll(List.of(Result.DONE, Result.NOT_CAUGHT_UP));
+    begin(new MemberChange.Promote(C));
+
+    assertThat(configuration.changes).containsExactly("-c?", "+c", "+c?");
+    assertSettled(false);
+  }
+
+  @Test
+  void wake_promoteLeftHalfDoneByALeader_isFinishedByTheNext() {
+    found();
+    begin(new MemberChange.Promote(C));
+    configuration.learners.remove(Incarnation.first(C));
+    MemberChangeDriver driver = driver();
+    leadership.lead(2);
+    driver.wake();
+
+    assertThat(configuration.changes).containsExactly("+c");
+    assertSettled(true);
+  }
+
+  @Test
+  void wake_changeOnlyNotSettled_isSettled() {
+    found();
+    begin(new MemberChange.Promote(C));
+    configuration.learners.remove(Incarnation.first(C));
+    configuration.voters.add(Incarnation.first(C));
+    MemberChangeDriver driver = driver();
+    leadership.lead(2);
+    driver.wake();
+
+    assertThat(configuration.changes).isEmpty();
+    assertSettled(true);
+  }
+
+  @Test
+  void wake_removeAnother_isSettled() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    begin(new MemberChange.Remove(B));
+
+    assertThat(configuration.changes).containsExactly("-b");
+    assertSettled(true);
+    assertThat(book.table().removed()).containsExactly(B);
+  }
+
+  @Test
+  void wake_demote_isALearnerOnceItsVoteIsGone() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    begin(new MemberChange.Demote(B));
+    ticker.advance(Duration.ofSeconds(1));
+
+    assertThat(configuration.changes).containsExactly("-b", "+b?");
+    assertSettled(true);
+  }
+
+  @Test
+  void wake_forget_isGoneButMayComeBack() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    begin(new MemberChange.Forget(B));
+
+    assertThat(configuration.changes).containsExactly("-b");
+    assertSettled(true);
+    assertThat(book.table().removed()).isEmpty();
+  }
+
+  @Test
+  void wake_removeItself_handsOverAndGoesByItselfOnlyIfThatIsInVain() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    begin(new MemberChange.Remove(A));
+    assertThat(handOvers).isEqualTo(1);
+    assertThat(configuration.changes).isEmpty();
+
+    ticker.advance(Duration.ofSeconds(10));
+    assertThat(handOvers).isEqualTo(3);
+    assertThat(configuration.changes).containsExactly("-a");
+  }
+
+  @Test
+  void wake_removeItselfAndAnotherLeads_isLeftToThatOne() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    begin(new MemberChange.Remove(A));
+    leadership.follow(B, 2);
+    ticker.advance(Duration.ofSeconds(10));
+
+    assertThat(configuration.changes).isEmpty();
+    assertThat(book.table().pending()).isPresent();
+  }
+
+  @Test
+  void wake_configurationIsBusy_isTriedAgain() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    configuration.results.addAll(List.of(Result.BUSY, Result.LOST));
+    begin(new MemberChange.Remove(B));
+    assertThat(book.table().pending()).isPresent();
+
+    ticker.advance(Duration.ofSeconds(1));
+    assertThat(configuration.changes).containsExactly("-b", "-b", "-b");
+    assertSettled(true);
+  }
+
+  @Test
+  void wake_stepThrows_isTriedAgain() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver unused = driver();
+    configuration.voters.remove(Incarnation.first(B));
+    lacksMemory = true;
+    begin(new MemberChange.Remove(B));
+    assertThat(book.table().pending()).isPresent();
+
+    ticker.advance(Duration.ofSeconds(1));
+    assertSettled(true);
+  }
+
+  @Test
+  void close_nothingIsTriedAnyMore() {
+    found();
+    leadership.lead(1);
+    MemberChangeDriver driver = driver();
+    configuration.results.add(Result.BUSY);
+    begin(new MemberChange.Remove(B));
+    driver.close();
+    ticker.advance(Duration.ofSeconds(10));
+
+    assertThat(configuration.changes).containsExactly("-b");
+  }
+
+  /** Why a round of the leader (ReadIndex) is right while the voters change. */
+  @Test
+  void oneVoterMoreOrLess_everyTwoQuorumsShareAMember() {
+    for (int before = 1; before <= 9; before++) {
+      int after = before + 1;
+      int smaller = before / 2 + 1;
+      int larger = after / 2 + 1;
+      // All of the smaller cluster are in the larger one: two quorums within it that share nobody
+      // would have more members together than there are.
+      assertThat(smaller + larger).as("%d and %d", before, after).isGreaterThan(after);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.replistore.raft.internal.membership.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.FakePort;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.membership.health.FakeHealth;
+import io.replistore.raft.internal.propose.RaftProposer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a member that stops says to whoever waits for a change of the members; b leads. */
+class MemberChangeRequestsTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId C = MemberId.of("c");
+
+  private final Members members = new Members("test", A, Map.of(A, "h:1", B, "h:2", C, "h:3"));
+  private final FakeContext context = new FakeContext(members);
+  private final MemberChangeRequests requests =
+      new MemberChangeRequests(
+          context.get(),
+          new MembershipLeader(
+              context.get(),
+              new RaftProposer(context.get(), new FakePort(), () -> 0, context.readYourWrites()),
+              FakeHealth.reports(context.get(), () -> 0),
+              new NoReplication(),
+              id -> OptionalInt.empty(),
+              id -> Optional.empty()),
+          () -> null);
+
+  @BeforeEach
+  void found() {
+    List<MemberEntry> founders =
+        List.of(
+            new MemberEntry(A, "h:1", true),
+            new MemberEntry(B, "h:2", true),
+            new MemberEntry(C, "h:3", true));
+    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 0))));
+  }
+
+  private CompletableFuture<List<Member>> remove(MemberId id) {
+    long deadline = context.get().timing().deadlines().after(Duration.ofSeconds(5));
+    return requests.request(new MemberChange.Remove(id), deadline);
+  }
+
+  private void learnThatItWasRemoved() {
+    members.onRemoved();
+    requests.close(new MemberRemovedException(A));
+  }
+
+  @Test
+  void close_wasRemovedAsAskedFor_isDone() {
+    context.leadership.follow(B, 1);
+    CompletableFuture<List<Member>> removed = remove(A);
+    assertThat(removed).isNotDone();
+
+    learnThatItWasRemoved();
+
+    assertThat(removed.join()).extracting(Member::id).containsExactly(B, C);
+  }
+
+  @Test
+  void close_anotherChangeWasAskedFor_mayBeDoneOrNot() {
+    context.leadership.follow(B, 1);
+    CompletableFuture<List<Member>> removed = remove(C);
+
+    learnThatItWasRemoved();
+
+    assertThat(removed)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(IndeterminateException.class);
+  }
+
+  @Test
+  void close_nobodyWasAskedYet_isNotDone() {
+    CompletableFuture<List<Member>> removed = remove(C);
+
+    learnThatItWasRemoved();
+
+    assertThat(removed)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MemberRemovedException.class);
+  }
+
+  /** This member does not lead, so it sends nothing. */
+  private static final class NoReplication implements ReplicationControl {
+    @Override
+    public long durableIndex() {
+      return 0;
+    }
+
+    @Override
+    public long lastMissingAt(MemberId id) {
+      return 0;
+    }
+
+    @Override
+    public boolean isSendingSnapshot(MemberId id) {
+      return false;
+    }
+
+    @Override
+    public boolean restart(MemberId id) {
+      return false;
+    }
+
+    @Override
+    public boolean handOver() {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,288 @@
+package io.replistore.raft.internal.membership.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.LearnerNotReadyException;
+import io.replistore.api.error.MemberExistsException;
+import io.replistore.api.error.MembershipChangeInProgressException;
+import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.core.command.Command;
+import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.raft.internal.context.FakeCalls;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.FakePort;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.membership.health.FakeHealth;
+import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.wire.CommandCodec;
+import io.replistore.raft.internal.wire.HealthCodec;
+import io.replistore.raft.internal.wire.MemberChangeCodec.Request;
+import io.replistore.raft.internal.wire.ReportResponse;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** When a learner may be promoted: a leads alone, b learns. */
+class MembershipLeaderTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId D = MemberId.of("d");
+  private static final MemberChange.AddLearner D_AT_B = new MemberChange.AddLearner(D, "h:2");
+  private static final long COMMITTED = 100;
+
+  private final Members members = new Members("c", A, Map.of(A, "h:1"));
+  private final FakeContext context = new FakeContext(members);
+  private final FakePort port = new FakePort();
+  private final FakeCalls calls = context.calls;
+  private final Set<MemberId> withoutData = new HashSet<>();
+  private boolean sendsSnapshot;
+  private final MembershipLeader leader =
+      new MembershipLeader(
+          context.get(),
+          new RaftProposer(context.get(), port, () -> COMMITTED, context.readYourWrites()),
+          FakeHealth.reports(context.get(), () -> COMMITTED, withoutData),
+          new Control(),
+          id -> OptionalInt.empty(),
+          id -> Optional.empty());
+
+  private final class Control implements ReplicationControl {
+    @Override
+    public long durableIndex() {
+      return 0;
+    }
+
+    @Override
+    public long lastMissingAt(MemberId id) {
+      return 0;
+    }
+
+    @Override
+    public boolean isSendingSnapshot(MemberId id) {
+      return sendsSnapshot;
+    }
+
+    @Override
+    public boolean restart(MemberId id) {
+      throw new AssertionError("not asked for");
+    }
+
+    @Override
+    public boolean handOver() {
+      throw new AssertionError("not asked for");
+    }
+  }
+
+  private final MemberBook book =
+      new MemberBook(
+          MemberTable.EMPTY
+              .begin(1, new MemberChange.Found(List.of(new MemberEntry(A, "h:1", true))))
+              .begin(2, new MemberChange.AddLearner(B, "h:2"))
+              .settle(2, true));
+
+  @BeforeEach
+  void lead() {
+    members.follow(book);
+    context.leadership.lead(1);
+  }
+
+  /** Asks for the promotion of b, which says that it has applied {@code index}. */
+  private CompletableFuture<MemberTable> promote(long index) {
+    CompletableFuture<MemberTable> promoted =
+        leader.change(new Request(3, new MemberChange.Promote(B)), Duration.ofSeconds(5));
+    answerAll(index);
+    return promoted;
+  }
+
+  private void answerAll(long index) {
+    // It is asked once for its progress, and once whether it will be there to vote.
+    for (int asked = 0; asked < calls.calls.size(); asked++) {
+      answer(asked, index);
+    }
+  }
+
+  private void answer(int asked, long index) {
+    byte[] response =
+        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
+    calls
+        .calls
+        .get(asked)
+        .answer()
+        .complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(response)));
+  }
+
+  @Test
+  void promote_hasNineTenthsOfTheLog_isBegun() {
+    assertThat(promote(90)).isNotDone();
+    assertThat(port.proposals).hasSize(1);
+  }
+
+  @Test
+  void promote_hasLess_isRefused() {
+    assertThat(promote(89)).isCompletedExceptionally();
+    assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void promote_isBeingSentASnapshot_isRefused() {
+    sendsSnapshot = true;
+
+    assertThat(promote(99))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(LearnerNotReadyException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  private void publish(MemberTable table) {
+    book.publish(table);
+    leader.onTable(table);
+  }
+
+  /** It may have noticed only now that b was opened after it was added. */
+  @Test
+  void promote_leaderMakesAnotherChangeByItself_waitsForIt() {
+    long own = ChangeNumbers.ofLeader();
+    publish(book.table().begin(own, new MemberChange.Renew(B, 7)));
+    CompletableFuture<MemberTable> promoted = promote(90);
+    assertThat(port.proposals).isEmpty();
+
+    publish(book.table().settle(own, true));
+    answerAll(90);
+
+    assertThat(promoted).isNotDone();
+    assertThat(port.proposals).hasSize(1);
+  }
+
+  @Test
+  void promote_anotherChangeWasAskedFor_isRefused() {
+    long other = ChangeNumbers.ofApplication();
+    publish(book.table().begin(other, new MemberChange.Remove(B)));
+
+    assertThat(promote(90))
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MembershipChangeInProgressException.class);
+  }
+
+  /** Of the four that are left, this member and two others suffice; the last one may be slow. */
+  @Test
+  void remove_majorityAnswers_isBegunWithoutTheRest() {
+    found("a", "b", "c", "d", "e");
+
+    CompletableFuture<MemberTable> removed = remove("e");
+
+    assertThat(calls.calls)
+        .hasSize(3)
+        .allMatch(call -> call.timeout().equals(Duration.ofSeconds(2)));
+    answer(0, COMMITTED);
+    assertThat(port.proposals).isEmpty();
+    answer(1, COMMITTED);
+    assertThat(port.proposals).hasSize(1);
+    assertThat(removed).isNotDone();
+  }
+
+  private void found(String... voters) {
+    List<MemberEntry> founders =
+        Stream.of(voters)
+            .map(name -> new MemberEntry(MemberId.of(name), name + ":1", true))
+            .toList();
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders)));
+  }
+
+  private CompletableFuture<MemberTable> remove(String name) {
+    MemberChange change = new MemberChange.Remove(MemberId.of(name));
+    return leader.change(new Request(4, change), Duration.ofSeconds(5));
+  }
+
+  /** It answers, but nothing could be committed with it. */
+  @Test
+  void remove_majorityNeedsAVoterThatHasLostItsData_isRefused() {
+    found("a", "b", "c");
+    withoutData.add(B);
+
+    CompletableFuture<MemberTable> removed = remove("c");
+    answerAll(0);
+
+    assertThat(removed)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(QuorumAtRiskException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  /** The leader has taken in d where b was, which votes. */
+  private CompletableFuture<MemberTable> takeInWhereBWas() {
+    List<MemberEntry> founders =
+        List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 5)));
+    return leader.takeIn(D_AT_B);
+  }
+
+  private void answerOf(MemberId asked, boolean isThere) {
+    for (FakeCalls.Call call : List.copyOf(calls.calls)) {
+      if (call.target().equals(asked) && isThere) {
+        answer(calls.calls.indexOf(call), COMMITTED);
+      } else if (call.target().equals(asked)) {
+        call.answer().completeExceptionally(new TimeoutException());
+      }
+    }
+  }
+
+  private MemberChange proposed() {
+    byte[] entry = port.lastProposal().command();
+    return CommandCodec.decodeEntry(entry).get(0).command()
+            instanceof Command.BeginMemberChange begin
+        ? begin.change()
+        : null;
+  }
+
+  @Test
+  void takeIn_silentVoterHadTheAddress_losesItAndKeepsItsVote() {
+    CompletableFuture<MemberTable> taken = takeInWhereBWas();
+    answerOf(B, false);
+    assertThat(port.proposals).as("nobody knows yet that it is not there").isEmpty();
+    answerOf(D, true);
+
+    publish(book.table().begin(ChangeNumbers.ofLeader(), proposed()));
+    assertThat(book.table().get(B)).contains(new MemberEntry(B, "b.invalid.:1", true));
+    assertThat(taken).isNotDone();
+  }
+
+  @Test
+  void takeIn_voterWithTheAddressAnswers_isRefused() {
+    CompletableFuture<MemberTable> taken = takeInWhereBWas();
+    answerOf(B, true);
+    answerOf(D, true);
+
+    assertThat(taken)
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MemberExistsException.class);
+    assertThat(port.proposals).isEmpty();
+  }
+
+  @Test
+  void takeIn_newcomerDoesNotAnswer_isRefused() {
+    CompletableFuture<MemberTable> taken = takeInWhereBWas();
+    answerOf(B, false);
+    answerOf(D, false);
+
+    assertThat(taken).isCompletedExceptionally();
+    assertThat(port.proposals).isEmpty();
+  }
+}

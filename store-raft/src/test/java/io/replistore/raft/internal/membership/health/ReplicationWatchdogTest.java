@@ -1,0 +1,220 @@
+package io.replistore.raft.internal.membership.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.context.FakeCalls;
+import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.wire.HealthCodec;
+import io.replistore.raft.internal.wire.ReportResponse;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReplicationWatchdogTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberId B = MemberId.of("b");
+
+  /** Ten election timeouts. */
+  private static final Duration PATIENCE = FakeContext.ELECTION_TIMEOUT.multipliedBy(10);
+
+  private final FakeContext context =
+      new FakeContext(new Members("c", A, Map.of(A, "h:1", B, "h:2")));
+  private final LeaderTracker leadership = context.leadership;
+  private final ManualTicker ticker = context.ticker;
+  private final FakeCalls calls = context.calls;
+  private final List<String> acts = new ArrayList<>();
+  private long committed = 100;
+  private long durable = Long.MAX_VALUE;
+  private long missing;
+  private boolean sendsSnapshot;
+  private Set<MemberId> withoutData = Set.of();
+  private final MemberReports reports = FakeHealth.reports(context.get(), () -> committed);
+  private final ReplicationWatchdog watchdog =
+      new ReplicationWatchdog(context.get(), reports, new Control(), () -> withoutData);
+
+  private final class Control implements ReplicationControl {
+    @Override
+    public long durableIndex() {
+      return durable;
+    }
+
+    @Override
+    public long lastMissingAt(MemberId id) {
+      return missing;
+    }
+
+    @Override
+    public boolean isSendingSnapshot(MemberId id) {
+      return sendsSnapshot;
+    }
+
+    @Override
+    public boolean restart(MemberId id) {
+      acts.add("restart " + id);
+      return true;
+    }
+
+    @Override
+    public boolean handOver() {
+      acts.add("hand over");
+      return true;
+    }
+  }
+
+  @BeforeEach
+  void lead() {
+    leadership.lead(1);
+  }
+
+  /** The member says that it is at {@code index}, then {@code time} passes. */
+  private void report(long index, Duration time) {
+    var unused = reports.ask(B);
+    byte[] response =
+        HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
+    calls.last().answer().complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(response)));
+    watchdog.look();
+    ticker.advance(time);
+  }
+
+  @Test
+  void look_behindAndStandsStill_isRestartedTwiceThenLeadershipGoes() {
+    report(49, PATIENCE);
+    report(50, PATIENCE);
+    assertThat(acts).isEmpty();
+    report(50, PATIENCE);
+    assertThat(acts).containsExactly("restart b");
+    assertThat(watchdog.isStalled(B)).isTrue();
+    report(50, PATIENCE);
+    report(50, PATIENCE);
+    assertThat(acts).containsExactly("restart b", "restart b", "hand over");
+  }
+
+  /** Nothing is committed without it, so it is not behind with that. */
+  @Test
+  void look_lacksWhatIsNotCommitted_isRestarted() {
+    report(100, PATIENCE);
+    missing = 101;
+    report(100, PATIENCE);
+    report(100, PATIENCE);
+    assertThat(acts).containsExactly("restart b");
+  }
+
+  /** Another leader would need it as well, and perhaps nobody else could lead. */
+  @Test
+  void look_lacksWhatIsNotCommittedForLong_leadershipStays() {
+    report(100, PATIENCE);
+    missing = 101;
+    for (int i = 0; i < 5; i++) {
+      report(100, PATIENCE);
+    }
+    assertThat(acts).hasSize(4).containsOnly("restart b");
+  }
+
+  @Test
+  void look_hasNeverFollowedThisLeader_isRestartedAgainAndAgain() {
+    for (int i = 0; i < 10; i++) {
+      report(50, PATIENCE);
+    }
+    assertThat(acts).hasSize(9).containsOnly("restart b");
+    assertThat(watchdog.isStalled(B)).isTrue();
+  }
+
+  @Test
+  void look_cameBackWithoutItsData_isLeftAlone() {
+    withoutData = Set.of(B);
+    for (int i = 0; i < 5; i++) {
+      report(0, PATIENCE);
+    }
+    assertThat(acts).isEmpty();
+  }
+
+  @Test
+  void look_movesAgain_isForgotten() {
+    report(50, PATIENCE);
+    report(50, PATIENCE);
+    report(51, PATIENCE);
+    assertThat(watchdog.isStalled(B)).isFalse();
+    report(52, PATIENCE);
+    report(53, PATIENCE);
+    assertThat(acts).containsExactly("restart b");
+  }
+
+  @Test
+  void look_slowButMoves_isLeftAlone() {
+    for (int i = 0; i < 20; i++) {
+      committed += 1_000;
+      report(50 + i, PATIENCE);
+    }
+    assertThat(acts).isEmpty();
+  }
+
+  @Test
+  void look_reachedWhatTheLeaderHadThen_isLeftAlone() {
+    report(100, PATIENCE);
+    committed = 200;
+    report(100, Duration.ofSeconds(1));
+    report(200, PATIENCE);
+    report(200, PATIENCE);
+    assertThat(acts).isEmpty();
+  }
+
+  @Test
+  void look_silentMember_isNoCaseForIt() {
+    report(50, PATIENCE);
+    var unused = reports.ask(B);
+    calls.last().answer().completeExceptionally(new IOException("nobody there"));
+    watchdog.look();
+    ticker.advance(PATIENCE.multipliedBy(3));
+    watchdog.look();
+    assertThat(acts).isEmpty();
+  }
+
+  @Test
+  void look_memberGetsASnapshot_mayTakeItsTime() {
+    sendsSnapshot = true;
+    report(50, PATIENCE);
+    report(50, PATIENCE);
+    report(50, PATIENCE);
+    assertThat(acts).isEmpty();
+  }
+
+  @Test
+  void look_diskOfTheLeaderStandsStill_anotherOneLeads() {
+    durable = 99;
+    report(100, PATIENCE);
+    assertThat(acts).isEmpty();
+    report(100, PATIENCE);
+    assertThat(acts).containsExactly("hand over");
+  }
+
+  @Test
+  void look_diskOfTheLeaderIsSlowButMoves_itStays() {
+    for (int i = 0; i < 20; i++) {
+      committed += 1_000;
+      durable = 50 + i;
+      report(committed, PATIENCE);
+    }
+    assertThat(acts).isEmpty();
+  }
+
+  @Test
+  void look_leadsNoMore_forgetsAll() {
+    report(50, PATIENCE);
+    report(50, PATIENCE);
+    leadership.follow(B, 2);
+    watchdog.look();
+    assertThat(watchdog.isStalled(B)).isFalse();
+    assertThat(acts).hasSize(1);
+  }
+}
