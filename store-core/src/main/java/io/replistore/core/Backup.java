@@ -11,12 +11,12 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.StorageException;
-import io.replistore.core.backup.Differences;
+import io.replistore.core.backup.BackupDiff;
 import io.replistore.core.backup.format.BackupContents;
 import io.replistore.core.backup.format.BackupReader;
 import io.replistore.core.backup.format.BackupSource;
 import io.replistore.core.backup.format.KeyVersion;
-import io.replistore.core.backup.format.KeysAt;
+import io.replistore.core.backup.format.RevisionFilter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public final class Backup {
    * @throws FutureRevisionException if that revision is newer than the backup
    */
   public Optional<KeyValue> get(Bytes key, Revision revision) {
-    try (KeysAt keys = contents.keys(key, revision)) {
+    try (RevisionFilter keys = contents.keys(key, revision)) {
       return Optional.ofNullable(keys.next())
           .filter(found -> found.key().equals(key))
           .map(KeyVersion::toKeyValue);
@@ -149,11 +149,11 @@ public final class Backup {
    * @throws FutureRevisionException if that revision is newer than the backup
    */
   public Stream<KeyValue> entries(KeyRange range, Revision revision) {
-    KeysAt keys = contents.keys(range.start(), revision);
+    RevisionFilter keys = contents.keys(range.start(), revision);
     return stream(() -> nextIn(range, keys)).map(KeyVersion::toKeyValue).onClose(keys::close);
   }
 
-  private static @Nullable KeyVersion nextIn(KeyRange range, KeysAt keys) {
+  private static @Nullable KeyVersion nextIn(KeyRange range, RevisionFilter keys) {
     KeyVersion next = keys.next();
     return next != null && range.contains(next.key()) ? next : null;
   }
@@ -163,10 +163,10 @@ public final class Backup {
    * its lease do. Close the stream.
    */
   public Stream<BackupDifference> differences(Backup later) {
-    KeysAt before = contents.keys(Bytes.empty(), header().revision());
+    RevisionFilter before = contents.keys(Bytes.empty(), header().revision());
     try {
-      KeysAt after = later.contents.keys(Bytes.empty(), later.header().revision());
-      Differences differences = new Differences(before, after);
+      RevisionFilter after = later.contents.keys(Bytes.empty(), later.header().revision());
+      BackupDiff differences = new BackupDiff(before, after);
       return stream(differences::next).onClose(differences::close);
     } catch (RuntimeException | Error e) {
       before.close();

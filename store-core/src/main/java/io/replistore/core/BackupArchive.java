@@ -13,9 +13,9 @@ import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.ArchiveFiles;
-import io.replistore.core.backup.Assembly;
+import io.replistore.core.backup.BackupCatalog;
 import io.replistore.core.backup.BackupFile;
-import io.replistore.core.backup.Catalog;
+import io.replistore.core.backup.BackupMerger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -123,8 +123,8 @@ public final class BackupArchive {
     return assemble(file, chosen, revision);
   }
 
-  private Catalog read() {
-    Catalog catalog = Catalog.read(target, cluster);
+  private BackupCatalog read() {
+    BackupCatalog catalog = BackupCatalog.read(target, cluster);
     if (catalog.clusters().isEmpty() && !catalog.unreadable().isEmpty()) {
       throw catalog.unreadable().get(0).failure();
     }
@@ -133,7 +133,7 @@ public final class BackupArchive {
 
   /** The cluster to assemble from; empty if none {@code isCandidate}. */
   private Optional<ArchiveFiles> choose(Predicate<ArchiveFiles> isCandidate) {
-    Catalog catalog = read();
+    BackupCatalog catalog = read();
     if (catalog.clusters().isEmpty()) {
       throw new InvalidArgumentException("cluster", cluster, "must have a backup in the target");
     }
@@ -151,7 +151,7 @@ public final class BackupArchive {
       List<ArchiveFile> parts = files.partsOf(revision);
       List<ArchiveFile> around = files.around(revision);
       try {
-        return BackupFile.write(file, out -> Assembly.write(parts, around, revision, out));
+        return BackupFile.write(file, out -> BackupMerger.write(parts, around, revision, out));
       } catch (InvalidBackupException e) {
         files = files.without(e.backup(), revision).orElseThrow(() -> e);
       } catch (IOException e) {

@@ -42,8 +42,8 @@ class ArchitectureTest {
           "RangeSet",
           "CompareEvaluator",
           "RangeReader",
-          "AnswerMeter",
-          "SizeAccount",
+          "ResponseSize",
+          "SizeTracker",
           "KeyReader",
           "LatestCursor",
           "HistoryCursor");

@@ -15,7 +15,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.backup.BackupName;
 import io.replistore.core.backup.format.BackupWriter;
-import io.replistore.core.backup.format.Heading;
+import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.recipes.Proxies;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class SharedTargetTest {
             1, "orders", founding, MemberId.of("a"), at, Optional.of(at), 0, created, "test");
     target.write(
         new BackupName("orders", named, true).text(),
-        out -> BackupWriter.write(Heading.of(header), blocks -> {}, () -> {}, out, false));
+        out -> BackupWriter.write(FileHeader.of(header), blocks -> {}, () -> {}, out, false));
   }
 
   private static long revision(BackupSummary assembled) {

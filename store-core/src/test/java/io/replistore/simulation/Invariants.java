@@ -17,7 +17,7 @@ import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
-import io.replistore.core.mvcc.read.AnswerMeter;
+import io.replistore.core.mvcc.read.ResponseSize;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ final class Invariants {
 
   private static void checkAttachments(ReadView view, Truth.State expected) {
     for (LeaseId lease : expected.leases().keySet()) {
-      assertThat(LeaseTable.keys(view, lease, AnswerMeter.unlimited()))
+      assertThat(LeaseTable.keys(view, lease, ResponseSize.unlimited()))
           .as("keys on lease %s", lease)
           .containsExactlyElementsOf(
               expected.entries().values().stream()

@@ -2,7 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.members.MemberTable;
-import io.replistore.raft.internal.wire.Wishes;
+import io.replistore.raft.internal.wire.MemberSettings;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class ConfigChecks {
   private static final int REQUEST_BYTES_CEILING = 8 << 20;
 
   private static final Pattern ZONE =
-      Pattern.compile("[\\x20-\\x7e]{0," + Wishes.ZONE_CHARS_MAX + "}");
+      Pattern.compile("[\\x20-\\x7e]{0," + MemberSettings.ZONE_CHARS_MAX + "}");
 
   private ConfigChecks() {}
 
@@ -56,7 +56,7 @@ final class ConfigChecks {
         .voters()
         .ifPresent(
             number -> {
-              if (number < 1 || number > Wishes.VOTERS_MAX || number % 2 == 0) {
+              if (number < 1 || number > MemberSettings.VOTERS_MAX || number % 2 == 0) {
                 throw new InvalidConfigException(
                     "voters", Integer.toString(number), "must be 1, 3, 5 or 7");
               }

@@ -13,7 +13,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.MajorityAliveException;
 import io.replistore.raft.internal.recovery.BackupRestore;
-import io.replistore.raft.internal.recovery.LastMember;
+import io.replistore.raft.internal.recovery.ForceNewCluster;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -80,7 +80,7 @@ public final class RaftRecovery {
    */
   public static BackupSummary backup(
       Path directory, Path file, UnaryOperator<BackupOptions> options) {
-    return LastMember.backup(directory, file, options.apply(BackupOptions.DEFAULT));
+    return ForceNewCluster.backup(directory, file, options.apply(BackupOptions.DEFAULT));
   }
 
   /**
@@ -91,7 +91,7 @@ public final class RaftRecovery {
    * @throws InvalidConfigException if there is no data
    */
   public static Remains inspect(Path directory) {
-    return LastMember.inspect(directory);
+    return ForceNewCluster.inspect(directory);
   }
 
   /**
@@ -129,6 +129,6 @@ public final class RaftRecovery {
    *     partitioned, two clusters accept writes
    */
   public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
-    return LastMember.foundAnew(config, left, Set.copyOf(assumedLost));
+    return ForceNewCluster.foundAnew(config, left, Set.copyOf(assumedLost));
   }
 }

@@ -18,7 +18,7 @@ class ClusterLogTest {
     } while (lines.stream().anyMatch(line -> line.contains("quorum regained"))); // a busy machine
 
     String bootstrap =
-        "WARN io.replistore.raft.internal.BootstrapParts - bootstrapping a new, EMPTY";
+        "WARN io.replistore.raft.internal.BootstrapAssembly - bootstrapping a new, EMPTY";
     assertThat(lines).filteredOn(line -> line.contains(bootstrap)).hasSize(3);
     assertThat(lines)
         .filteredOn(line -> !line.contains(bootstrap))

@@ -30,7 +30,7 @@ final class CommandApplier {
   private final MemberApplier members;
   private final LogEntry entry;
   private final RequestApplier requests;
-  private final SpaceGuard space;
+  private final QuotaGuard space;
 
   CommandApplier(
       MemberId self,
@@ -45,7 +45,7 @@ final class CommandApplier {
     this.entry = entry;
     this.requests =
         new RequestApplier(writer, leases.table()::contains, this::header, entry.awaited());
-    this.space = new SpaceGuard(writer);
+    this.space = new QuotaGuard(writer);
   }
 
   Outcome apply() {

@@ -2,8 +2,8 @@ package io.replistore.core.apply;
 
 import io.replistore.core.codec.RememberedOutcome;
 import io.replistore.core.codec.RememberedOutcome.Kind;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.ReadView;
@@ -18,10 +18,10 @@ import java.util.function.Supplier;
  * <p><b>Invariant.</b> <i>Of all copies of a command, at most the first in the log is applied. The
  * others change nothing and have its outcome or {@link Outcome.Forgotten}.</i>
  *
- * <p>Every copy comes after {@link Origin#afterIndex()}: that entry was committed before the first
- * copy was proposed, and a later entry cannot take a committed index. The remembered outcomes are
- * the newest ones, without gaps: all those after {@link OutcomeTable#forgottenIndex()}. So there
- * are two cases for a copy whose command is not remembered:
+ * <p>Every copy comes after {@link RequestId#afterIndex()}: that entry was committed before the
+ * first copy was proposed, and a later entry cannot take a committed index. The remembered outcomes
+ * are the newest ones, without gaps: all those after {@link OutcomeTable#forgottenIndex()}. So
+ * there are two cases for a copy whose command is not remembered:
  *
  * <ul>
  *   <li>Every outcome after {@code afterIndex} is remembered. Then there was no earlier copy, and
@@ -35,9 +35,9 @@ import java.util.function.Supplier;
  */
 final class Deduplicator {
   private final OutcomeTable table;
-  private final DuplicateAnswers duplicateAnswers;
+  private final ResponseReplayer duplicateAnswers;
 
-  Deduplicator(MvccStore store, DuplicateAnswers duplicateAnswers, int outcomesMax) {
+  Deduplicator(MvccStore store, ResponseReplayer duplicateAnswers, int outcomesMax) {
     this.duplicateAnswers = duplicateAnswers;
     try (ReadView view = store.read()) {
       this.table = new OutcomeTable(view, outcomesMax);
@@ -56,7 +56,7 @@ final class Deduplicator {
 
   /** Whether a response will be rebuilt, which requires all earlier changes to be committed. */
   boolean willRetell(LogEntry entry) {
-    Origin origin = entry.origin();
+    RequestId origin = entry.origin();
     return origin != null && entry.awaited() && table.get(id(origin)) != null;
   }
 
@@ -67,7 +67,7 @@ final class Deduplicator {
    * @param carryOut applies or rejects the command
    */
   Outcome apply(LogEntry entry, MvccWriter writer, Supplier<Outcome> carryOut) {
-    Origin origin = entry.origin();
+    RequestId origin = entry.origin();
     if (origin == null) {
       return carryOut.get();
     }
@@ -84,19 +84,19 @@ final class Deduplicator {
     return outcome;
   }
 
-  private boolean mayBeForgotten(Origin origin, LogEntry entry) {
+  private boolean mayBeForgotten(RequestId origin, LogEntry entry) {
     // A copy cannot be at or before its afterIndex; our proposers never send that.
     return table.forgottenIndex() > origin.afterIndex() || origin.afterIndex() >= entry.index();
   }
 
-  private static RememberedOutcome.Id id(Origin origin) {
+  private static RememberedOutcome.Id id(RequestId origin) {
     return new RememberedOutcome.Id(origin.session(), origin.sequence());
   }
 
   private static RememberedOutcome remember(
-      LogEntry entry, Origin origin, Outcome outcome, long before, long after) {
+      LogEntry entry, RequestId origin, Outcome outcome, long before, long after) {
     if (outcome instanceof Outcome.Refused refused) {
-      return Refusals.remember(id(origin), entry, after, refused.reason());
+      return RejectionCodec.remember(id(origin), entry, after, refused.reason());
     }
     Kind kind = after > before ? Kind.CHANGED : Kind.UNCHANGED;
     return new RememberedOutcome(id(origin), entry.index(), entry.term(), after, kind);

@@ -1,7 +1,7 @@
 package io.replistore.core.apply;
 
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
+import io.replistore.core.command.RequestId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     This affects neither the state nor whether the command is rejected
  */
 public record LogEntry(
-    long index, long term, Command command, @Nullable Origin origin, boolean awaited) {
+    long index, long term, Command command, @Nullable RequestId origin, boolean awaited) {
   /** An entry whose command is proposed once at most. */
   public LogEntry(long index, long term, Command command, boolean awaited) {
     this(index, term, command, null, awaited);

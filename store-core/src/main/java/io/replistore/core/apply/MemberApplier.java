@@ -1,15 +1,15 @@
 package io.replistore.core.apply;
 
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.ReadView;
 
 /** Updates the member table and publishes it after the commit. Apply thread only. */
 final class MemberApplier {
-  private final MemberBook book;
+  private final MemberTableHolder book;
 
   /** Includes the changes of the current batch. */
   private MemberTable table;
@@ -20,10 +20,10 @@ final class MemberApplier {
     try (ReadView view = store.read()) {
       this.table = view.members();
     }
-    this.book = new MemberBook(table);
+    this.book = new MemberTableHolder(table);
   }
 
-  MemberBook book() {
+  MemberTableHolder book() {
     return book;
   }
 

@@ -6,7 +6,7 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.members.MemberBook;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.JumpTarget;
 import io.replistore.core.mvcc.LeaseTable;
@@ -59,7 +59,7 @@ public final class MvccStateMachine implements StateMachine {
     this.store = store;
     this.leases = new LeaseApplier(store, leases, leaseListener);
     this.members = new MemberApplier(store);
-    this.deduplicator = new Deduplicator(store, new DuplicateAnswers(self, store), outcomesMax);
+    this.deduplicator = new Deduplicator(store, new ResponseReplayer(self, store), outcomesMax);
     this.compactor = compactor;
     this.answerBytesMax = answerBytesMax;
     goOnAt(store.meta());
@@ -71,7 +71,7 @@ public final class MvccStateMachine implements StateMachine {
   }
 
   /** The cluster's members. */
-  public MemberBook members() {
+  public MemberTableHolder members() {
     return members.book();
   }
 
@@ -97,7 +97,7 @@ public final class MvccStateMachine implements StateMachine {
       store.jumpTo(JumpTarget.at(entries.get(0).term(), store.revision()));
     }
     List<Outcome> outcomes = new ArrayList<>(entries.size());
-    BatchAnswers answers = new BatchAnswers(answerBytesMax);
+    BatchResponseLimit answers = new BatchResponseLimit(answerBytesMax);
     MvccWriter writer = store.newWriter();
     try {
       for (int i = 0; i < entries.size(); i++) {

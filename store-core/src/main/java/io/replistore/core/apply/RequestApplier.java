@@ -17,8 +17,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.mvcc.MvccWriter;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.KeyReader.Found;
+import io.replistore.core.mvcc.read.ResponseSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -39,7 +39,7 @@ final class RequestApplier extends TxnRunner {
       Predicate<LeaseId> isLease,
       LongFunction<Header> headers,
       boolean awaited) {
-    super(writer, headers, AnswerMeter.unlimited());
+    super(writer, headers, ResponseSize.unlimited());
     this.writer = writer;
     this.isLease = isLease;
     this.awaited = awaited;
@@ -50,7 +50,7 @@ final class RequestApplier extends TxnRunner {
     Path path = decide(request);
     List<Op> ops = path.ops();
     ops.forEach(this::check);
-    AnswerSizer.check(writer, ops, answerBytesMax);
+    ResponseSizer.check(writer, ops, answerBytesMax);
     if (awaited) {
       return execute(path);
     }
@@ -71,7 +71,7 @@ final class RequestApplier extends TxnRunner {
       return doPut(put, writer.latest(put.key()));
     }
     if (op instanceof Op.Delete delete) {
-      return delete(delete, AnswerMeter.unlimited());
+      return delete(delete, ResponseSize.unlimited());
     }
     throw new IllegalStateException("unknown operation");
   }
@@ -124,10 +124,10 @@ final class RequestApplier extends TxnRunner {
   DeleteResult delete(Op.Delete delete, long answerBytesMax) {
     return delete(
         delete,
-        delete.options().previous() ? new AnswerMeter(answerBytesMax) : AnswerMeter.unlimited());
+        delete.options().previous() ? new ResponseSize(answerBytesMax) : ResponseSize.unlimited());
   }
 
-  private DeleteResult delete(Op.Delete delete, AnswerMeter meter) {
+  private DeleteResult delete(Op.Delete delete, ResponseSize meter) {
     if (!delete.options().previous()) {
       long count = writer.delete(delete.range());
       return new DeleteResult(header(), count, List.of());

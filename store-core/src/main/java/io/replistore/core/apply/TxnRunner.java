@@ -7,11 +7,11 @@ import io.replistore.api.kv.OpResult;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.CompareEvaluator;
 import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.mvcc.read.RangePage;
 import io.replistore.core.mvcc.read.RangeReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class TxnRunner {
   private final KeyReader reader;
   private final LongFunction<Header> headers;
-  private final AnswerMeter meter;
+  private final ResponseSize meter;
 
   /**
    * A runner for one transaction on the state of {@code reader}.
@@ -34,7 +34,7 @@ public class TxnRunner {
    * @param headers creates the header for a revision
    * @param meter rejects a response that is too large
    */
-  public TxnRunner(KeyReader reader, LongFunction<Header> headers, AnswerMeter meter) {
+  public TxnRunner(KeyReader reader, LongFunction<Header> headers, ResponseSize meter) {
     this.reader = reader;
     this.headers = headers;
     this.meter = meter;

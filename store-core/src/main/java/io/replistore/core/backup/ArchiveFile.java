@@ -6,7 +6,7 @@ import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.core.backup.format.BackupReader;
 import io.replistore.core.backup.format.BackupSource;
-import io.replistore.core.backup.format.Heading;
+import io.replistore.core.backup.format.FileHeader;
 import java.time.Instant;
 import java.util.Comparator;
 
@@ -17,7 +17,7 @@ import java.util.Comparator;
  * @param heading its header
  * @param source its content
  */
-public record ArchiveFile(BackupName name, Heading heading, BackupSource source) {
+public record ArchiveFile(BackupName name, FileHeader heading, BackupSource source) {
   /** Orders the files of one cluster by revision, because any member's clock may be wrong. */
   public static final Comparator<ArchiveFile> NEWEST_FIRST =
       Comparator.comparing(ArchiveFile::revision)

@@ -8,7 +8,7 @@ import io.replistore.api.error.FutureRevisionException;
 import io.replistore.api.error.InvalidBackupException;
 import io.replistore.api.error.InvalidBackupException.Problem;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.backup.Catalog.Unreadable;
+import io.replistore.core.backup.BackupCatalog.Unreadable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +54,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
   }
 
   private List<ArchiveFile> timeline() {
-    return Timeline.of(files, file -> true);
+    return BackupTimeline.of(files, file -> true);
   }
 
   /** The revision of the oldest file. */
@@ -102,7 +102,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
    */
   public Optional<ArchiveFile> lastAt(Instant time, Instant now) {
     Instant limit = time.isAfter(now) ? time : now;
-    return Timeline.of(files, file -> !file.time().isAfter(limit)).stream()
+    return BackupTimeline.of(files, file -> !file.time().isAfter(limit)).stream()
         .filter(file -> !file.time().isAfter(time))
         .findFirst();
   }

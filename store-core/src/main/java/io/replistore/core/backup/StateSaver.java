@@ -8,7 +8,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.BackupFailedException;
 import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
-import io.replistore.core.backup.format.Heading;
+import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.OrderedStorage;
 import java.io.IOException;
@@ -42,10 +42,10 @@ public record StateSaver(String cluster, MemberId member) {
     BackupHeader header = BackupHeaders.of(state, cluster, member, options.withHistory(), now);
     long readableFrom = header.compactRevision().map(Revision::value).orElse(-1L);
     return BackupWriter.write(
-        Heading.of(header),
+        FileHeader.of(header),
         new StoredState(state, readableFrom),
         () -> {},
-        new Pace(out, options.bytesPerSecondMax()),
+        new ThrottledOutput(out, options.bytesPerSecondMax()),
         true);
   }
 }

@@ -3,7 +3,7 @@ package io.replistore.core.backup;
 import io.replistore.api.Revision;
 import io.replistore.api.error.CompactedException;
 import io.replistore.core.backup.format.BackupContent;
-import io.replistore.core.backup.format.BlockMaker;
+import io.replistore.core.backup.format.BlockBuilder;
 import io.replistore.core.backup.format.KeyVersion;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
@@ -25,7 +25,7 @@ import java.util.List;
 public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> versions)
     implements BackupContent {
   /** One request can change every key, and a revision is never split across files. */
-  private static final long REVISION_BYTES_MAX = 2 * PastValues.BYTES_MAX;
+  private static final long REVISION_BYTES_MAX = 2 * VersionValueFetcher.BYTES_MAX;
 
   private static final Comparator<KeyVersion> ORDER =
       Comparator.comparing(KeyVersion::key)
@@ -63,7 +63,7 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
         copy.snapshot().iterator(Table.REVISIONS, RevisionCodec.lowest(after + 1), null)) {
       for (; records.isValid(); records.next()) {
         byte[] at = records.key();
-        if (RevisionCodec.main(at) != revision && bytes >= PastValues.BYTES_MAX) {
+        if (RevisionCodec.main(at) != revision && bytes >= VersionValueFetcher.BYTES_MAX) {
           return sorted(copy, revision, versions);
         }
         if (bytes >= REVISION_BYTES_MAX && before > 0) {
@@ -77,7 +77,8 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
           revision = RevisionCodec.main(at);
         }
         KeyVersion version = version(at, RecordCodec.decode(records.value()));
-        bytes += version.key().length() + version.value().length() + PastValues.OVERHEAD_BYTES;
+        bytes +=
+            version.key().length() + version.value().length() + VersionValueFetcher.OVERHEAD_BYTES;
         versions.add(version);
       }
     }
@@ -102,7 +103,7 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
   }
 
   @Override
-  public void addTo(BlockMaker blocks) {
+  public void addTo(BlockBuilder blocks) {
     try (StateCopy open = copy) {
       StoredState.addLeases(open.snapshot(), blocks);
     }

@@ -2,7 +2,7 @@ package io.replistore.core.backup;
 
 import io.replistore.core.backup.format.BackedUpLease;
 import io.replistore.core.backup.format.BackupContent;
-import io.replistore.core.backup.format.BlockMaker;
+import io.replistore.core.backup.format.BlockBuilder;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.mvcc.StateCopy;
@@ -18,7 +18,7 @@ import io.replistore.core.storage.Table;
  */
 public record StoredState(StateCopy copy, long readableFrom) implements BackupContent {
   @Override
-  public void addTo(BlockMaker blocks) {
+  public void addTo(BlockBuilder blocks) {
     try (StateCopy open = copy) {
       addLeases(open.snapshot(), blocks);
       StoreMeta meta = open.meta();
@@ -32,7 +32,7 @@ public record StoredState(StateCopy copy, long readableFrom) implements BackupCo
     }
   }
 
-  static void addLeases(StorageSnapshot snapshot, BlockMaker blocks) {
+  static void addLeases(StorageSnapshot snapshot, BlockBuilder blocks) {
     try (StorageIterator at =
         snapshot.iterator(Table.LEASES, LeaseCodec.lowest(), LeaseCodec.end())) {
       for (; at.isValid(); at.next()) {

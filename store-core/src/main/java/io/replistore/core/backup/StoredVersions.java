@@ -57,7 +57,7 @@ final class StoredVersions {
     try (StorageIterator newest = newest();
         VersionWalk ahead = new VersionWalk(snapshot, compactRevision, check);
         VersionWalk behind = new VersionWalk(snapshot, compactRevision, check)) {
-      PastValues values = new PastValues(snapshot, check);
+      VersionValueFetcher values = new VersionValueFetcher(snapshot, check);
       for (long count = lookAhead(ahead, values); count > 0; count = lookAhead(ahead, values)) {
         values.fetch();
         for (long i = 0; i < count && behind.next(); i++) {
@@ -68,7 +68,7 @@ final class StoredVersions {
   }
 
   /** Fills the next batch of {@code values} and returns the number of versions it covers. */
-  private static long lookAhead(VersionWalk ahead, PastValues values) {
+  private static long lookAhead(VersionWalk ahead, VersionValueFetcher values) {
     long count = 0;
     while (!values.isFull() && ahead.next()) {
       count++;
@@ -80,7 +80,7 @@ final class StoredVersions {
     return count;
   }
 
-  private KeyVersion version(VersionWalk at, StorageIterator newest, PastValues values) {
+  private KeyVersion version(VersionWalk at, StorageIterator newest, VersionValueFetcher values) {
     IndexEntry entry = at.entry();
     if (at.isDelete()) {
       return KeyVersion.delete(HistoryCodec.decodeKey(at.key()), entry.mod(), entry.sub());

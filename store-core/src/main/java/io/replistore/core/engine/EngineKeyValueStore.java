@@ -20,11 +20,11 @@ import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.request.BlockingCalls;
 import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.RangeStream;
 import io.replistore.core.engine.request.RequestProposer;
-import io.replistore.core.engine.request.Waiting;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -48,15 +48,15 @@ final class EngineKeyValueStore implements KeyValueStore {
   @Override
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
     Objects.requireNonNull(value, NO_VALUE);
-    return Waiting.result(
-        Waiting.forOutcome(requests.put(key, value, options.apply(PutOptions.DEFAULT))),
+    return BlockingCalls.result(
+        BlockingCalls.forOutcome(requests.put(key, value, options.apply(PutOptions.DEFAULT))),
         PutResult.class);
   }
 
   @Override
   public PutResult touch(Bytes key, UnaryOperator<PutOptions> options) {
-    return Waiting.result(
-        Waiting.forOutcome(requests.put(key, null, options.apply(PutOptions.DEFAULT))),
+    return BlockingCalls.result(
+        BlockingCalls.forOutcome(requests.put(key, null, options.apply(PutOptions.DEFAULT))),
         PutResult.class);
   }
 
@@ -75,7 +75,7 @@ final class EngineKeyValueStore implements KeyValueStore {
   }
 
   private void awaitReady(GetOptions options) {
-    Waiting.forRead(reader.whenReady(options), reader.timeout(options));
+    BlockingCalls.forRead(reader.whenReady(options), reader.timeout(options));
   }
 
   @Override
@@ -103,15 +103,15 @@ final class EngineKeyValueStore implements KeyValueStore {
 
   @Override
   public DeleteResult delete(KeyRange range, UnaryOperator<DeleteOptions> options) {
-    return Waiting.result(
-        Waiting.forOutcome(requests.delete(range, options.apply(DeleteOptions.DEFAULT))),
+    return BlockingCalls.result(
+        BlockingCalls.forOutcome(requests.delete(range, options.apply(DeleteOptions.DEFAULT))),
         DeleteResult.class);
   }
 
   @Override
   public CompactResult compact(Revision revision, UnaryOperator<CompactOptions> options) {
-    return Waiting.result(
-        Waiting.forOutcome(requests.compact(revision, options.apply(CompactOptions.DEFAULT))),
+    return BlockingCalls.result(
+        BlockingCalls.forOutcome(requests.compact(revision, options.apply(CompactOptions.DEFAULT))),
         CompactResult.class);
   }
 
@@ -193,7 +193,7 @@ final class EngineKeyValueStore implements KeyValueStore {
 
     private <T extends Result> CompletableFuture<T> outcome(
         Supplier<CompletableFuture<Outcome>> change, Class<T> type) {
-      return callbacks.after(change, outcome -> Waiting.result(outcome, type));
+      return callbacks.after(change, outcome -> BlockingCalls.result(outcome, type));
     }
   }
 }

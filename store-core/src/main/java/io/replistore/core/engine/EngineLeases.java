@@ -14,13 +14,13 @@ import io.replistore.api.lease.LeaseList;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.api.lease.Leases;
-import io.replistore.core.engine.request.Admission;
+import io.replistore.core.engine.request.BlockingCalls;
 import io.replistore.core.engine.request.Callbacks;
+import io.replistore.core.engine.request.InFlightLimit;
 import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.ReadYourWrites;
 import io.replistore.core.engine.request.RequestProposer;
-import io.replistore.core.engine.request.Waiting;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.LeaseTable;
 import java.time.Duration;
@@ -44,10 +44,10 @@ final class EngineLeases implements Leases {
   private final Admissions admissions;
 
   /** Renewals have their own limit, so that other lease queries cannot starve them. */
-  private record Admissions(Admission questions, Admission renewals) {
+  private record Admissions(InFlightLimit questions, InFlightLimit renewals) {
     static Admissions of(int max) {
       return new Admissions(
-          new Admission("waitingReadsMax", max), new Admission("waitingReadsMax", max));
+          new InFlightLimit("waitingReadsMax", max), new InFlightLimit("waitingReadsMax", max));
     }
   }
 
@@ -89,7 +89,8 @@ final class EngineLeases implements Leases {
 
   @Override
   public Lease grant(LeaseId id, Duration ttl) {
-    return Waiting.result(Waiting.forOutcome(requests.grant(id, ttl, timeout)), Lease.class);
+    return BlockingCalls.result(
+        BlockingCalls.forOutcome(requests.grant(id, ttl, timeout)), Lease.class);
   }
 
   @Override
@@ -99,14 +100,14 @@ final class EngineLeases implements Leases {
 
   @Override
   public LeaseRevoked revoke(LeaseId id, KeyRange within) {
-    return Waiting.result(
-        Waiting.forOutcome(requests.revoke(id, within, timeout)), LeaseRevoked.class);
+    return BlockingCalls.result(
+        BlockingCalls.forOutcome(requests.revoke(id, within, timeout)), LeaseRevoked.class);
   }
 
   @Override
   public Lease keepAlive(LeaseId id) {
     Objects.requireNonNull(id, "id");
-    return Waiting.forRead(renew(id), timeout);
+    return BlockingCalls.forRead(renew(id), timeout);
   }
 
   private CompletableFuture<Lease> renew(LeaseId id) {
@@ -131,14 +132,14 @@ final class EngineLeases implements Leases {
   }
 
   private <T> CompletableFuture<T> measured(
-      Operation operation, Admission admission, Supplier<CompletableFuture<T>> request) {
+      Operation operation, InFlightLimit admission, Supplier<CompletableFuture<T>> request) {
     return state.timings().measureLater(operation, () -> admission.admit(request));
   }
 
   @Override
   public LeaseStatus timeToLive(LeaseId id) {
     Objects.requireNonNull(id, "id");
-    return Waiting.forRead(ask(() -> authority.timeToLive(id, timeout)), timeout);
+    return BlockingCalls.forRead(ask(() -> authority.timeToLive(id, timeout)), timeout);
   }
 
   /** Every member has the keys of all leases, so this needs no request to the leader. */
@@ -146,7 +147,7 @@ final class EngineLeases implements Leases {
   public boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(ranges, "ranges");
-    Waiting.forRead(whenReadable(), timeout);
+    BlockingCalls.forRead(whenReadable(), timeout);
     return findKeyIn(id, ranges);
   }
 
@@ -203,7 +204,8 @@ final class EngineLeases implements Leases {
     @Override
     public CompletableFuture<Lease> grant(LeaseId id, Duration ttl) {
       return callbacks.after(
-          () -> requests.grant(id, ttl, timeout), outcome -> Waiting.result(outcome, Lease.class));
+          () -> requests.grant(id, ttl, timeout),
+          outcome -> BlockingCalls.result(outcome, Lease.class));
     }
 
     @Override
@@ -215,7 +217,7 @@ final class EngineLeases implements Leases {
     public CompletableFuture<LeaseRevoked> revoke(LeaseId id, KeyRange within) {
       return callbacks.after(
           () -> requests.revoke(id, within, timeout),
-          outcome -> Waiting.result(outcome, LeaseRevoked.class));
+          outcome -> BlockingCalls.result(outcome, LeaseRevoked.class));
     }
 
     @Override

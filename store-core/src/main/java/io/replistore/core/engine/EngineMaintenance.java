@@ -9,8 +9,8 @@ import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.maintenance.StoreHash;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.engine.backup.BackupCreator;
 import io.replistore.core.engine.backup.BackupJobs;
-import io.replistore.core.engine.backup.BackupMaker;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.mvcc.StateCopy;
@@ -25,10 +25,10 @@ import java.util.function.UnaryOperator;
 final class EngineMaintenance implements Maintenance {
   private final LocalState state;
   private final LocalReader reader;
-  private final BackupMaker maker;
+  private final BackupCreator maker;
   private final BackupJobs jobs;
 
-  EngineMaintenance(LocalState state, LocalReader reader, BackupMaker maker, BackupJobs jobs) {
+  EngineMaintenance(LocalState state, LocalReader reader, BackupCreator maker, BackupJobs jobs) {
     this.state = state;
     this.reader = reader;
     this.maker = maker;

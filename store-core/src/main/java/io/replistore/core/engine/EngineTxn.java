@@ -7,10 +7,10 @@ import io.replistore.api.kv.Txn;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.engine.request.BlockingCalls;
 import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.RequestProposer;
-import io.replistore.core.engine.request.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,11 +73,12 @@ final class EngineTxn implements Txn {
             .measure(
                 Operation.TXN,
                 () -> {
-                  Waiting.forRead(reader.whenReady(options.consistency(), timeout), timeout);
+                  BlockingCalls.forRead(reader.whenReady(options.consistency(), timeout), timeout);
                   return reader.txn(request);
                 });
       }
-      return Waiting.result(Waiting.forOutcome(requests.txn(request, options)), TxnResult.class);
+      return BlockingCalls.result(
+          BlockingCalls.forOutcome(requests.txn(request, options)), TxnResult.class);
     }
 
     CompletableFuture<TxnResult> commitAsync(
@@ -96,7 +97,7 @@ final class EngineTxn implements Txn {
       }
       return callbacks.after(
           () -> requests.txn(request, options),
-          outcome -> Waiting.result(outcome, TxnResult.class));
+          outcome -> BlockingCalls.result(outcome, TxnResult.class));
     }
   }
 }

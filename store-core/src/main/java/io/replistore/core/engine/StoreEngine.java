@@ -24,8 +24,8 @@ import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.engine.backup.BackupCreator;
 import io.replistore.core.engine.backup.BackupJobs;
-import io.replistore.core.engine.backup.BackupMaker;
 import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.engine.request.LocalReader;
@@ -36,12 +36,12 @@ import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.recipes.config.RejectedConfigs;
+import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.coordination.WithInner;
-import io.replistore.core.recipes.request.WithReserve;
+import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.scope.ScopedStore;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
 import java.util.Objects;
@@ -55,7 +55,7 @@ import java.util.function.UnaryOperator;
  * Implements the public interface of the store on top of the local state, and of the parts that
  * replication provides.
  */
-public final class StoreEngine implements ReplicatedStore, WithInner, WithReserve {
+public final class StoreEngine implements ReplicatedStore, InternalAccess, ReserveAccess {
   private final LocalState state;
   private final Seams seams;
   private final LocalReader reader;
@@ -69,7 +69,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
   private final AsyncStore async;
   private final ReplicatedStore inner;
   private final ReplicatedStore reserve;
-  private final SessionHome sessions;
+  private final SessionRegistry sessions;
   private final Recipes recipes;
   private final CloseOnce closing;
 
@@ -133,7 +133,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
     Callbacks callbacks = Callbacks.ofApplication(seams.callbacks());
     Callbacks ownCallbacks = Callbacks.ofLibrary(seams.ownCallbacks());
     this.watches = new EngineWatches(state, keyValues, callbacks, ownCallbacks);
-    BackupMaker backupMaker = new BackupMaker(state, reader, seams.cluster(), timeout);
+    BackupCreator backupMaker = new BackupCreator(state, reader, seams.cluster(), timeout);
     this.backups = new BackupJobs(state, backupMaker, seams.cluster());
     this.maintenance = new EngineMaintenance(state, reader, backupMaker, backups);
     this.async = new Async(callbacks, keyValues, committer, leases);
@@ -145,7 +145,7 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
             new EngineTxn.Committer(reader, reserved, timeout),
             new EngineLeases(state, reader, reserved, seams.leases(), timeout));
     this.sessions =
-        new SessionHome(
+        new SessionRegistry(
             inner,
             new RecipeContext(
                 state.threads()::callListener,
@@ -160,8 +160,9 @@ public final class StoreEngine implements ReplicatedStore, WithInner, WithReserv
             this::end, () -> state.hub().isInsideTurn() || seams.isWaitedFor().getAsBoolean());
   }
 
-  private InnerStore newInner(Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
-    return new InnerStore(
+  private InternalStore newInner(
+      Callbacks callbacks, EngineTxn.Committer txns, EngineLeases grants) {
+    return new InternalStore(
         this, watches.own(), new Async(callbacks, keyValues, txns, grants), txns, grants);
   }
 

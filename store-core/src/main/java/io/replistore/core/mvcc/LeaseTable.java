@@ -4,7 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.LeaseCodec;
-import io.replistore.core.mvcc.read.AnswerMeter;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ public final class LeaseTable {
    *
    * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} rejects them
    */
-  public static List<Bytes> keys(ReadView view, LeaseId id, AnswerMeter meter) {
+  public static List<Bytes> keys(ReadView view, LeaseId id, ResponseSize meter) {
     List<Bytes> keys = new ArrayList<>();
     forEachKey(
         view,

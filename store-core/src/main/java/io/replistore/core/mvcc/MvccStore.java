@@ -71,7 +71,7 @@ public final class MvccStore implements AutoCloseable {
     this.readCache = new ReadCache(cacheBytesMax);
     this.rangeCache = new RangeCache(cacheBytesMax);
     this.writeCache = new WriteCache(cacheBytesMax / 2);
-    UnfinishedChanges.undo(storage, PublishedView.storedMeta(storage).revision());
+    PartialBatchRollback.undo(storage, PublishedView.storedMeta(storage).revision());
     this.published = new PublishedView(this::storage, rangeCache);
   }
 
@@ -203,11 +203,11 @@ public final class MvccStore implements AutoCloseable {
    * @throws io.replistore.api.error.CompactedException if that revision is compacted
    * @throws io.replistore.api.error.FutureRevisionException if that revision does not exist yet
    */
-  public Rehearsal rehearse(long revision) {
+  public DryRun rehearse(long revision) {
     ReadView newest = read();
     try {
       newest.checkReadable(revision);
-      return new Rehearsal(this, newest, revision);
+      return new DryRun(this, newest, revision);
     } catch (RuntimeException | Error e) {
       newest.close();
       throw e;

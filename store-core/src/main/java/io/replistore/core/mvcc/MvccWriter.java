@@ -9,9 +9,9 @@ import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.members.MemberTable;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.KeyReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
@@ -46,7 +46,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   private final ChangeCounts counts;
   private long revision;
   private long compactRevision;
-  private final SizeAccount size;
+  private final SizeTracker size;
   private long alarmQuotaBytes;
 
   /** The number of changes in the current request, which is the sub revision of the next one. */
@@ -65,7 +65,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     this.counts = counts;
     this.revision = revision;
     this.compactRevision = base.compactRevision();
-    this.size = new SizeAccount(base.meta().size());
+    this.size = new SizeTracker(base.meta().size());
     this.alarmQuotaBytes = base.meta().alarmQuotaBytes();
     this.changes = new PendingChanges(revision);
     this.events = new CollectedEvents(store.listener(), revision);
@@ -290,7 +290,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
   }
 
   @Override
-  public List<Found> find(KeyRange range, boolean values, AnswerMeter meter) {
+  public List<Found> find(KeyRange range, boolean values, ResponseSize meter) {
     return super.find(range, values || events.wantsPrevious(), meter);
   }
 

@@ -3,7 +3,7 @@ package io.replistore.core.mvcc;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
-import io.replistore.core.mvcc.cache.Gaps;
+import io.replistore.core.mvcc.cache.EmptyRanges;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.cache.ReadCache;
 import io.replistore.core.mvcc.cache.WriteCache;
@@ -127,7 +127,8 @@ final class PendingChanges {
    * Applies these changes to the caches before they are published. Unlisted keys were already
    * evicted when they were deleted.
    */
-  void bringUpToDate(ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, Gaps gaps) {
+  void bringUpToDate(
+      ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, EmptyRanges gaps) {
     List<Bytes> newKeys = new ArrayList<>();
     List<Bytes> deleted = new ArrayList<>();
     latest.forEach(

@@ -2,7 +2,7 @@ package io.replistore.core.mvcc;
 
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.codec.StoreMeta;
-import io.replistore.core.mvcc.cache.Gaps;
+import io.replistore.core.mvcc.cache.EmptyRanges;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageSnapshot;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class PublishedView {
   private final Supplier<OrderedStorage> storage;
   private final RangeCounts counts = new RangeCounts();
-  private final Gaps gaps = new Gaps();
+  private final EmptyRanges gaps = new EmptyRanges();
   private final RangeCache ranges;
 
   /** Held while the content is being replaced. New readers wait on it. */
@@ -56,7 +56,7 @@ final class PublishedView {
   }
 
   /** The key ranges known to be empty. */
-  Gaps gaps() {
+  EmptyRanges gaps() {
     return gaps;
   }
 

@@ -7,13 +7,13 @@ import io.replistore.core.codec.LatestCodec;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.members.MemberTable;
-import io.replistore.core.mvcc.cache.Gaps;
+import io.replistore.core.mvcc.cache.EmptyRanges;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
-import io.replistore.core.util.UseCount;
+import io.replistore.core.util.RefCount;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,18 +25,22 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   private final StoreMeta meta;
   private final StorageSnapshot snapshot;
   private final RangeCounts counts;
-  private final Gaps gaps;
+  private final EmptyRanges gaps;
   private final RangeCache ranges;
-  private final UseCount readers;
+  private final RefCount readers;
 
   ReadView(
-      StoreMeta meta, StorageSnapshot snapshot, RangeCounts counts, Gaps gaps, RangeCache ranges) {
+      StoreMeta meta,
+      StorageSnapshot snapshot,
+      RangeCounts counts,
+      EmptyRanges gaps,
+      RangeCache ranges) {
     this.meta = meta;
     this.snapshot = snapshot;
     this.counts = counts;
     this.gaps = gaps;
     this.ranges = ranges;
-    this.readers = new UseCount(snapshot::close);
+    this.readers = new RefCount(snapshot::close);
   }
 
   /** Registers a reader, which must close the view. Returns false if the view is retired. */
@@ -87,7 +91,7 @@ public final class ReadView extends KeyReader implements AutoCloseable {
     long high = meta.revision();
     while (low < high) {
       long middle = (low + high) >>> 1;
-      if (SizeAccount.supersededAt(snapshot, middle) >= superseded) {
+      if (SizeTracker.supersededAt(snapshot, middle) >= superseded) {
         high = middle;
       } else {
         low = middle + 1;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The storage changes of a writer. A request can change any number of keys, so a large batch is
  * written in parts. The parts are invisible until the commit: readers use the last published view,
- * and no other is published meanwhile. If the process exits in between, {@link UnfinishedChanges}
- * rolls them back at the next start.
+ * and no other is published meanwhile. If the process exits in between, {@link
+ * PartialBatchRollback} rolls them back at the next start.
  *
  * <p>Only key changes are written early, because only they can be rolled back; everything else
  * waits for the commit. Confined to the apply thread.

@@ -6,7 +6,7 @@ import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.engine.request.Admission;
+import io.replistore.core.engine.request.InFlightLimit;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.state.LocalState;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class LocalLog implements Proposer {
 
   private final LocalState state;
   private final AfterApply afterApply;
-  private final Admission pending;
+  private final InFlightLimit pending;
 
   /** Held by the thread that is applying. Fair, so that busy writers cannot starve others. */
   private final ReentrantLock applying = new ReentrantLock(true);
@@ -36,7 +36,7 @@ final class LocalLog implements Proposer {
   LocalLog(LocalState state, AfterApply afterApply) {
     this.state = state;
     this.afterApply = afterApply;
-    this.pending = new Admission("pendingRequestsMax", state.limits().pendingRequestsMax());
+    this.pending = new InFlightLimit("pendingRequestsMax", state.limits().pendingRequestsMax());
   }
 
   @Override

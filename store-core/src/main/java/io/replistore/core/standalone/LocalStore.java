@@ -9,7 +9,7 @@ import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.engine.LocalMetrics;
 import io.replistore.core.engine.StoreEngine;
-import io.replistore.core.engine.compaction.SpaceKeeper;
+import io.replistore.core.engine.compaction.QuotaManager;
 import io.replistore.core.engine.request.LessorAuthority;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
@@ -83,8 +83,8 @@ public final class LocalStore {
       closer.add(log::stop);
       closer.add(lessor::close);
       lessor.promote(LessorListener.leaseStates(state), Duration.ZERO);
-      SpaceKeeper space =
-          new SpaceKeeper(
+      QuotaManager space =
+          new QuotaManager(
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
       closer.add(space::close);
       closer.add(() -> threads.ifPresent(Threads::beginClosing));
@@ -130,7 +130,7 @@ public final class LocalStore {
             writes,
             NO_BARRIER,
             new LessorAuthority(state, lessor, () -> new Term(LocalLog.TERM)),
-            new SoleMember(state, listeners),
+            new SingleMemberCluster(state, listeners),
             new LocalMetrics(state, log::pendingCount),
             callbacks,
             ownCallbacks,

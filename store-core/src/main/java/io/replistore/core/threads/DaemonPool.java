@@ -76,7 +76,7 @@ public class DaemonPool extends ThreadPoolExecutor {
 
   /** A thread that knows its pool. */
   final class Worker extends DaemonThread {
-    private final Progress progress = new Progress();
+    private final ThreadActivity progress = new ThreadActivity();
 
     Worker(Runnable task, String name) {
       super(task, name, loader);
@@ -86,7 +86,7 @@ public class DaemonPool extends ThreadPoolExecutor {
       return DaemonPool.this;
     }
 
-    Progress progress() {
+    ThreadActivity progress() {
       return progress;
     }
 

@@ -129,12 +129,12 @@ public final class ElasticPool extends DaemonPool {
   @Override
   protected void beforeExecute(Thread thread, Runnable task) {
     super.beforeExecute(thread, task);
-    Calls.beginTask(task);
+    CallTracker.beginTask(task);
   }
 
   @Override
   protected void afterExecute(Runnable task, Throwable failure) {
-    Calls.end();
+    CallTracker.end();
   }
 
   private void lookSoon() {
@@ -221,7 +221,7 @@ public final class ElasticPool extends DaemonPool {
   /** Many short calls starve the queued tasks just as one long call does. */
   private static boolean isBlocked(Worker worker, long callNanos, long now) {
     boolean isWaiting = callNanos > 0 && worker.getState() != Thread.State.RUNNABLE;
-    Progress progress = worker.progress();
+    ThreadActivity progress = worker.progress();
     return isWaiting || (progress.isBusy() && progress.taskNanos(now) > BUSY_NANOS_MAX);
   }
 
@@ -243,10 +243,11 @@ public final class ElasticPool extends DaemonPool {
   private void report(List<Worker> slow) {
     Worker first = slow.get(0);
     long seconds = TimeUnit.NANOSECONDS.toSeconds(first.progress().lastedNanos());
-    String entry = Frames.entry(first);
+    String entry = StackInspector.entry(first);
     Object caller = first.progress().caller();
     if (caller != null) { // else it has just returned
-      String waiting = caller instanceof Calls.Caller known ? known.waiting() : "its next calls";
+      String waiting =
+          caller instanceof CallTracker.Caller known ? known.waiting() : "its next calls";
       reports.accept(
           new LongCall(
               entry, seconds, waiting, first.getName(), slow.size() - 1, getQueue().size()));
@@ -306,7 +307,7 @@ public final class ElasticPool extends DaemonPool {
   }
 
   private boolean isOnlyExiting() {
-    long exiting = workers().stream().filter(Frames::isExiting).count();
+    long exiting = workers().stream().filter(StackInspector::isExiting).count();
     // A thread that was started but has not run yet counts toward the pool size but is not in
     // workers().
     return getQueue().isEmpty() && exiting > 0 && exiting == getPoolSize();

@@ -8,7 +8,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.WatchSignal.Events;
 import io.replistore.api.watch.Watcher;
-import io.replistore.core.watch.TurnQueues.TurnQueue;
+import io.replistore.core.watch.DispatchQueues.TurnQueue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,8 @@ final class HubWatcher implements Watcher {
   private final WatchHub hub;
   private final KeyRange range;
   private final EventFilter filter;
-  private final WatcherTurn turn;
-  private final TurnQueues.Lane lane;
+  private final WatcherTask turn;
+  private final DispatchQueues.Lane lane;
 
   /** A private monitor, because the application holds the watcher and could synchronize on it. */
   private final Object lock = new Object();
@@ -67,13 +67,13 @@ final class HubWatcher implements Watcher {
       KeyRange range,
       WatchOptions options,
       WatchListener listener,
-      TurnQueues.Lane lane,
+      DispatchQueues.Lane lane,
       long next) {
     this.hub = hub;
     this.lane = lane;
     this.range = range;
     this.filter = EventFilter.of(options);
-    this.turn = new WatcherTurn(hub, this, lane.room(), options, listener);
+    this.turn = new WatcherTask(hub, this, lane.room(), options, listener);
     this.backlog = new Backlog(hub.backlogEventsMax());
     this.next = next;
   }
@@ -87,7 +87,7 @@ final class HubWatcher implements Watcher {
     return filter;
   }
 
-  WatcherTurn turn() {
+  WatcherTask turn() {
     return turn;
   }
 
@@ -175,7 +175,7 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  boolean isIn(TurnQueues.Lane other) {
+  boolean isIn(DispatchQueues.Lane other) {
     return lane.equals(other);
   }
 
@@ -314,13 +314,13 @@ final class HubWatcher implements Watcher {
   }
 
   /** The next step of the turn; null if there is nothing left to do, which ends the turn. */
-  WatcherTurn.@Nullable Todo takeTodo() {
+  WatcherTask.@Nullable Todo takeTodo() {
     synchronized (lock) {
       if (isIdle()) {
         scheduled = false;
         return null;
       }
-      return new WatcherTurn.Todo(last != null ? last : backlog.poll(), next);
+      return new WatcherTask.Todo(last != null ? last : backlog.poll(), next);
     }
   }
 

@@ -47,13 +47,13 @@ public final class WatchHub implements AutoCloseable {
   private final Ticker ticker;
   private final int backlogEventsMax;
   private final int watchersMax;
-  private final TurnQueues lanes;
+  private final DispatchQueues lanes;
   private final ProgressSweep sweep;
 
   private final HubLock lock = new HubLock();
   // Guarded by lock, except where its methods document otherwise.
   private final WatcherRegistry registry;
-  private final LastCalls lastCalls;
+  private final ShutdownDrain lastCalls;
   private final LargeCommit largeCommit;
   // Written with the lock held.
   private volatile @Nullable StoreException ended;
@@ -90,10 +90,10 @@ public final class WatchHub implements AutoCloseable {
     this.history = history;
     this.ticker = ticker;
     this.backlogEventsMax = backlogEventsMax;
-    this.lanes = new TurnQueues(threads, ticker, waitingBytesMax);
+    this.lanes = new DispatchQueues(threads, ticker, waitingBytesMax);
     this.sweep = new ProgressSweep(ticker, lanes::dispatch);
     this.registry = new WatcherRegistry(history.currentRevision(), waitingBytesMax);
-    this.lastCalls = new LastCalls(lock.ofStore(), registry::size);
+    this.lastCalls = new ShutdownDrain(lock.ofStore(), registry::size);
     this.largeCommit = new LargeCommit(history, lock.ofStore(), registry);
   }
 
@@ -125,7 +125,7 @@ public final class WatchHub implements AutoCloseable {
   }
 
   private Watcher register(
-      KeyRange range, WatchOptions options, WatchListener listener, TurnQueues.Lane lane) {
+      KeyRange range, WatchOptions options, WatchListener listener, DispatchQueues.Lane lane) {
     if (range.isEmpty()) {
       throw new InvalidRangeException(range.start(), Objects.requireNonNull(range.endExclusive()));
     }
@@ -273,8 +273,8 @@ public final class WatchHub implements AutoCloseable {
   }
 
   /**
-   * Ends every watcher and waits up to {@link LastCalls#WAIT_MAX} for running listeners, unless it
-   * is called from a listener. Any thread. The closing thread delivers the final signals if no
+   * Ends every watcher and waits up to {@link ShutdownDrain#WAIT_MAX} for running listeners, unless
+   * it is called from a listener. Any thread. The closing thread delivers the final signals if no
    * other thread does.
    */
   @Override

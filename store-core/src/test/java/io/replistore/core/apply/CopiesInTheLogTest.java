@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.codec.OutcomesCodec;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
@@ -55,7 +55,7 @@ class CopiesInTheLogTest {
         entry = new LogEntry(index, 1 + index / 50, copy.command(), copy.origin(), true);
       } else {
         long after = Math.max(0, index - 1 - random.nextInt(random.nextInt(8) == 0 ? 100 : 10));
-        Origin origin = new Origin(random.nextInt(3), sequence, after);
+        RequestId origin = new RequestId(random.nextInt(3), sequence, after);
         Command command = commands.next(sequence / 2 + 1);
         entry =
             new LogEntry(
@@ -116,7 +116,7 @@ class CopiesInTheLogTest {
       List<LogEntry> log,
       List<String> outcomes,
       String what) {
-    Map<Origin, String> first = new HashMap<>();
+    Map<RequestId, String> first = new HashMap<>();
     int retold = 0;
     int forgotten = 0;
     for (LogEntry entry : log) {

@@ -17,8 +17,8 @@ import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.mvcc.FailingStorage;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -40,19 +40,20 @@ class DeduplicatorTest {
 
   @TempDir Path directory;
 
-  private static Origin origin(long sequence, long afterIndex) {
-    return new Origin(SESSION, sequence, afterIndex);
+  private static RequestId origin(long sequence, long afterIndex) {
+    return new RequestId(SESSION, sequence, afterIndex);
   }
 
   private static Command put(String key, String value) {
     return new Command.Put((Op.Put) Op.put(key, value), 0);
   }
 
-  private static Outcome apply(OneMember member, Command command, Origin origin) {
+  private static Outcome apply(OneMember member, Command command, RequestId origin) {
     return apply(member, command, origin, true);
   }
 
-  private static Outcome apply(OneMember member, Command command, Origin origin, boolean awaited) {
+  private static Outcome apply(
+      OneMember member, Command command, RequestId origin, boolean awaited) {
     long index = member.machine.appliedIndex() + 1;
     // Each entry of a term of its own, so that one can tell whose term an answer has.
     return member
@@ -182,9 +183,9 @@ class DeduplicatorTest {
   @Test
   void apply_sameSequenceOfAnotherSession_isAnotherCommand() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
-      apply(member, put("a", "1"), new Origin(1, 7, 0));
-      apply(member, put("a", "1"), new Origin(2, 7, 0));
-      apply(member, put("a", "1"), new Origin(1, 8, 0));
+      apply(member, put("a", "1"), new RequestId(1, 7, 0));
+      apply(member, put("a", "1"), new RequestId(2, 7, 0));
+      apply(member, put("a", "1"), new RequestId(1, 8, 0));
 
       assertThat(member.store.revision()).isEqualTo(4);
     }
@@ -298,7 +299,7 @@ class DeduplicatorTest {
   void snapshot_loadedByAnother_isRememberedThere() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX);
         OneMember other = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
-      apply(other, put("own", "v"), new Origin(4, 4, 0));
+      apply(other, put("own", "v"), new RequestId(4, 4, 0));
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
         apply(member, put("k" + i, "v"), origin(i, i));
       }
@@ -306,7 +307,7 @@ class DeduplicatorTest {
       other.machine.loadSnapshot(directory.resolve("snapshot"));
 
       assertRemembersAllButTheFirst(other);
-      assertThat(apply(other, put("own", "v"), new Origin(4, 4, 1)))
+      assertThat(apply(other, put("own", "v"), new RequestId(4, 4, 1)))
           .as("what is not in the snapshot was never applied")
           .isInstanceOf(Outcome.Done.class);
       assertThat(other.store.revision()).isEqualTo(7);

@@ -10,8 +10,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.LeaseTable;
@@ -137,7 +137,7 @@ class LeaseReuseTest {
   }
 
   private static LogEntry together(long sequence, Command command) {
-    return new LogEntry(2, 1, command, new Origin(1, sequence, 0), true);
+    return new LogEntry(2, 1, command, new RequestId(1, sequence, 0), true);
   }
 
   private static Command.Remaining remaining(long grantedIndex, long millis) {

@@ -20,8 +20,8 @@ import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
 import io.replistore.core.mvcc.dedup.OutcomeTable;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.RangeReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.OrderedStorage;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +109,7 @@ final class OneMember implements AutoCloseable {
       return List.of();
     }
     RangeOptions options = RangeOptions.DEFAULT.atRevision(Revision.of(revision));
-    return RangeReader.read(view, KeyRange.all(), options, AnswerMeter.unlimited()).keyValues();
+    return RangeReader.read(view, KeyRange.all(), options, ResponseSize.unlimited()).keyValues();
   }
 
   private static long sizeOf(KeyValue entry) {

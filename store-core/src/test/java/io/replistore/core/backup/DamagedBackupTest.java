@@ -14,7 +14,7 @@ import io.replistore.core.Backup;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BackupWriter;
-import io.replistore.core.backup.format.Heading;
+import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.backup.format.KeyVersion;
 import io.replistore.core.time.ManualTicker;
 import java.io.ByteArrayInputStream;
@@ -129,7 +129,8 @@ class DamagedBackupTest {
 
   @Test
   void backup_withKeysInAnotherOrder_isNotRestored() throws Exception {
-    Heading heading = Heading.of(Backup.open("it", () -> new ByteArrayInputStream(good)).header());
+    FileHeader heading =
+        FileHeader.of(Backup.open("it", () -> new ByteArrayInputStream(good)).header());
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     BackupContent content =
         blocks -> {

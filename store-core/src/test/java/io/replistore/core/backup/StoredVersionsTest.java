@@ -9,7 +9,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
-import io.replistore.core.backup.format.Heading;
+import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.backup.format.KeyVersion;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StepCounter;
@@ -45,8 +45,8 @@ class StoredVersionsTest {
       }
       StepCounter steps = new StepCounter();
       StateCopy copy = StateCopy.of(steps.counting(storage));
-      Heading heading =
-          Heading.of(BackupHeaders.of(copy, "c", MemberId.of("m"), true, Instant.EPOCH));
+      FileHeader heading =
+          FileHeader.of(BackupHeaders.of(copy, "c", MemberId.of("m"), true, Instant.EPOCH));
       Runnable check =
           () -> {
             throw new IllegalStateException("it must end");

@@ -27,7 +27,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.engine.state.Timings;
+import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +135,7 @@ class MonitoringTest {
   /** One that was built for other versions of its libraries throws errors, not exceptions. */
   @Test
   void listenerThatThrowsErrors_harmsNobody() {
-    Timings timings = new Timings(new ManualTicker());
+    LatencyRecorder timings = new LatencyRecorder(new ManualTicker());
     timings.add(
         new TimingListener() {
           @Override

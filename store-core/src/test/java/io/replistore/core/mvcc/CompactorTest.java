@@ -15,8 +15,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.HistoryCodec;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.RevisionCodec;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.RangeReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -331,7 +331,7 @@ class CompactorTest {
   private List<KeyValue> readAll(long at) {
     try (ReadView view = store.read()) {
       RangeOptions options = RangeOptions.DEFAULT.atRevision(Revision.of(at));
-      return RangeReader.read(view, KeyRange.all(), options, AnswerMeter.unlimited()).keyValues();
+      return RangeReader.read(view, KeyRange.all(), options, ResponseSize.unlimited()).keyValues();
     }
   }
 

@@ -6,10 +6,10 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.RangePage;
 import io.replistore.core.mvcc.read.RangeReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ class LargeDeleteModelTest {
   private void assertPublished(MvccStore store) {
     try (ReadView view = store.read()) {
       RangePage page =
-          RangeReader.read(view, KeyRange.all(), RangeOptions.DEFAULT, AnswerMeter.unlimited());
+          RangeReader.read(view, KeyRange.all(), RangeOptions.DEFAULT, ResponseSize.unlimited());
       assertThat(page.keyValues())
           .extracting(found -> found.value())
           .isEqualTo(List.copyOf(model.values()));

@@ -13,7 +13,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.core.OwnThread;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
-import io.replistore.core.mvcc.read.AnswerMeter;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -138,7 +138,7 @@ class MvccStoreTest {
       put(store, A);
       try (MvccWriter writer = store.newWriter()) {
         MvccWriter.Found one =
-            writer.find(KeyRange.prefix("a"), false, AnswerMeter.unlimited()).get(0);
+            writer.find(KeyRange.prefix("a"), false, ResponseSize.unlimited()).get(0);
         assertThat(one.entry().value()).isNull();
         assertThat(one.entry().valueLength()).isEqualTo(1);
         writer.delete(A, one.entry());
@@ -148,7 +148,7 @@ class MvccStoreTest {
       listener.wantsEvents = true;
       listener.wantsPrevious = true;
       try (MvccWriter writer = store.newWriter()) {
-        assertThat(writer.find(KeyRange.prefix("a"), false, AnswerMeter.unlimited()))
+        assertThat(writer.find(KeyRange.prefix("a"), false, ResponseSize.unlimited()))
             .extracting(found -> found.entry().value())
             .containsExactly(Bytes.utf8("v"));
       }
@@ -169,16 +169,17 @@ class MvccStoreTest {
         for (String key : List.of("a", "e", "b")) {
           writer.delete(
               Bytes.utf8(key),
-              writer.find(KeyRange.single(key), true, AnswerMeter.unlimited()).get(0).entry());
+              writer.find(KeyRange.single(key), true, ResponseSize.unlimited()).get(0).entry());
         }
 
-        assertThat(writer.find(KeyRange.all(), true, AnswerMeter.unlimited()))
+        assertThat(writer.find(KeyRange.all(), true, ResponseSize.unlimited()))
             .extracting(found -> found.key().utf8() + found.entry().version())
             .containsExactly("c2", "f1");
         assertThat(
-                writer.find(KeyRange.closedOpen(A, Bytes.utf8("c")), true, AnswerMeter.unlimited()))
+                writer.find(
+                    KeyRange.closedOpen(A, Bytes.utf8("c")), true, ResponseSize.unlimited()))
             .isEmpty();
-        assertThat(writer.find(KeyRange.none(), true, AnswerMeter.unlimited())).isEmpty();
+        assertThat(writer.find(KeyRange.none(), true, ResponseSize.unlimited())).isEmpty();
       }
     }
   }

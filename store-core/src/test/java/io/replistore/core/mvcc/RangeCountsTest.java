@@ -8,9 +8,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.IndexEntry;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.RangePage;
 import io.replistore.core.mvcc.read.RangeReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.Objects;
 import java.util.Random;
@@ -57,7 +57,7 @@ class RangeCountsTest {
               writer,
               KeyRange.atLeast(key(0)),
               RangeOptions.DEFAULT.countOnly(),
-              AnswerMeter.unlimited());
+              ResponseSize.unlimited());
       assertThat(all.count()).isEqualTo(keys.size());
       writer.endRequest();
       writer.commit(++index, 1);
@@ -66,7 +66,7 @@ class RangeCountsTest {
 
   private RangePage page(Bytes start, RangeOptions options) {
     return store.read(
-        view -> RangeReader.read(view, KeyRange.atLeast(start), options, AnswerMeter.unlimited()));
+        view -> RangeReader.read(view, KeyRange.atLeast(start), options, ResponseSize.unlimited()));
   }
 
   private static Bytes after(RangePage page) {
@@ -139,7 +139,7 @@ class RangeCountsTest {
     for (int batch = 0; batch < 10; batch++) {
       try (MvccWriter writer = store.newWriter()) {
         for (int i = 0; i < 10; i++) {
-          RangePage page = RangeReader.read(writer, range, first, AnswerMeter.unlimited());
+          RangePage page = RangeReader.read(writer, range, first, ResponseSize.unlimited());
           assertThat(page.count()).isEqualTo(size--);
           Bytes key = page.keyValues().get(0).key();
           writer.delete(key, Objects.requireNonNull(writer.latest(key)));

@@ -14,8 +14,8 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.AsyncLeases;
-import io.replistore.core.recipes.request.Awaiting;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RequestFailures;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -156,7 +156,7 @@ public final class FaultyStore {
   private Object blocking(Method method, Object[] args) throws Throwable {
     Object answer = change(method, args, store.kv(), !method.getName().equals("delete"));
     if (answer instanceof CompletableFuture<?> failed) {
-      throw Failures.asStoreException(failed.handle((none, failure) -> failure).join());
+      throw RequestFailures.asStoreException(failed.handle((none, failure) -> failure).join());
     }
     return answer;
   }
@@ -196,7 +196,8 @@ public final class FaultyStore {
     @Override
     public TxnResult commit(UnaryOperator<TxnOptions> options) {
       TxnResult result =
-          Awaiting.result(view().async().txn(new TxnRequest(compares, success, failure), options));
+          BlockingWaits.result(
+              view().async().txn(new TxnRequest(compares, success, failure), options));
       Error thrown = error.getAndSet(null);
       if (thrown != null) {
         throw thrown;

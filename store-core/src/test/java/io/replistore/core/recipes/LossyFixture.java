@@ -6,7 +6,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,7 +33,8 @@ public final class LossyFixture implements AutoCloseable {
   }
 
   public Coordination recipesOver(ReplicatedStore part) {
-    return new Recipes(new SessionHome(store, new RecipeContext(Runnable::run, clock))).over(part);
+    return new Recipes(new SessionRegistry(store, new RecipeContext(Runnable::run, clock)))
+        .over(part);
   }
 
   /** The fates of the next changes; those after them are answered. */

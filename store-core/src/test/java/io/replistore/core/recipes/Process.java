@@ -3,11 +3,11 @@ package io.replistore.core.recipes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.SessionOptions;
+import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.coordination.WithInner;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 
@@ -16,13 +16,13 @@ public final class Process implements AutoCloseable {
   public final PausableTicker ticker;
   public final FaultyStore network;
   public final ReplicatedStore store;
-  private final SessionHome home;
+  private final SessionRegistry home;
 
   public Process(ReplicatedStore shared, ManualTicker clock) {
     ticker = new PausableTicker(clock);
     network = new FaultyStore(shared);
     store = network.view();
-    home = new SessionHome(store, new RecipeContext(Runnable::run, ticker));
+    home = new SessionRegistry(store, new RecipeContext(Runnable::run, ticker));
   }
 
   public Coordination recipes() {
@@ -36,7 +36,7 @@ public final class Process implements AutoCloseable {
 
   /** A session as recipes use it, in a part of the store. */
   public BoundSession session(ReplicatedStore part, Duration ttl) {
-    return home.open(WithInner.of(part), new SessionOptions(ttl));
+    return home.open(InternalAccess.of(part), new SessionOptions(ttl));
   }
 
   @Override

@@ -68,7 +68,7 @@ class ElasticPoolTest {
 
   private boolean isInterruptedAfterACallThatWas() {
     Thread.currentThread().interrupt();
-    Calls.begin(this);
+    CallTracker.begin(this);
     return Thread.interrupted();
   }
 
@@ -218,7 +218,7 @@ class ElasticPoolTest {
           () -> {
             blocked.incrementAndGet();
             while (!isOver.get()) {
-              Calls.begin(this);
+              CallTracker.begin(this);
             }
           });
     }
@@ -312,7 +312,7 @@ class ElasticPoolTest {
     pool.execute(
         () -> {
           while (goOn.getCount() > 0) {
-            Calls.begin(this);
+            CallTracker.begin(this);
             calls.incrementAndGet();
           }
         });

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 public class UseCountLinearizabilityTest {
   private final AtomicInteger freed = new AtomicInteger();
-  private final UseCount uses = new UseCount(freed::incrementAndGet);
+  private final RefCount uses = new RefCount(freed::incrementAndGet);
   private volatile boolean closed;
 
   /** Whether it was let in. */

@@ -108,9 +108,10 @@ final class WatchHubOldEventsTest {
   /** A blocked thread is replaced, so all listeners may run at once. */
   @Test
   void manyListenersThatRunAtOnce_holdFewPagesOfTheHistory_allGetAll() {
-    HubFixture small = new HubFixture(100, 4 * PageRoom.UNREAD_BYTES);
+    HubFixture small = new HubFixture(100, 4 * CatchUpBudget.UNREAD_BYTES);
     for (int i = 0; i < 10; i++) {
-      small.history.append(FakeEventHistory.put("k", "v".repeat((int) PageRoom.UNREAD_BYTES - 1)));
+      small.history.append(
+          FakeEventHistory.put("k", "v".repeat((int) CatchUpBudget.UNREAD_BYTES - 1)));
     }
     small.history.scanMax(1);
     small.hub.onReset();
@@ -137,8 +138,9 @@ final class WatchHubOldEventsTest {
   /** Otherwise their place would stay empty for as long as another listener is blocked. */
   @Test
   void waitForRoom_theFirstNeedItNoMore_theNextOneReads() {
-    HubFixture small = new HubFixture(100, 2 * PageRoom.UNREAD_BYTES);
-    small.history.append(FakeEventHistory.put("k", "v".repeat((int) PageRoom.UNREAD_BYTES - 1)));
+    HubFixture small = new HubFixture(100, 2 * CatchUpBudget.UNREAD_BYTES);
+    small.history.append(
+        FakeEventHistory.put("k", "v".repeat((int) CatchUpBudget.UNREAD_BYTES - 1)));
     small.hub.onReset();
     WatchRecorder next = new WatchRecorder();
     AtomicInteger seenByNext = new AtomicInteger();

@@ -55,8 +55,8 @@ final class WatcherIndexTest {
   }
 
   private HubWatcher add(KeyRange range) {
-    TurnQueues.Lane lane =
-        new TurnQueues(WatchThreads.all(Runnable::run), store.ticker, RecentEvents.BYTES_MAX)
+    DispatchQueues.Lane lane =
+        new DispatchQueues(WatchThreads.all(Runnable::run), store.ticker, RecentEvents.BYTES_MAX)
             .listeners();
     HubWatcher watcher =
         new HubWatcher(store.hub, range, WatchOptions.DEFAULT, signal -> {}, lane, 2);

@@ -8,7 +8,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.BackupFolder;
 import io.replistore.gateway.Chromium.Screen;
-import io.replistore.gateway.console.Figures;
+import io.replistore.gateway.console.RequestMetrics;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
@@ -272,7 +272,7 @@ class ConsoleBrowserTest {
             () -> {
               cluster.members().stream()
                   .filter(TestMember::isUp)
-                  .forEach(member -> new Figures().sample(member.store()));
+                  .forEach(member -> new RequestMetrics().sample(member.store()));
               browser.driver().executeScript(LOOK);
               return browser.text(selector);
             },

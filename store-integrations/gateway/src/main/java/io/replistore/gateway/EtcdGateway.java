@@ -3,7 +3,7 @@ package io.replistore.gateway;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
-import io.replistore.gateway.port.Port;
+import io.replistore.gateway.port.GatewayServer;
 import io.replistore.gateway.service.Versions;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -24,9 +24,9 @@ public final class EtcdGateway implements AutoCloseable {
   /** The etcd version that the gateway implements and reports to clients. */
   public static final String PROTOCOL_VERSION = Versions.SERVER;
 
-  private final Port port;
+  private final GatewayServer port;
 
-  private EtcdGateway(Port port) {
+  private EtcdGateway(GatewayServer port) {
     this.port = port;
   }
 
@@ -38,7 +38,7 @@ public final class EtcdGateway implements AutoCloseable {
    * @throws AddressInUseException if the address is already in use
    */
   public static EtcdGateway open(ReplicatedStore store, GatewayConfig config) {
-    return new EtcdGateway(Port.open(store, config));
+    return new EtcdGateway(GatewayServer.open(store, config));
   }
 
   /** The bound addresses, with their actual ports. */

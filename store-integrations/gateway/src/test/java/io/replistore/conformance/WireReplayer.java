@@ -26,8 +26,8 @@ import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
-import io.replistore.gateway.translate.Failures;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -172,10 +172,12 @@ final class WireReplayer {
     FaultProbe probe = new FaultProbe(new ApiStore(store), revision, compactRevision, opsMax);
     List<String> faults =
         new ArrayList<>(
-            probe.faults(step.op()).stream().map(fault -> text(Failures.status(fault))).toList());
+            probe.faults(step.op()).stream()
+                .map(fault -> text(ErrorMapping.status(fault)))
+                .toList());
     if (step.hangsOn("3.6")) {
       // A revision below zero, which the types of the store cannot say.
-      faults.add(text(Refusal.COMPACTED.status()));
+      faults.add(text(EtcdStatus.COMPACTED.status()));
     }
     return faults.containsAll(List.of(refusal, actual));
   }

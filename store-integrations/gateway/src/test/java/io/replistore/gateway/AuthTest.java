@@ -28,7 +28,7 @@ import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
 import io.replistore.gateway.shaded.etcd.PermissionPb.UserAddOptions;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
-import io.replistore.gateway.translate.OwnKeys;
+import io.replistore.gateway.translate.ReservedKeys;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -232,7 +232,7 @@ class AuthTest {
       served.store().kv().delete(KeyRange.all(), o -> o);
       ThrowingCallable put = () -> Login.nobody(served.channel()).put("k");
       assertRefused(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
-      await().until(() -> served.store().kv().get(OwnKeys.of("auth/state")).exists());
+      await().until(() -> served.store().kv().get(ReservedKeys.of("auth/state")).exists());
       assertRefused(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
       assertRefused(() -> root.put("k"), "UNAUTHENTICATED: etcdserver: invalid auth token");
 
@@ -262,8 +262,8 @@ class AuthTest {
       Login root = Login.enable(served.channel());
       root.put("k");
       ByteString all = ByteString.copyFrom(new byte[1]);
-      ByteString hidden = ByteString.copyFrom(OwnKeys.of("auth/state").toByteArray());
-      assertThat(served.store().kv().get(OwnKeys.of("auth/state")).exists()).isTrue();
+      ByteString hidden = ByteString.copyFrom(ReservedKeys.of("auth/state").toByteArray());
+      assertThat(served.store().kv().get(ReservedKeys.of("auth/state")).exists()).isTrue();
       assertThat(root.range(all, all).getKvsList()).hasSize(1);
       assertDenied(() -> root.range(hidden, ByteString.EMPTY));
       assertDenied(() -> root.range(hidden, all));

@@ -22,7 +22,7 @@ import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.ClientInterceptors;
 import io.replistore.gateway.shaded.grpc.Metadata;
 import io.replistore.gateway.shaded.grpc.stub.MetadataUtils;
-import io.replistore.gateway.translate.Identity;
+import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.net.http.HttpResponse;
@@ -141,7 +141,7 @@ class LeaderTest {
 
   private static void moveLeader(Served served, String name) {
     var cluster = served.store().cluster();
-    long id = new Identity(cluster.name(), cluster.self()).id(MemberId.of(name));
+    long id = new EtcdIds(cluster.name(), cluster.self()).id(MemberId.of(name));
     MaintenanceGrpc.newBlockingStub(served.channel())
         .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(id).build());
   }

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Subscription;
-import io.replistore.gateway.service.flow.Later;
-import io.replistore.gateway.service.members.MemberNotes;
+import io.replistore.gateway.service.flow.DelayedExecutor;
+import io.replistore.gateway.service.members.MemberMetadata;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserAddRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthUserChangePasswordRequest;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
@@ -20,8 +20,8 @@ import io.replistore.gateway.shaded.etcd.ClusterPb.MemberUpdateRequest;
 import io.replistore.gateway.shaded.etcd.PermissionPb.UserAddOptions;
 import io.replistore.gateway.shaded.grpc.Channel;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
-import io.replistore.gateway.translate.Identity;
-import io.replistore.gateway.translate.OwnKeys;
+import io.replistore.gateway.translate.EtcdIds;
+import io.replistore.gateway.translate.ReservedKeys;
 import io.replistore.raft.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,14 +107,15 @@ final class ReleasedUsers {
   /** Does at once what a gateway does ten minutes after a membership change. */
   private static void publishClientUrls(ReplicatedStore store) {
     ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(1);
-    Identity identity = new Identity(store.cluster().name(), store.cluster().self());
+    EtcdIds identity = new EtcdIds(store.cluster().name(), store.cluster().self());
     try (Subscription unused =
-        new MemberNotes(store, identity, Duration.ZERO)
+        new MemberMetadata(store, identity, Duration.ZERO)
             .follow(
-                () -> List.of("http://d:2379", "https://d:2479"), new Later(threads, threads))) {
+                () -> List.of("http://d:2379", "https://d:2479"),
+                new DelayedExecutor(threads, threads))) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(() -> store.kv().get(OwnKeys.of("member/client-urls/d"), o -> o).exists());
+          .until(() -> store.kv().get(ReservedKeys.of("member/client-urls/d"), o -> o).exists());
     } finally {
       threads.shutdownNow();
     }

@@ -13,7 +13,7 @@ import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.grpc.ManagedChannel;
-import io.replistore.gateway.translate.Identity;
+import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.raft.testing.TestCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class RemovedMemberTest {
                   .viewFor((all, shown) -> late)
                   .build())) {
         ManagedChannel channel = Served.channel(gateway);
-        long id = new Identity(store.cluster().name(), store.cluster().self()).id(removed);
+        long id = new EtcdIds(store.cluster().name(), store.cluster().self()).id(removed);
         assertRefused(
             () ->
                 ClusterGrpc.newBlockingStub(channel)

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.replistore.api.backup.BackupStatus;
-import io.replistore.micrometer.Figures.Reading;
+import io.replistore.micrometer.MetricsCache.Reading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -13,10 +13,10 @@ import java.util.function.ToLongFunction;
 
 /** Metrics of scheduled backups. */
 final class BackupMeters {
-  private final Figures figures;
+  private final MetricsCache figures;
   private final Tags tags;
 
-  BackupMeters(Figures figures, Tags tags) {
+  BackupMeters(MetricsCache figures, Tags tags) {
     this.figures = figures;
     this.tags = tags;
   }

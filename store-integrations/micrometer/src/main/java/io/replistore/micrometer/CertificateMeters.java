@@ -3,7 +3,7 @@ package io.replistore.micrometer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
-import io.replistore.micrometer.Figures.Reading;
+import io.replistore.micrometer.MetricsCache.Reading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,10 +16,10 @@ final class CertificateMeters {
   /** Bound in advance, because a gateway may be opened later. */
   private static final List<String> USES = List.of("peer", "gateway");
 
-  private final Figures figures;
+  private final MetricsCache figures;
   private final Tags tags;
 
-  CertificateMeters(Figures figures, Tags tags) {
+  CertificateMeters(MetricsCache figures, Tags tags) {
     this.figures = figures;
     this.tags = tags;
   }

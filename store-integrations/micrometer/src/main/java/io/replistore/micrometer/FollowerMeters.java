@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Tags;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MembershipListener;
-import io.replistore.micrometer.Figures.Reading;
+import io.replistore.micrometer.MetricsCache.Reading;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,14 +18,14 @@ import java.util.stream.Collectors;
 /** Replication lag: one meter for each other member, while it belongs to the cluster. */
 final class FollowerMeters implements MembershipListener {
   private final MemberId self;
-  private final Figures figures;
+  private final MetricsCache figures;
   private final MeterRegistry registry;
   private final Tags tags;
 
   /** Only used by the listener, which is never called concurrently. */
   private final Map<MemberId, Meter> meters = new HashMap<>();
 
-  FollowerMeters(MemberId self, Figures figures, MeterRegistry registry, Tags tags) {
+  FollowerMeters(MemberId self, MetricsCache figures, MeterRegistry registry, Tags tags) {
     this.self = self;
     this.figures = figures;
     this.registry = registry;

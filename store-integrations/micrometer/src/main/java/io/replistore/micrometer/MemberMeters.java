@@ -11,15 +11,15 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
-import io.replistore.micrometer.Figures.Reading;
+import io.replistore.micrometer.MetricsCache.Reading;
 import java.util.function.ToDoubleFunction;
 
 /** Meters of a member's local state. */
 final class MemberMeters {
-  private final Figures figures;
+  private final MetricsCache figures;
   private final Tags tags;
 
-  MemberMeters(Figures figures, Tags tags) {
+  MemberMeters(MetricsCache figures, Tags tags) {
     this.figures = figures;
     this.tags = tags;
   }

@@ -47,7 +47,7 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
    */
   @Override
   public void bindTo(MeterRegistry registry) {
-    Figures figures = new Figures(store);
+    MetricsCache figures = new MetricsCache(store);
     new MemberMeters(figures, tags).bindTo(registry);
     FollowerMeters followers = new FollowerMeters(store.cluster().self(), figures, registry, tags);
     subscriptions.add(store.cluster().addMembershipListener(followers));

@@ -6,7 +6,7 @@ import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
-import io.replistore.raft.internal.transport.Introduction;
+import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.LocalMember;
 import io.replistore.raft.internal.transport.NetworkPort;
 import io.replistore.raft.internal.transport.RemoteMember;
@@ -84,7 +84,7 @@ public final class ClusterName {
 
     @Override
     public void onClosed(String reason) {
-      answer.complete(Introduction.clusterIn(reason));
+      answer.complete(Hello.clusterIn(reason));
     }
   }
 }

@@ -8,7 +8,7 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -55,7 +55,7 @@ final class ConfiguredPeers {
   private final RaftStoreConfig config;
   private final Members members;
   private final MembershipLeader leader;
-  private final PeerFoundings others;
+  private final PeerIdentities others;
   private final Consumer<StoreException> stop;
   private final Set<MemberId> probing = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isChanging = new AtomicBoolean();
@@ -81,7 +81,7 @@ final class ConfiguredPeers {
   ConfiguredPeers(
       MemberContext context,
       MembershipLeader leader,
-      PeerFoundings others,
+      PeerIdentities others,
       Consumer<StoreException> stop) {
     this.context = context;
     this.config = context.config();

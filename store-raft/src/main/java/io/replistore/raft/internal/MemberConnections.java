@@ -2,7 +2,7 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** A member's connections to its peers, in both directions. */
 final class MemberConnections implements AutoCloseable {
   private final MemberContext context;
-  private final PeerFoundings others;
+  private final PeerIdentities others;
   private final OfferedSnapshots offers = new OfferedSnapshots();
   private final RaftRequests incoming;
   private final Peers peers;
@@ -42,7 +42,7 @@ final class MemberConnections implements AutoCloseable {
    */
   MemberConnections(
       MemberContext context,
-      PeerFoundings others,
+      PeerIdentities others,
       PeerRequestHandler handler,
       MemberThreads threads,
       Network network) {

@@ -22,7 +22,7 @@ final class MemberMetrics implements StoreEngine.Metrics {
   private final Members members;
   private final LeaderTracker leadership;
   private final LocalState state;
-  private final RequestParts requests;
+  private final RequestServices requests;
   private final MemberSnapshots snapshots;
   private final MemberNode node;
   private final Network network;
@@ -35,7 +35,7 @@ final class MemberMetrics implements StoreEngine.Metrics {
   MemberMetrics(
       MemberContext context,
       LocalState state,
-      RequestParts requests,
+      RequestServices requests,
       MemberSnapshots snapshots,
       MemberNode node,
       Network network) {

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Observes a member whenever its state may have changed, and feeds its {@link MemberLog}. */
+/** Observes a member whenever its state may have changed, and feeds its {@link OperatorEvents}. */
 final class MemberObserver {
   private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
 
@@ -37,9 +37,9 @@ final class MemberObserver {
    */
   Runnable begin(Executor executor, BooleanSupplier isOver) {
     Members members = context.members();
-    MemberLog lines =
-        new MemberLog(log, members.cluster(), members.self(), context.ticker(), look());
-    StateNotifier<MemberLog.Sight> notifier =
+    OperatorEvents lines =
+        new OperatorEvents(log, members.cluster(), members.self(), context.ticker(), look());
+    StateNotifier<OperatorEvents.Sight> notifier =
         new StateNotifier<>(
             new StateNotifier.Source<>(executor, this::look, (told, now) -> false, isOver),
             lines::look);
@@ -47,8 +47,8 @@ final class MemberObserver {
     return notifier::close;
   }
 
-  private MemberLog.Sight look() {
-    return new MemberLog.Sight(
+  private OperatorEvents.Sight look() {
+    return new OperatorEvents.Sight(
         health.local(),
         context.leadership().reasonOfAbsence(),
         context.members().replicated(),

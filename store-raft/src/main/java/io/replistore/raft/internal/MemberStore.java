@@ -6,7 +6,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.StoreEngine;
-import io.replistore.core.engine.compaction.SpaceKeeper;
+import io.replistore.core.engine.compaction.QuotaManager;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -16,8 +16,8 @@ import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.disk.DamagedDirectory;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.memory.MemoryDisk;
+import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.repair.Repairer;
-import io.replistore.raft.internal.repair.Survey;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The components that last as long as the application's handle: the local state, the engine and the
- * threads that run application code. A repair replaces the disk and the {@link MemberParts} beneath
- * them.
+ * threads that run application code. A repair replaces the disk and the {@link MemberAssembly}
+ * beneath them.
  */
 final class MemberStore implements Repairer.Member, AutoCloseable {
   private final RaftStoreConfig config;
@@ -35,10 +35,10 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   private final LongFunction<SnapshotCounts> counts;
   private final boolean repairs;
   private final Closer closer = new Closer();
-  private final CurrentParts current = new CurrentParts();
+  private final ForwardingServices current = new ForwardingServices();
   private final MemberThreads threads;
   private final LocalState state;
-  private final CurrentCluster cluster;
+  private final ForwardingCluster cluster;
   private final ReplicatedStore store;
 
   // Replaced by the repair thread.
@@ -81,10 +81,10 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       Repairer repairer = new Repairer(config, repairs, state, this);
       current.set(newParts(damage));
       closer.add(() -> current.get().close());
-      cluster = new CurrentCluster(current.get().cluster());
+      cluster = new ForwardingCluster(current.get().cluster());
       closer.add(cluster::close);
-      SpaceKeeper space =
-          new SpaceKeeper(
+      QuotaManager space =
+          new QuotaManager(
               config.autoCompaction(),
               state,
               current,
@@ -147,16 +147,16 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
         current);
   }
 
-  private MemberParts newParts(@Nullable CorruptionException found) {
-    return new MemberParts(
+  private MemberAssembly newParts(@Nullable CorruptionException found) {
+    return new MemberAssembly(
         config,
         environment,
         counts,
-        new MemberParts.Base(
+        new MemberAssembly.Base(
             members, disk, state, raftThreads, threads.events(), current::notifyLeases, found));
   }
 
-  private StoreEngine newStore(SpaceKeeper space, Runnable onClose) {
+  private StoreEngine newStore(QuotaManager space, Runnable onClose) {
     return new StoreEngine(
         state,
         new StoreEngine.Seams(
@@ -176,7 +176,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     return store;
   }
 
-  MemberParts parts() {
+  MemberAssembly parts() {
     return current.get();
   }
 
@@ -192,7 +192,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Survey> survey() {
+  public CompletableFuture<PeerReports> survey() {
     return parts().survey();
   }
 

@@ -24,9 +24,9 @@ import io.replistore.raft.internal.membership.ClusterView;
 import io.replistore.raft.internal.rpc.LeaderService;
 import io.replistore.raft.internal.wire.CheckCodec;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
+import io.replistore.raft.internal.wire.MemberSettings;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
-import io.replistore.raft.internal.wire.Wishes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +43,8 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   private final Members members;
   private final LeaderTracker leadership;
   private final LocalState state;
-  private final RequestParts requests;
-  private final ClusterParts cluster;
+  private final RequestServices requests;
+  private final ClusterServices cluster;
   private final MemberNode node;
 
   /** May block on the Raft node's lock, which the clock and response handlers must not. */
@@ -53,8 +53,8 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   PeerRequestHandler(
       MemberContext context,
       LocalState state,
-      RequestParts requests,
-      ClusterParts cluster,
+      RequestServices requests,
+      ClusterServices cluster,
       MemberNode node) {
     this.members = context.members();
     this.leadership = context.leadership();
@@ -165,7 +165,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   }
 
   @Override
-  public CompletableFuture<Boolean> announce(Wishes wishes, boolean isForAnybody) {
+  public CompletableFuture<Boolean> announce(MemberSettings wishes, boolean isForAnybody) {
     return isForAnybody && !leadership.view().isLeading()
         ? cluster.announcer().passOn(wishes)
         : cluster.arranging().onWishes(wishes);

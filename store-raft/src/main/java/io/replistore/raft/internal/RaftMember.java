@@ -3,9 +3,9 @@ package io.replistore.raft.internal;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.NodeParts;
+import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import java.time.Duration;
 import java.util.List;
@@ -117,7 +117,7 @@ public final class RaftMember {
   public LastEntry applyAll() {
     member.parts().beginAlone();
     awaitUnlessStopped(() -> node().whenStarted().isDone());
-    NodeParts nodeParts = node().whenStarted().join().parts();
+    NodeProgress nodeParts = node().whenStarted().join().parts();
     nodeParts.commitAll();
     long last = nodeParts.lastIndex();
     awaitUnlessStopped(() -> nodeParts.appliedIndex() >= last);
@@ -135,7 +135,7 @@ public final class RaftMember {
   /** The cluster ID of this member's data, formatted for display; empty if it has none. */
   public Optional<String> founding() {
     long id = member.parts().foundingId();
-    return id == 0 ? Optional.empty() : Optional.of(Founding.text(id));
+    return id == 0 ? Optional.empty() : Optional.of(ClusterId.text(id));
   }
 
   /** The last entry of a log. */

@@ -5,11 +5,11 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.jraft.JRaftNode;
-import io.replistore.raft.internal.membership.autopilot.Announcer;
-import io.replistore.raft.internal.membership.autopilot.ArrangingView;
+import io.replistore.raft.internal.membership.autopilot.AutopilotView;
+import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
 import io.replistore.raft.internal.membership.health.Readiness;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 record ReadinessSources(
     LocalState state,
     MemberNode node,
-    PeerFoundings others,
+    PeerIdentities others,
     LeaderCalls calls,
-    Announcer announcer,
-    ArrangingView autopilot)
+    SettingsReporter announcer,
+    AutopilotView autopilot)
     implements Readiness.Sources {
   @Override
   public @Nullable StoreException failure() {

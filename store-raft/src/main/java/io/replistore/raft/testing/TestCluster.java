@@ -37,14 +37,14 @@ public final class TestCluster implements AutoCloseable {
   /** Longer than the default, so that requests also succeed on a busy machine. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
-  private final ClusterHome home;
+  private final ClusterDirectory home;
   private final TestClusterOptions options;
   private final InProcessNetwork wires;
   private final List<TestMember> members;
   private final TestNetwork network;
-  private final Agreement agreement;
+  private final Convergence agreement;
 
-  private TestCluster(ClusterHome home, TestClusterOptions options) {
+  private TestCluster(ClusterDirectory home, TestClusterOptions options) {
     this.home = home;
     this.options = options;
     wires = new InProcessNetwork(options.seed());
@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
         new CopyOnWriteArrayList<>(
             names.stream().map(name -> newMember(name, c -> c.peers(list(names)))).toList());
     network = new TestNetwork(wires, members);
-    agreement = new Agreement(members, options.patience());
+    agreement = new Convergence(members, options.patience());
   }
 
   private String[] list(List<String> names) {
@@ -94,7 +94,7 @@ public final class TestCluster implements AutoCloseable {
    */
   public static TestCluster open(UnaryOperator<TestClusterOptions> options) {
     TestClusterOptions chosen = options.apply(TestClusterOptions.DEFAULT);
-    ClusterHome home = ClusterHome.open(chosen.directory(), chosen.size());
+    ClusterDirectory home = ClusterDirectory.open(chosen.directory(), chosen.size());
     try {
       return started(new TestCluster(home, chosen));
     } catch (RuntimeException | Error e) {
@@ -183,7 +183,7 @@ public final class TestCluster implements AutoCloseable {
    *     has the state of each member
    */
   public TestMember leader() {
-    return agreement.leader(Agreement.MAJORITY, member -> true);
+    return agreement.leader(Convergence.MAJORITY, member -> true);
   }
 
   /**
@@ -192,7 +192,7 @@ public final class TestCluster implements AutoCloseable {
    * @throws AssertionError as {@link #leader} does
    */
   public TestMember leaderOtherThan(TestMember old) {
-    return agreement.leader(Agreement.MAJORITY, member -> !member.equals(old));
+    return agreement.leader(Convergence.MAJORITY, member -> !member.equals(old));
   }
 
   /** Waits for a {@link #leader}, and returns all other members that are up. */

@@ -5,7 +5,7 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.SystemTicker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,6 +66,6 @@ final class ClientRecipes {
 
   private Session open(LeaseId lease, String name) {
     ReplicatedStore part = new LentLease(store.namespace(directory(name)), lease).asStore();
-    return new Recipes(new SessionHome(part, context)).over(part).openSession();
+    return new Recipes(new SessionRegistry(part, context)).over(part).openSession();
   }
 }

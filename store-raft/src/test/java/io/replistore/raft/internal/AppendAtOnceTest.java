@@ -10,7 +10,7 @@ import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.kv.PutResult;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.jraft.AppendAtOnce;
+import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which thread of a leader on a real network appends to its log. */
 class AppendAtOnceTest {
   private static final String NETWORK = "replistore-a-network";
-  private static final String LONG = "v".repeat(3 * AppendAtOnce.BYTES_MAX);
+  private static final String LONG = "v".repeat(3 * InlineAppend.BYTES_MAX);
 
   @TempDir Path directory;
 

@@ -13,7 +13,7 @@ import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.Internals;
-import io.replistore.raft.internal.jraft.NodeParts;
+import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
@@ -84,7 +84,7 @@ class FailStopTest {
   void put_noMemoryToCountWhoHasIt_anotherMemberLeads() {
     try (ChangingCluster cluster = ChangingCluster.calm(directory, "a", "b", "c")) {
       String former = cluster.leader();
-      NodeParts parts = cluster.member(former).node().get().parts();
+      NodeProgress parts = cluster.member(former).node().get().parts();
       cluster.member(former).store().kv().put("k", "v");
       BallotBoxOptions options = (BallotBoxOptions) Internals.read(parts.ballots(), "opts");
       options.setLastCommittedIndex(parts.committedIndex());

@@ -7,7 +7,7 @@ import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.jraft.NodeParts;
+import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
@@ -166,8 +166,8 @@ class SkipAppliedTest {
   }
 
   /** A node that would fail if it were told to go on elsewhere. */
-  private static NodeParts partsWith(@Nullable LogEntry entry) {
+  private static NodeProgress partsWith(@Nullable LogEntry entry) {
     LogManager log = Proxies.of(LogManager.class, null, (method, args) -> entry);
-    return new NodeParts(new BallotBox(), new FSMCallerImpl(), log, new ReplicatorGroupImpl());
+    return new NodeProgress(new BallotBox(), new FSMCallerImpl(), log, new ReplicatorGroupImpl());
   }
 }

@@ -148,7 +148,7 @@ class TestClusterTest {
       cluster.network().isolate(away);
       cluster.leader().store().kv().put("k", "v");
 
-      assertThatThrownBy(new Agreement(cluster.members(), MOMENT)::converged)
+      assertThatThrownBy(new Convergence(cluster.members(), MOMENT)::converged)
           .isInstanceOf(AssertionError.class)
           .hasMessageContaining("did not converge within PT0.3S")
           .hasMessageContaining(away.name() + " ")
@@ -161,9 +161,9 @@ class TestClusterTest {
   void leader_mostAreDown_failsAndSaysSo() {
     try (TestCluster cluster = TestCluster.open()) {
       cluster.followers().forEach(TestMember::kill);
-      Agreement hasty = new Agreement(cluster.members(), MOMENT);
+      Convergence hasty = new Convergence(cluster.members(), MOMENT);
 
-      assertThatThrownBy(() -> hasty.leader(Agreement.MAJORITY, member -> true))
+      assertThatThrownBy(() -> hasty.leader(Convergence.MAJORITY, member -> true))
           .isInstanceOf(AssertionError.class)
           .hasMessageContaining("no leader within PT0.3S")
           .hasMessageContaining("not running");

@@ -9,8 +9,8 @@ import io.replistore.core.BackupFolder;
 import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.ArchiveFiles;
 import io.replistore.core.backup.ArchiveFiles.Gap;
+import io.replistore.core.backup.BackupCatalog;
 import io.replistore.core.backup.BackupName;
-import io.replistore.core.backup.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ record FolderReport(
     List<Cluster> clusters = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
     for (String name : clusterNames) {
-      Catalog catalog = Catalog.read(new BackupFolder(directory), name);
+      BackupCatalog catalog = BackupCatalog.read(new BackupFolder(directory), name);
       catalog.unreadable().forEach(it -> failures.add(new Failure(it.name(), it.failure())));
       for (ArchiveFiles cluster : catalog.clusters()) {
         clusters.add(new Cluster(name, cluster.summary(), files(cluster), cluster.gaps()));

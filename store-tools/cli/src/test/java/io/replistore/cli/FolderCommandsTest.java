@@ -8,7 +8,7 @@ import io.replistore.core.Backup;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.backup.format.BackupWriter;
-import io.replistore.core.backup.format.Heading;
+import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.time.ManualTicker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,7 +118,7 @@ class FolderCommandsTest {
     new BackupFolder(folder)
         .write(
             "local-19700101T010000.000Z.backup",
-            out -> BackupWriter.write(Heading.of(empty), blocks -> {}, () -> {}, out, false));
+            out -> BackupWriter.write(FileHeader.of(empty), blocks -> {}, () -> {}, out, false));
     Path file = directory.resolve("assembled");
 
     CommandRun run = CommandRun.of("assemble", folder, file, "--cluster", "local");

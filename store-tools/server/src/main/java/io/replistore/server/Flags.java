@@ -67,7 +67,7 @@ final class Flags {
     try {
       return reader.get();
     } catch (UsageException | StoreException e) {
-      Optional<String> place = Suspects.of(e, this).flatMap(this::placeOf).findFirst();
+      Optional<String> place = FlagAttribution.of(e, this).flatMap(this::placeOf).findFirst();
       throw place.isEmpty() ? e : new UsageException(place.get() + ": " + e.getMessage());
     }
   }

@@ -135,7 +135,7 @@ final class GatewayOptions {
             "https:// client URLs need --cert-file and --key-file, or --auto-tls");
       }
       SSLContext own =
-          OwnCertificate.forClients(encrypted, flags.number("self-signed-cert-validity", 1));
+          SelfSignedCertificate.forClients(encrypted, flags.number("self-signed-cert-validity", 1));
       builder.tls(new GatewayTls(() -> own, false));
       return true;
     }

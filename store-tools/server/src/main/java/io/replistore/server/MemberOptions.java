@@ -234,7 +234,8 @@ final class MemberOptions {
       log.warn(
           "peer traffic is encrypted but not authenticated; any host that reaches the peer port is accepted as a member");
       SSLContext context =
-          OwnCertificate.forMembers(List.of(own), flags.number("self-signed-cert-validity", 1));
+          SelfSignedCertificate.forMembers(
+              List.of(own), flags.number("self-signed-cert-validity", 1));
       builder.tls(TlsConfig.contexts(() -> context));
       return;
     }

@@ -68,7 +68,7 @@ final class StoreServer implements AutoCloseable {
         // A short timeout would make a majority bootstrap without waiting for the other members.
         store.kv().get(ANY_KEY, o -> o.timeout(Duration.ofMinutes(1)));
         if (!usesTls) {
-          FirstCall.make(gateway);
+          WarmUp.make(gateway);
         }
         log.info("enabled capabilities for version 3.6");
         log.info("published local member to cluster");

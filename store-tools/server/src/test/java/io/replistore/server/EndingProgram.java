@@ -12,7 +12,7 @@ final class EndingProgram {
   public static void main(String[] arguments) throws InterruptedException {
     switch (arguments[0]) {
       case "thread-without-memory" -> {
-        Ending ending = Ending.watch(Ending.CLOSE_MAX);
+        Shutdown ending = Shutdown.watch(Shutdown.CLOSE_MAX);
         new Thread(
                 () -> {
                   throw new OutOfMemoryError("Java heap space");
@@ -21,11 +21,11 @@ final class EndingProgram {
         ending.await(Optional::empty, () -> false);
       }
       case "member-without-memory" ->
-          Ending.watch(Ending.CLOSE_MAX)
+          Shutdown.watch(Shutdown.CLOSE_MAX)
               .await(
                   () -> Optional.of(new MemoryExhaustedException("a change", null)), () -> false);
       case "does-not-close" -> {
-        Ending.watch(Duration.ofMillis(100));
+        Shutdown.watch(Duration.ofMillis(100));
         Runtime.getRuntime().addShutdownHook(new Thread(EndingProgram::waitForEver));
         Signals.endWell();
         System.out.println("ready");

@@ -79,7 +79,7 @@ class TlsVersionsTest {
   private static SSLSession sessionWith(ServerProcess server, String version, String... suites)
       throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {new AnyCertificate()}, null);
+    context.init(null, new TrustManager[] {new InsecureTrustManager()}, null);
     try (SSLSocket socket =
         (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", server.clientPort())) {
       socket.setEnabledProtocols(new String[] {version});

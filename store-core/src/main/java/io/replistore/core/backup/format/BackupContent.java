@@ -4,5 +4,5 @@ package io.replistore.core.backup.format;
 @FunctionalInterface
 public interface BackupContent {
   /** Adds the content to {@code blocks}. */
-  void addTo(BlockMaker blocks);
+  void addTo(BlockBuilder blocks);
 }

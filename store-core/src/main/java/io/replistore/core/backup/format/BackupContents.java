@@ -19,9 +19,9 @@ import java.util.OptionalLong;
 public final class BackupContents {
   private final BackupSource source;
   private final BackupHeader header;
-  private final Marks marks;
+  private final BlockIndex marks;
 
-  private BackupContents(BackupSource source, BackupHeader header, Marks marks) {
+  private BackupContents(BackupSource source, BackupHeader header, BlockIndex marks) {
     this.source = source;
     this.header = header;
     this.marks = marks;
@@ -39,7 +39,7 @@ public final class BackupContents {
     }
     try {
       OptionalLong size = source.size();
-      Marks marks = size.isEmpty() ? new Marks() : readMarks(source, size.getAsLong());
+      BlockIndex marks = size.isEmpty() ? new BlockIndex() : readMarks(source, size.getAsLong());
       return new BackupContents(source, header, marks);
     } catch (InvalidBackupException e) {
       // A full read either finds the exact problem or, if bytes were appended, the real end.
@@ -49,7 +49,7 @@ public final class BackupContents {
     }
   }
 
-  private static Marks readMarks(BackupSource source, long size) {
+  private static BlockIndex readMarks(BackupSource source, long size) {
     try {
       long trailer = Math.max(0, size - BackupFormat.TRAILER_BYTES);
       long offset;
@@ -64,7 +64,7 @@ public final class BackupContents {
           throw new InvalidBackupException(
               source.name(), Problem.CHANGED, "its trailer does not point to the marks block");
         }
-        return blocks.read(Marks::read);
+        return blocks.read(BlockIndex::read);
       }
     } catch (IOException e) {
       throw BackupInput.failure(source.name(), e);
@@ -118,17 +118,17 @@ public final class BackupContents {
    * @throws CompactedException if the revision is older than the backup's history
    * @throws FutureRevisionException if the revision is newer than the backup
    */
-  public KeysAt keys(Bytes start, Revision revision) {
+  public RevisionFilter keys(Bytes start, Revision revision) {
     checkReadable(header, revision);
     long offset = marks.before(start);
     if (offset < 0) {
       BackupReader reader = BackupReader.open(source);
-      return new KeysAt(reader::nextVersion, start, revision.value(), reader);
+      return new RevisionFilter(reader::nextVersion, start, revision.value(), reader);
     }
     try {
       BlockInput blocks = open(source, offset);
       VersionCodec codec = new VersionCodec(header.revision().value());
-      return new KeysAt(
+      return new RevisionFilter(
           () -> blocks.hasMore(BackupFormat.VERSIONS) ? blocks.read(codec::read) : null,
           start,
           revision.value(),

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Every method throws {@link io.replistore.api.error.InvalidBackupException} on corruption, and
  * {@link io.replistore.api.error.StorageException} on an I/O error.
  */
-public final class BackupReader implements KeysAt.Closing {
+public final class BackupReader implements RevisionFilter.Closing {
   private final BackupInput in;
-  private final Heading heading;
+  private final FileHeader heading;
   private final BlockInput blocks;
   private final VersionCodec codec;
 
-  private BackupReader(BackupInput in, Heading heading) {
+  private BackupReader(BackupInput in, FileHeader heading) {
     this.in = in;
     this.heading = heading;
     this.blocks = new BlockInput(in);
@@ -55,7 +55,7 @@ public final class BackupReader implements KeysAt.Closing {
   }
 
   /** Reads only the header of the full or incremental backup in {@code source}. */
-  public static Heading headingOf(BackupSource source) {
+  public static FileHeader headingOf(BackupSource source) {
     try (BackupInput in = BackupInput.open(source)) {
       return HeaderCodec.read(in);
     }
@@ -78,7 +78,7 @@ public final class BackupReader implements KeysAt.Closing {
     return heading.header();
   }
 
-  public Heading heading() {
+  public FileHeader heading() {
     return heading;
   }
 
@@ -103,7 +103,7 @@ public final class BackupReader implements KeysAt.Closing {
     while (blocks.kind() != BackupFormat.END) {
       blocks.next();
     }
-    Counts counts = blocks.read(Counts::read);
+    BackupCounts counts = blocks.read(BackupCounts::read);
     in.readExactly(BackupFormat.TRAILER_BYTES - BackupFormat.DIGEST_BYTES);
     byte[] digest = in.digest();
     if (!Arrays.equals(digest, in.readExactly(BackupFormat.DIGEST_BYTES))) {

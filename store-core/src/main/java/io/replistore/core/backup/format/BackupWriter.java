@@ -12,11 +12,11 @@ import java.util.function.Consumer;
  * and a slow or blocked target cannot keep the store's snapshot pinned.
  */
 public final class BackupWriter implements AutoCloseable {
-  private final Heading heading;
+  private final FileHeader heading;
   private final BlockOutput out;
-  private final Marks marks = new Marks();
+  private final BlockIndex marks = new BlockIndex();
 
-  private BackupWriter(Heading heading, OutputStream out) {
+  private BackupWriter(FileHeader heading, OutputStream out) {
     this.heading = heading;
     this.out = new BlockOutput(out);
   }
@@ -29,10 +29,14 @@ public final class BackupWriter implements AutoCloseable {
    * @throws IOException if {@code out} fails
    */
   public static BackupSummary write(
-      Heading heading, BackupContent content, Runnable check, OutputStream out, boolean hasThreads)
+      FileHeader heading,
+      BackupContent content,
+      Runnable check,
+      OutputStream out,
+      boolean hasThreads)
       throws IOException {
     try (BackupWriter writer = new BackupWriter(heading, out)) {
-      Counts counts =
+      BackupCounts counts =
           hasThreads
               ? writer.writeFromThread(content, check)
               : writer.writeFromHere(content, check);
@@ -45,7 +49,7 @@ public final class BackupWriter implements AutoCloseable {
     out.write(lines, lines.length);
   }
 
-  private Counts writeFromHere(BackupContent content, Runnable check) throws IOException {
+  private BackupCounts writeFromHere(BackupContent content, Runnable check) throws IOException {
     writeHeader();
     try {
       return read(content, check, this::writeUnchecked);
@@ -62,12 +66,12 @@ public final class BackupWriter implements AutoCloseable {
     }
   }
 
-  private Counts writeFromThread(BackupContent content, Runnable check) throws IOException {
+  private BackupCounts writeFromThread(BackupContent content, Runnable check) throws IOException {
     // While the writer is busy, the reader also compresses blocks. From here on, nothing that the
     // store needs waits for the target.
     try (BlockCompressor compressor = new BlockCompressor();
-        Handover<Block, Counts> handover =
-            new Handover<>(
+        BlockPipe<Block, BackupCounts> handover =
+            new BlockPipe<>(
                 "the store", sink -> read(content, check, sink), check, b -> b.pack(compressor))) {
       writeHeader();
       for (Block block = handover.take(); block != null; block = handover.take()) {
@@ -77,8 +81,8 @@ public final class BackupWriter implements AutoCloseable {
     }
   }
 
-  private Counts read(BackupContent content, Runnable check, Consumer<Block> sink) {
-    BlockMaker blocks = new BlockMaker(heading.header().revision().value(), check, sink);
+  private BackupCounts read(BackupContent content, Runnable check, Consumer<Block> sink) {
+    BlockBuilder blocks = new BlockBuilder(heading.header().revision().value(), check, sink);
     content.addTo(blocks);
     return blocks.end();
   }
@@ -90,7 +94,7 @@ public final class BackupWriter implements AutoCloseable {
     out.writeBlock(block);
   }
 
-  private BackupSummary finish(Counts counts) throws IOException {
+  private BackupSummary finish(BackupCounts counts) throws IOException {
     ByteWriter content = new ByteWriter(BackupFormat.BLOCK_BYTES);
     long marksAt = out.position();
     marks.writeTo(content);

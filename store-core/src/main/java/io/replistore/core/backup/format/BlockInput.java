@@ -8,7 +8,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /** Reads the blocks of a backup one after another, and checks each of them. */
-final class BlockInput implements KeysAt.Closing {
+final class BlockInput implements RevisionFilter.Closing {
   private final BackupInput in;
   private final Inflater inflater = new Inflater(true);
   private byte kind;

@@ -49,7 +49,7 @@ final class HeaderCodec {
 
   private HeaderCodec() {}
 
-  static byte[] encode(Heading heading) {
+  static byte[] encode(FileHeader heading) {
     BackupHeader header = heading.header();
     String lines =
         String.join(
@@ -74,7 +74,7 @@ final class HeaderCodec {
   }
 
   /** Reads the header, and nothing of what follows it. */
-  static Heading read(BackupInput in) {
+  static FileHeader read(BackupInput in) {
     try {
       readFirstLine(in.backup(), in);
       return parse(in.backup(), readRest(in.backup(), in));
@@ -121,7 +121,7 @@ final class HeaderCodec {
     return new String(bytes, ISO_8859_1);
   }
 
-  private static Heading parse(String backup, String text) {
+  private static FileHeader parse(String backup, String text) {
     Map<String, String> lines = new HashMap<>();
     text.lines()
         .map(line -> line.split("=", 2))
@@ -144,7 +144,7 @@ final class HeaderCodec {
       }
       Optional<Revision> after =
           Optional.ofNullable(lines.get("after")).map(Long::parseLong).map(Revision::of);
-      return new Heading(header(format, lines), after);
+      return new FileHeader(header(format, lines), after);
     } catch (IllegalArgumentException
         | IndexOutOfBoundsException
         | DateTimeParseException

@@ -51,7 +51,7 @@ final class BackupJob implements ScheduledBackups {
   /** Lets the task that requested the check finish before the next one starts. */
   private static final Duration WAKE_DELAY = Duration.ofMillis(10);
 
-  private final BackupMaker maker;
+  private final BackupCreator maker;
   private final ClusterState cluster;
   private final Ticker ticker;
   private final BackupTarget target;
@@ -65,8 +65,8 @@ final class BackupJob implements ScheduledBackups {
   private volatile BackupProgress progress = BackupProgress.NONE;
 
   // Confined to the running task, down to "hasFailed".
-  private final ChangesJob changes;
-  private final OwnFiles ownFiles;
+  private final IncrementalBackupJob changes;
+  private final ClusterBackupFilter ownFiles;
 
   /** Whether the last attempt at a full backup failed. */
   private boolean hasFailed;
@@ -85,7 +85,7 @@ final class BackupJob implements ScheduledBackups {
    * @param whenClosed shuts the executor down
    */
   BackupJob(
-      BackupMaker maker,
+      BackupCreator maker,
       ClusterState cluster,
       Ticker ticker,
       BackupTarget target,
@@ -99,8 +99,8 @@ final class BackupJob implements ScheduledBackups {
     this.schedule = schedule;
     this.executor = executor;
     this.whenClosed = whenClosed;
-    this.ownFiles = new OwnFiles(target, maker, cluster);
-    this.changes = new ChangesJob(maker, ticker, target, schedule, () -> newName(false));
+    this.ownFiles = new ClusterBackupFilter(target, maker, cluster);
+    this.changes = new IncrementalBackupJob(maker, ticker, target, schedule, () -> newName(false));
     this.interval =
         Stream.of(
                 schedule.every().dividedBy(LOOKS_PER_BACKUP).plusNanos(1),

@@ -18,12 +18,12 @@ public final class BackupJobs implements AutoCloseable {
   private static final int TARGET_THREADS = 8;
 
   private final LocalState state;
-  private final BackupMaker maker;
+  private final BackupCreator maker;
   private final ClusterState cluster;
   private final List<BackupJob> jobs = new CopyOnWriteArrayList<>();
   private volatile boolean isClosed;
 
-  public BackupJobs(LocalState state, BackupMaker maker, ClusterState cluster) {
+  public BackupJobs(LocalState state, BackupCreator maker, ClusterState cluster) {
     this.state = state;
     this.maker = maker;
     this.cluster = cluster;

@@ -60,7 +60,7 @@ public final class Callbacks implements Executor {
       Supplier<CompletableFuture<T>> request, Function<? super T, R> function) {
     return waiting.get() >= waitingMax
         ? CompletableFuture.failedFuture(new OverloadedException("callbacksMax", waitingMax))
-        : Waiting.later(request.get(), function, this);
+        : BlockingCalls.later(request.get(), function, this);
   }
 
   /**

@@ -16,14 +16,14 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.apply.TxnRunner;
 import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.engine.state.LatencyRecorder;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.Timings;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.RangePage;
 import io.replistore.core.mvcc.read.RangeReader;
 import io.replistore.core.mvcc.read.RangeReader.PageSize;
+import io.replistore.core.mvcc.read.ResponseSize;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -52,7 +52,7 @@ public final class LocalReader {
   }
 
   /** Records the latency of reads. */
-  public Timings timings() {
+  public LatencyRecorder timings() {
     return state.timings();
   }
 
@@ -123,7 +123,7 @@ public final class LocalReader {
   }
 
   private RangeResult range(
-      ReadView view, KeyRange range, RangeOptions options, AnswerMeter meter) {
+      ReadView view, KeyRange range, RangeOptions options, ResponseSize meter) {
     RangePage page = RangeReader.read(view, range, options, meter);
     return new RangeResult(header(view.revision()), page.keyValues(), page.more(), page.count());
   }

@@ -21,7 +21,7 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
-import io.replistore.core.util.StackRoom;
+import io.replistore.core.util.StackGuard;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -178,7 +178,7 @@ public final class RequestProposer {
 
   private CompletableFuture<Outcome> propose(
       Operation operation, Command command, Optional<Duration> timeout) {
-    StackRoom.check();
+    StackGuard.check();
     StoreException refusal = state.serving().refusal();
     return refusal == null
         ? state

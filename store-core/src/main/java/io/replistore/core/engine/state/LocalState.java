@@ -18,8 +18,8 @@ import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.health.DataCheck;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.LeaseTable;
@@ -65,9 +65,9 @@ public final class LocalState implements AutoCloseable {
 
   private final MemberId self;
   private final StoreLimits limits;
-  private final AnswerRoom answers;
+  private final ResponseBudget answers;
   private final StateThreads threads;
-  private final Serving serving = new Serving();
+  private final ServingState serving = new ServingState();
   private final MvccStore store;
   private final LeaseTable leases;
   private final Compactor compactor;
@@ -75,7 +75,7 @@ public final class LocalState implements AutoCloseable {
   private final WatchHub hub;
   private final RevisionGate gate;
   private final Ticker ticker;
-  private final Timings timings;
+  private final LatencyRecorder timings;
   private final Quota quota;
   private final QuotaAlarm quotaAlarm;
   private final StoredAges ages;
@@ -106,9 +106,9 @@ public final class LocalState implements AutoCloseable {
     this.limits = limits;
     this.quota = new Quota(limits.quotaBytes());
     this.quotaAlarm = new QuotaAlarm(quota);
-    this.answers = new AnswerRoom(limits.answerBytesMax(), ANSWER_BYTES_MAX);
+    this.answers = new ResponseBudget(limits.answerBytesMax(), ANSWER_BYTES_MAX);
     this.ticker = ticker;
-    this.timings = new Timings(ticker);
+    this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
     Commits commits = new Commits();
@@ -116,7 +116,7 @@ public final class LocalState implements AutoCloseable {
     try {
       this.hub =
           new WatchHub(
-              new History(store),
+              new StoreEventHistory(store),
               threads.ofWatchers(),
               ticker,
               limits.watcherBacklogEventsMax(),
@@ -238,7 +238,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** The memory budget for responses. */
-  public AnswerRoom answers() {
+  public ResponseBudget answers() {
     return answers;
   }
 
@@ -253,7 +253,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** The cluster's members. */
-  public MemberBook members() {
+  public MemberTableHolder members() {
     return machine.members();
   }
 
@@ -371,7 +371,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** Records request latencies. */
-  public Timings timings() {
+  public LatencyRecorder timings() {
     return timings;
   }
 
@@ -380,7 +380,7 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** Whether requests are served. */
-  public Serving serving() {
+  public ServingState serving() {
     return serving;
   }
 

@@ -3,7 +3,7 @@ package io.replistore.core.engine.state;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
-import io.replistore.core.backup.Restoration;
+import io.replistore.core.backup.BackupLoader;
 import io.replistore.core.backup.format.BackupSource;
 import io.replistore.core.recipes.session.HeldKeys;
 import io.replistore.core.storage.OrderedStorage;
@@ -30,6 +30,6 @@ public record StateRestorer(RestoreOptions options, StoreLimits limits) {
    * @throws io.replistore.api.error.InvalidArgumentException if {@code storage} is not empty
    */
   public BackupSummary load(BackupSource backup, OrderedStorage storage, long index, long term) {
-    return new Restoration(options, limits, HeldKeys::contains).load(backup, storage, index, term);
+    return new BackupLoader(options, limits, HeldKeys::contains).load(backup, storage, index, term);
   }
 }

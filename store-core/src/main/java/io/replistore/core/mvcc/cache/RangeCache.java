@@ -50,7 +50,7 @@ public final class RangeCache {
   private final ReentrantLock lock = new ReentrantLock();
 
   /** Disjoint spans by start key. Modified under the lock. */
-  private final ConcurrentSkipListMap<Bytes, Span> spans = new ConcurrentSkipListMap<>();
+  private final ConcurrentSkipListMap<Bytes, CachedRange> spans = new ConcurrentSkipListMap<>();
 
   /** The total size of all spans. Guarded by lock. */
   private long bytes;
@@ -67,9 +67,9 @@ public final class RangeCache {
 
   /** Scans {@code range} in {@code snapshot}, which is the state at {@code revision}. */
   public EntryCursor walk(StorageSnapshot snapshot, KeyRange range, long revision) {
-    Span first = find(range.start(), revision);
+    CachedRange first = find(range.start(), revision);
     if (first != null) {
-      return new SpanCursor(this, snapshot, range, revision, first);
+      return new CachedRangeCursor(this, snapshot, range, revision, first);
     }
     return isRepeated(range.start())
         ? walkAndAdd(snapshot, range, revision)
@@ -78,7 +78,7 @@ public final class RangeCache {
 
   /** Scans {@code range} in the storage and caches the result. */
   EntryCursor walkAndAdd(StorageSnapshot snapshot, KeyRange range, long revision) {
-    return new AddingCursor(this, snapshot, range, revision, bytesMax / WALK_PART);
+    return new CacheFillingCursor(this, snapshot, range, revision, bytesMax / WALK_PART);
   }
 
   /** Whether a recent scan started at {@code start}. */
@@ -93,8 +93,8 @@ public final class RangeCache {
   }
 
   /** The span that covers {@code key} if it is valid at {@code revision}; otherwise null. */
-  @Nullable Span find(Bytes key, long revision) {
-    Span span = holding(key);
+  @Nullable CachedRange find(Bytes key, long revision) {
+    CachedRange span = holding(key);
     if (span == null || span.since() > revision) {
       return null;
     }
@@ -104,24 +104,24 @@ public final class RangeCache {
     return span;
   }
 
-  private @Nullable Span holding(Bytes key) {
-    Map.Entry<Bytes, Span> before = spans.floorEntry(key);
+  private @Nullable CachedRange holding(Bytes key) {
+    Map.Entry<Bytes, CachedRange> before = spans.floorEntry(key);
     return before != null && before.getValue().reaches(key) ? before.getValue() : null;
   }
 
   /** Adds the result of a scan, replacing all spans that it overlaps. */
-  void add(Span span) {
+  void add(CachedRange span) {
     lock.lock();
     try {
       if (newest > span.since() || span.bytes() > bytesMax) {
         return;
       }
-      Span before = holding(span.start());
+      CachedRange before = holding(span.start());
       if (before != null) {
         remove(before);
       }
       Bytes end = span.end();
-      Map<Bytes, Span> within =
+      Map<Bytes, CachedRange> within =
           end == null ? spans.tailMap(span.start(), true) : spans.subMap(span.start(), end);
       within.values().forEach(this::remove);
       put(span);
@@ -130,12 +130,12 @@ public final class RangeCache {
     }
   }
 
-  private void put(Span span) {
-    Span replaced = spans.put(span.start(), span);
+  private void put(CachedRange span) {
+    CachedRange replaced = spans.put(span.start(), span);
     bytes += span.bytes() - (replaced == null ? 0 : replaced.bytes());
     while (bytes > bytesMax) {
-      Map.Entry<Bytes, Span> next = spans.higherEntry(hand);
-      Span oldest = (next == null ? spans.firstEntry() : next).getValue();
+      Map.Entry<Bytes, CachedRange> next = spans.higherEntry(hand);
+      CachedRange oldest = (next == null ? spans.firstEntry() : next).getValue();
       hand = oldest.start();
       if (oldest.isUsed()) {
         oldest.setUsed(false);
@@ -145,7 +145,7 @@ public final class RangeCache {
     }
   }
 
-  private void remove(Span span) {
+  private void remove(CachedRange span) {
     spans.remove(span.start());
     bytes -= span.bytes();
   }
@@ -164,12 +164,13 @@ public final class RangeCache {
   }
 
   private void update(Bytes key, @Nullable IndexEntry entry, long revision) {
-    Span span = holding(key);
+    CachedRange span = holding(key);
     if (span == null) {
       return;
     }
     boolean isWanted = span.isUsed() || span.since() == revision;
-    Span changed = isWanted ? span.with(key, entry == null ? null : stored(entry), revision) : span;
+    CachedRange changed =
+        isWanted ? span.with(key, entry == null ? null : stored(entry), revision) : span;
     if (isWanted && changed.size() > 0 && changed.size() <= 2 * SPAN_KEYS_MAX) {
       put(changed);
     } else {
@@ -190,7 +191,7 @@ public final class RangeCache {
     lock.lock();
     try {
       newest = revision;
-      Span span = holding(key);
+      CachedRange span = holding(key);
       if (span != null) {
         remove(span);
       }

@@ -81,7 +81,7 @@ public abstract class KeyReader {
    * @throws io.replistore.api.error.AnswerTooLargeException if the entries exceed the limit of
    *     {@code meter}
    */
-  public List<Found> find(KeyRange range, boolean values, AnswerMeter meter) {
+  public List<Found> find(KeyRange range, boolean values, ResponseSize meter) {
     if (range.isEmpty()) {
       return List.of();
     }

@@ -31,7 +31,7 @@ public final class RangeReader {
    * @throws io.replistore.api.error.AnswerTooLargeException if {@code meter} rejects the response
    */
   public static RangePage read(
-      KeyReader reader, KeyRange range, RangeOptions options, AnswerMeter meter) {
+      KeyReader reader, KeyRange range, RangeOptions options, ResponseSize meter) {
     long at = options.read().atRevision().map(Revision::value).orElse(reader.revision());
     reader.checkReadable(at);
     if (range.isEmpty()) {
@@ -85,7 +85,7 @@ public final class RangeReader {
           continue;
         }
         Bytes key = cursor.key();
-        bytes += key.length() + AnswerMeter.valueBytes(entry, options.projection());
+        bytes += key.length() + ResponseSize.valueBytes(entry, options.projection());
         if (bytes > size.bytesMax() && !found.isEmpty()) {
           break;
         }
@@ -104,7 +104,7 @@ public final class RangeReader {
   public record PageSize(int entriesMax, int bytesMax) {}
 
   private static RangePage readSingle(
-      KeyReader reader, Bytes key, long at, RangeOptions options, AnswerMeter meter) {
+      KeyReader reader, Bytes key, long at, RangeOptions options, ResponseSize meter) {
     IndexEntry entry = reader.entryAt(key, at);
     if (entry == null) {
       return new RangePage(List.of(), false, 0);
@@ -114,14 +114,14 @@ public final class RangeReader {
     if (!returned) {
       return new RangePage(List.of(), false, 1);
     }
-    meter.add(key.length(), AnswerMeter.valueBytes(entry, options.projection()));
+    meter.add(key.length(), ResponseSize.valueBytes(entry, options.projection()));
     KeyValue found = project(reader, key, entry, options.projection());
     return new RangePage(List.of(found), false, 1);
   }
 
   /** Reads up to the limit, and counts only the keys up to there. */
   private static RangePage readInKeyOrder(
-      KeyReader reader, EntryCursor cursor, RangeOptions options, AnswerMeter meter) {
+      KeyReader reader, EntryCursor cursor, RangeOptions options, ResponseSize meter) {
     List<KeyValue> found = new ArrayList<>();
     long count = 0;
     boolean more = false;
@@ -132,7 +132,7 @@ public final class RangeReader {
       }
       if (found.size() < options.limit()) {
         Bytes key = cursor.key();
-        meter.add(key.length(), AnswerMeter.valueBytes(entry, options.projection()));
+        meter.add(key.length(), ResponseSize.valueBytes(entry, options.projection()));
         found.add(project(reader, key, entry, options.projection()));
       } else {
         more = true;
@@ -142,7 +142,7 @@ public final class RangeReader {
   }
 
   private static RangePage readSorted(
-      KeyReader reader, EntryCursor cursor, RangeOptions options, AnswerMeter meter) {
+      KeyReader reader, EntryCursor cursor, RangeOptions options, ResponseSize meter) {
     List<KeyValue> found = new ArrayList<>();
     Projection held = held(options);
     long count = 0;
@@ -150,7 +150,7 @@ public final class RangeReader {
       IndexEntry entry = cursor.entry();
       if (matches(entry, options.filter())) {
         Bytes key = cursor.key();
-        meter.add(key.length(), AnswerMeter.valueBytes(entry, held));
+        meter.add(key.length(), ResponseSize.valueBytes(entry, held));
         found.add(project(reader, key, entry, held));
       }
     }

@@ -17,10 +17,10 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.Backoff;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.Gate;
+import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.RecipeKeys;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +122,7 @@ final class BarrierRounds {
    * Adds a participant, if no round is in progress. The last one has to {@link #beginIfLast begin}
    * it.
    *
-   * <p>The request depends on the gate of the session (see {@link Gate}). So if the outcome is
+   * <p>The request depends on the gate of the session (see {@link FenceKey}). So if the outcome is
    * unknown, the key can be removed for certain.
    *
    * @throws TooManyParticipantsException if a round is in progress, or there are already enough
@@ -133,7 +133,7 @@ final class BarrierRounds {
     Revision known = session.gate().revision();
     TxnResult joined = putUnlessReady(session, known, key, deadline);
     while (!joined.succeeded()) {
-      Revision gate = Gate.of(joined);
+      Revision gate = FenceKey.of(joined);
       if (gate.equals(known)) {
         deleteReadyOf(joined, deadline);
       }
@@ -172,7 +172,8 @@ final class BarrierRounds {
       throw new TooManyParticipantsException(participants);
     }
     TxnResult unused =
-        Txns.commit(store, endIfEmpty(left.createRevision()), Timing.until(deadline, store));
+        Txns.commit(
+            store, endIfEmpty(left.createRevision()), RequestTimeouts.until(deadline, store));
   }
 
   /** Ends the round that began at {@code begun} if none of its participants is left. */

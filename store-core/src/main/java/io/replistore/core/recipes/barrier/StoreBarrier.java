@@ -9,7 +9,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.EventWait;
-import io.replistore.core.recipes.request.Marks;
+import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
@@ -30,7 +30,7 @@ public final class StoreBarrier implements SharedBarrier {
   @Override
   public boolean hold() {
     sessions.checkPermitted("hold");
-    Bytes mark = Bytes.utf8(Marks.next());
+    Bytes mark = Bytes.utf8(Nonces.next());
     try {
       return store.txn().when(Compare.notExists(key)).then(Op.put(key, mark)).commit().succeeded();
     } catch (IndeterminateException e) {

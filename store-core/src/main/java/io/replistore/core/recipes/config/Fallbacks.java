@@ -12,7 +12,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.time.RetryDelay;
 import io.replistore.core.time.Ticker;
@@ -110,7 +110,7 @@ final class Fallbacks {
       return written.handle(
           (result, failure) -> {
             if (failure != null) {
-              failed(Failures.asStoreException(failure));
+              failed(RequestFailures.asStoreException(failure));
             }
             return null;
           });
@@ -180,8 +180,9 @@ final class Fallbacks {
     }
 
     private void failed(StoreException failure) {
-      boolean isRetried = Failures.mayPass(failure);
-      boolean isExpected = failure instanceof NotPermittedException || Failures.isFinal(failure);
+      boolean isRetried = RequestFailures.mayPass(failure);
+      boolean isExpected =
+          failure instanceof NotPermittedException || RequestFailures.isFinal(failure);
       if (needsCopy() && !isExpected && !hasWarned) {
         hasWarned = true;
         log.warn(

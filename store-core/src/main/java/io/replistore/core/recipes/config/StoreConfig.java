@@ -47,7 +47,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final Fallbacks fallbacks;
   private final LastValid<T> lastValid;
   private final RejectedConfigs monitored;
-  private final Listeners<T> listeners;
+  private final ConfigListeners<T> listeners;
   private final LiveView view;
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -87,7 +87,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     RangeResult local = store.kv().range(range, o -> o.serializable());
     this.known = evaluate(ConfigContent.of(prefix, local.keyValues()), local.revision());
     logRejection(known);
-    this.listeners = new Listeners<>(context.listeners());
+    this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
     monitored.add(this);

@@ -4,7 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param refusal creates the exception for a write, given the operation's name; null if writes are
  *     allowed
  */
-public record Recipes(SessionHome home, @Nullable Function<String, NotPermittedException> refusal) {
+public record Recipes(
+    SessionRegistry home, @Nullable Function<String, NotPermittedException> refusal) {
   /** Recipes that may write, with the sessions of {@code home}. */
-  public Recipes(SessionHome home) {
+  public Recipes(SessionRegistry home) {
     this(home, null);
   }
 
@@ -43,7 +44,7 @@ public record Recipes(SessionHome home, @Nullable Function<String, NotPermittedE
   /** The default session of the store, for the recipes in a part of it. */
   public record SharedSession(ReplicatedStore part, Recipes recipes) implements SessionSource {
     @Override
-    public SessionHome home() {
+    public SessionRegistry home() {
       return recipes.home();
     }
 
@@ -54,7 +55,7 @@ public record Recipes(SessionHome home, @Nullable Function<String, NotPermittedE
 
     @Override
     public CompletableFuture<BoundSession> next() {
-      SessionHome home = recipes.home();
+      SessionRegistry home = recipes.home();
       return home.shared().thenApply(lease -> new BoundSession(lease, part, home));
     }
 

@@ -51,7 +51,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
   private final RecipeContext context;
 
   StoreCoordination(ReplicatedStore part, Recipes recipes) {
-    super(new SharedSession(WithInner.of(part), recipes));
+    super(new SharedSession(InternalAccess.of(part), recipes));
     this.part = part;
     this.context = sessions.context();
   }

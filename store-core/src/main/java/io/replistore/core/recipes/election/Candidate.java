@@ -14,7 +14,7 @@ import io.replistore.core.recipes.lock.Acquisition;
 import io.replistore.core.recipes.lock.Predecessors;
 import io.replistore.core.recipes.lock.QueuedKey;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
@@ -92,7 +92,7 @@ final class Candidate implements Candidacy {
                   if (failure == null) {
                     enter(session);
                   } else {
-                    onFailed(Failures.asStoreException(failure));
+                    onFailed(RequestFailures.asStoreException(failure));
                   }
                 });
   }
@@ -114,7 +114,7 @@ final class Candidate implements Candidacy {
                   if (failure == null) {
                     onHeld(taken);
                   } else {
-                    onFailed(Failures.asStoreException(failure));
+                    onFailed(RequestFailures.asStoreException(failure));
                   }
                 });
     taken.enter();
@@ -147,7 +147,7 @@ final class Candidate implements Candidacy {
     if (failure instanceof HoldLostException || failure instanceof StoreClosedException) {
       rejection = null;
       log.debug("a candidate has lost its session election={}", name, failure);
-    } else if (!Failures.isUnreached(failure) && !failure.getClass().equals(rejection)) {
+    } else if (!RequestFailures.isUnreached(failure) && !failure.getClass().equals(rejection)) {
       rejection = failure.getClass();
       log.warn(
           "a candidate cannot join election={} retrying={}",

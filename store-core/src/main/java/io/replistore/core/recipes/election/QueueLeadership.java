@@ -7,10 +7,10 @@ import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.lock.Acquisition;
-import io.replistore.core.recipes.lock.Ownership;
+import io.replistore.core.recipes.lock.LockHandle;
 
 /** The leadership held by the oldest candidate in the queue. */
-final class QueueLeadership extends Ownership implements Leadership {
+final class QueueLeadership extends LockHandle implements Leadership {
   private final Candidate candidate;
 
   QueueLeadership(String name, Acquisition acquisition, Candidate candidate) {

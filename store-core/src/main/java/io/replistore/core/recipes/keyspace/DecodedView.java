@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the underlying view
  * @param coding decodes its entries
  */
-record DecodedView<K, V>(LiveView bytes, Coding<K, V> coding) implements KeySpaceView<K, V> {
+record DecodedView<K, V>(LiveView bytes, EntryCodec<K, V> coding) implements KeySpaceView<K, V> {
   @Override
   public KeySpaceSnapshot<K, V> snapshot() {
     return decoded(bytes.snapshot());

@@ -15,10 +15,10 @@ import java.util.Objects;
 
 /** Decodes the signals of a watch into the key and value types of a key space. */
 final class DecodingHandler<K, V> implements WatchHandler {
-  private final Coding<K, V> coding;
+  private final EntryCodec<K, V> coding;
   private final KeySpaceWatcher<K, V> watcher;
 
-  DecodingHandler(Coding<K, V> coding, KeySpaceWatcher<K, V> watcher) {
+  DecodingHandler(EntryCodec<K, V> coding, KeySpaceWatcher<K, V> watcher) {
     this.coding = coding;
     this.watcher = Objects.requireNonNull(watcher, "watcher");
   }
@@ -40,7 +40,7 @@ final class DecodingHandler<K, V> implements WatchHandler {
         : deleted(coding, event.keyValue(), event.revision());
   }
 
-  static <K, V> KeyChange<K, V> put(Coding<K, V> coding, KeyValue now) {
+  static <K, V> KeyChange<K, V> put(EntryCodec<K, V> coding, KeyValue now) {
     try {
       return new KeyChange.Put<>(coding.decode(now));
     } catch (UndecodableException e) {
@@ -48,7 +48,7 @@ final class DecodingHandler<K, V> implements WatchHandler {
     }
   }
 
-  static <K, V> KeyChange<K, V> deleted(Coding<K, V> coding, KeyValue gone, Revision revision) {
+  static <K, V> KeyChange<K, V> deleted(EntryCodec<K, V> coding, KeyValue gone, Revision revision) {
     try {
       return new KeyChange.Deleted<>(coding.decodeKey(gone.key()), revision);
     } catch (UndecodableException e) {

@@ -31,13 +31,13 @@ import java.util.stream.Stream;
 /** Keys and values of the application's types in a store of bytes. */
 public final class StoreKeySpace<K, V> implements KeySpace<K, V> {
   private final ReplicatedStore store;
-  private final Coding<K, V> coding;
+  private final EntryCodec<K, V> coding;
 
   /** The keys of {@code store} that begin with {@code prefix}, which may be empty. */
   public StoreKeySpace(ReplicatedStore store, Bytes prefix, Codec<K> keys, Codec<V> values) {
     this.store = store;
     this.coding =
-        new Coding<>(
+        new EntryCodec<>(
             Objects.requireNonNull(prefix, "prefix"),
             Objects.requireNonNull(keys, "keys"),
             Objects.requireNonNull(values, "values"));

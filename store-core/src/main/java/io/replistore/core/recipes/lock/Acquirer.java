@@ -6,8 +6,8 @@ import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Failures;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Ticker;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ final class Acquirer {
   static void acquire(Acquisition acquisition, Deadline deadline, String what) {
     Ticker.Timer timer = deadline.whenOver(acquisition::stopWaiting);
     try {
-      acquisition.enterAndWait(Timing.until(deadline, acquisition.session().part()));
+      acquisition.enterAndWait(RequestTimeouts.until(deadline, acquisition.session().part()));
       if (!await(acquisition)) {
         Deadline.checkLeader(acquisition.session().part());
         throw new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition));
@@ -47,7 +47,7 @@ final class Acquirer {
 
   /** Acquires if that is possible without waiting. */
   static boolean tryAcquire(Acquisition acquisition) {
-    acquisition.enterAndWait(Timing.DEFAULT);
+    acquisition.enterAndWait(RequestTimeouts.DEFAULT);
     return await(acquisition);
   }
 
@@ -63,12 +63,12 @@ final class Acquirer {
       acquisition.abandon(new UnavailableException("interrupted while waiting", e));
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
-      throw Rethrown.here(Failures.asStoreException(e));
+      throw Rethrown.here(RequestFailures.asStoreException(e));
     }
     try {
       return outcome.join();
     } catch (CompletionException e) {
-      throw Rethrown.here(Failures.asStoreException(e));
+      throw Rethrown.here(RequestFailures.asStoreException(e));
     }
   }
 

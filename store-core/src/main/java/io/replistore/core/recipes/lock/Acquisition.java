@@ -8,8 +8,8 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
-import io.replistore.core.recipes.request.Failures;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
 import io.replistore.core.recipes.session.PendingDeletion;
@@ -81,7 +81,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   }
 
   /** Like {@link #enter()}, but blocks until it is known whether the place was taken. */
-  void enterAndWait(Timing timing) {
+  void enterAndWait(RequestTimeouts timing) {
     enter((request, then) -> session.sendAndWait(request, timing, then));
   }
 
@@ -199,7 +199,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
 
   @Override
   public void onUnknown(@Nullable StoreException cause) {
-    if (cause == null || Failures.mayPass(cause)) {
+    if (cause == null || RequestFailures.mayPass(cause)) {
       session.context().ticker().schedule(looks.next(), this::look);
     } else {
       abandon(cause);

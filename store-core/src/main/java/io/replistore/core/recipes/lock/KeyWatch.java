@@ -10,7 +10,7 @@ import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.time.RetryDelay;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,7 +72,7 @@ final class KeyWatch implements WatchHandler {
   }
 
   private void onFailure(StoreException failure, Runnable attempt) {
-    if (Failures.mayPass(failure)) {
+    if (RequestFailures.mayPass(failure)) {
       session.context().ticker().schedule(retries.next(), attempt);
     } else {
       end(LossReason.STORE_CLOSED);

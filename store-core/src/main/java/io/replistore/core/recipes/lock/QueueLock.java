@@ -28,7 +28,7 @@ public record QueueLock(
     sessions.checkPermitted("lock");
     Acquisition acquisition = newPlace(sessions.now(deadline), Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "lock " + name);
-    return new Ownership.Lock(name, acquisition);
+    return new LockHandle.Lock(name, acquisition);
   }
 
   @Override
@@ -36,7 +36,7 @@ public record QueueLock(
     sessions.checkPermitted("tryLock");
     Acquisition acquisition = newPlace(sessions.now(), Mode.IF_EMPTY);
     return Acquirer.tryAcquire(acquisition)
-        ? Optional.of(new Ownership.Lock(name, acquisition))
+        ? Optional.of(new LockHandle.Lock(name, acquisition))
         : Optional.empty();
   }
 

@@ -50,7 +50,7 @@ public final class QueueSemaphore implements FencedSemaphore {
     prepare("acquire", wanted, Optional.of(deadline));
     Acquisition acquisition = newPlace(sessions.now(deadline), wanted, Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "semaphore " + name);
-    return new Ownership.Permits(name, acquisition, wanted);
+    return new LockHandle.Permits(name, acquisition, wanted);
   }
 
   @Override
@@ -61,7 +61,7 @@ public final class QueueSemaphore implements FencedSemaphore {
     }
     Acquisition acquisition = newPlace(sessions.now(), wanted, Mode.AT_ONCE);
     return Acquirer.tryAcquire(acquisition)
-        ? Optional.of(new Ownership.Permits(name, acquisition, wanted))
+        ? Optional.of(new LockHandle.Permits(name, acquisition, wanted))
         : Optional.empty();
   }
 

@@ -14,7 +14,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.Gate;
+import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,8 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   }
 
   /**
-   * Creates the key if there is no other. The failure branch reads the gate for {@link Gate#of}.
+   * Creates the key if there is no other. The failure branch reads the gate for {@link
+   * FenceKey#of}.
    *
    * @param gate the expected revision of the gate
    */
@@ -94,8 +95,8 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   }
 
   /**
-   * Takes a place in a queue. Tries again if the {@link Gate} of the session has moved. There is
-   * one attempt at a time.
+   * Takes a place in a queue. Tries again if the {@link FenceKey} of the session has moved. There
+   * is one attempt at a time.
    */
   static final class Enqueue {
     /**
@@ -143,7 +144,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       } else if (answer.succeeded()) {
         acquisition.onEntered(answer.revision(), true);
       } else if (onlyIfFree) {
-        onRefused(Gate.of(answer));
+        onRefused(FenceKey.of(answer));
       } else {
         onOthers((TxnResult) answer.results().get(0));
       }
@@ -161,7 +162,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
           return;
         }
       }
-      onRefused(Gate.of(behind));
+      onRefused(FenceKey.of(behind));
     }
 
     private void onFailure(@Nullable StoreException failure) {

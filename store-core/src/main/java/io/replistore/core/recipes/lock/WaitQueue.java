@@ -10,8 +10,8 @@ import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.lock.Waiters.Waiter;
-import io.replistore.core.recipes.request.Failures;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.util.Futures;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ final class WaitQueue implements WatchHandler {
    * @param isImpatient whether to notify it if it has to wait
    */
   static WaitQueue join(
-      SessionHome home, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
+      SessionRegistry home, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
     Map<All.Key, WaitQueue> queues = home.common(All.class, All::new).queues;
     All.Key key = new All.Key(part, waiter.predecessors().range());
     while (true) {
@@ -135,7 +135,7 @@ final class WaitQueue implements WatchHandler {
                   if (failure == null) {
                     follow(keys);
                   } else {
-                    end(Failures.asStoreException(failure));
+                    end(RequestFailures.asStoreException(failure));
                   }
                 });
   }
@@ -210,7 +210,7 @@ final class WaitQueue implements WatchHandler {
   @Override
   public void onClosed(WatchSignal.Closed signal) {
     Throwable cause = signal.cause();
-    end(cause == null ? null : Failures.asStoreException(cause));
+    end(cause == null ? null : RequestFailures.asStoreException(cause));
   }
 
   /** Notifies the affected waiters, and ends the queue if none is left. */

@@ -13,7 +13,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.Backoff;
-import io.replistore.core.recipes.request.Marks;
+import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.time.Ticker;
 import java.util.Optional;
@@ -112,7 +112,7 @@ final class NumberCell {
 
   /** Sets {@code number} if the cell is unchanged since {@code seen}. */
   Outcome replace(Seen seen, long number) {
-    MarkedNumber next = new MarkedNumber(number, Marks.next());
+    MarkedNumber next = new MarkedNumber(number, Nonces.next());
     TxnRequest change =
         TxnRequest.when(Compare.modRevision(key).isEqualTo(seen.revision()))
             .then(Op.put(key, next.encoded()))

@@ -4,7 +4,7 @@ import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SequenceOptions;
 import io.replistore.api.error.StoreException;
-import io.replistore.core.recipes.request.Awaiting;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.Rethrown;
@@ -40,7 +40,7 @@ public final class StoreSequence implements Sequence {
   public long next() {
     sessions.checkPermitted("next");
     StoreException known = failure;
-    Awaiting.lock(lock);
+    BlockingWaits.lock(lock);
     try {
       if (block.size() == 0) {
         block = takeForAll(known);

@@ -12,12 +12,12 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.request.Backoff;
-import io.replistore.core.recipes.request.Marks;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.request.Txns;
-import io.replistore.core.recipes.request.WithReserve;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.Gate;
+import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
 import java.util.Arrays;
 import java.util.Optional;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Claims an item for one consumer. The item is reserved in the index meanwhile.
  *
- * <p>The value of a claim is a unique mark. The request is fenced by the session's {@link Gate}, so
- * if its outcome stays unknown, the claim is undone without affecting the next one.
+ * <p>The value of a claim is a unique mark. The request is fenced by the session's {@link
+ * FenceKey}, so if its outcome stays unknown, the claim is undone without affecting the next one.
  *
  * <p>A claim may use the reserve above the quota, so that consumers can drain a full store.
  */
@@ -35,9 +35,9 @@ final class Claimer {
   private final QueueStorage storage;
   private final QueueMonitor monitor;
   private final BoundSession session;
-  private final Timing timing;
+  private final RequestTimeouts timing;
   private final Item item;
-  private final Bytes own = Bytes.utf8(Marks.next());
+  private final Bytes own = Bytes.utf8(Nonces.next());
 
   /** Whether a request without a response may have created the claim, or still may. */
   private boolean isInDoubt;
@@ -46,7 +46,11 @@ final class Claimer {
   private Revision settled = Revision.ZERO;
 
   Claimer(
-      QueueStorage storage, QueueMonitor monitor, BoundSession session, Timing timing, Item item) {
+      QueueStorage storage,
+      QueueMonitor monitor,
+      BoundSession session,
+      RequestTimeouts timing,
+      Item item) {
     this.storage = storage;
     this.monitor = monitor;
     this.session = session;
@@ -90,17 +94,17 @@ final class Claimer {
     while (true) {
       Revision gate = session.gate().revision();
       TxnResult result = commit(gate, also);
-      if (result.succeeded() || isOwn(result) || Gate.of(result).equals(gate)) {
+      if (result.succeeded() || isOwn(result) || FenceKey.of(result).equals(gate)) {
         return result;
       }
-      session.gate().isAt(Gate.of(result));
+      session.gate().isAt(FenceKey.of(result));
       backoff.failed();
     }
   }
 
   private TxnResult commit(Revision gate, Op... also) {
     try {
-      return Txns.commit(WithReserve.of(storage.store()), request(gate, also), timing);
+      return Txns.commit(ReserveAccess.of(storage.store()), request(gate, also), timing);
     } catch (IndeterminateException e) {
       isInDoubt = true;
       if (Thread.currentThread().isInterrupted()) {
@@ -108,7 +112,7 @@ final class Claimer {
       }
       Op[] more = Arrays.copyOf(also, also.length + 1);
       more[also.length] = session.gate().move();
-      return Txns.commit(WithReserve.of(storage.store()), request(gate, more), timing);
+      return Txns.commit(ReserveAccess.of(storage.store()), request(gate, more), timing);
     }
   }
 

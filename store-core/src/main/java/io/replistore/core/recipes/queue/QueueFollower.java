@@ -10,9 +10,9 @@ import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
-import io.replistore.core.recipes.request.Awaiting;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ final class QueueFollower {
   private final ReentrantLock reading = new ReentrantLock();
 
   /** A listing that the previous thread had no time to finish. Guarded by {@link #reading}. */
-  private @Nullable QueueReading unfinished;
+  private @Nullable QueueScan unfinished;
 
   private final QueueMonitor monitor;
   // Guarded by the monitor, down to "closed"; the watcher is also read without it.
@@ -132,7 +132,7 @@ final class QueueFollower {
    * Waits for the next step of {@code turn}, which gives up if the queue cannot be listed within
    * the timeout of {@code timing}. Throws the same exceptions as {@link #look}.
    */
-  ConsumerStep next(QueueWaiter turn, Timing timing) {
+  ConsumerStep next(QueueWaiter turn, RequestTimeouts timing) {
     try {
       return monitor.await(
           turn.news(),
@@ -175,7 +175,7 @@ final class QueueFollower {
   }
 
   private <T> T await(ConsumerThreads threads, Condition news, Supplier<@Nullable T> look) {
-    return monitor.await(news, () -> lookOrRead(threads, look, Timing.DEFAULT, null));
+    return monitor.await(news, () -> lookOrRead(threads, look, RequestTimeouts.DEFAULT, null));
   }
 
   /**
@@ -185,7 +185,10 @@ final class QueueFollower {
    * @param late the result if the listing does not finish within the timeout of {@code timing}
    */
   private <T> @Nullable T lookOrRead(
-      ConsumerThreads threads, Supplier<@Nullable T> look, Timing timing, @Nullable T late) {
+      ConsumerThreads threads,
+      Supplier<@Nullable T> look,
+      RequestTimeouts timing,
+      @Nullable T late) {
     while (true) {
       threads.checkOpen();
       T found = isFollowing ? look.get() : null;
@@ -206,9 +209,9 @@ final class QueueFollower {
    * Lists the queue and watches it from there, unless another thread has just done so. Returns
    * false on timeout.
    */
-  private boolean read(Timing timing) {
+  private boolean read(RequestTimeouts timing) {
     boolean isRead = false;
-    if (Awaiting.tryLock(reading, timing)) {
+    if (BlockingWaits.tryLock(reading, timing)) {
       try {
         isRead = !monitor.get(this::beginReading) || readOn(timing);
       } finally {
@@ -222,11 +225,11 @@ final class QueueFollower {
   }
 
   /** Resumes an unfinished listing, or starts a new one. */
-  private boolean readOn(Timing timing) {
-    QueueReading begun = unfinished;
+  private boolean readOn(RequestTimeouts timing) {
+    QueueScan begun = unfinished;
     unfinished = null; // start over after a failure
     try {
-      QueueReading current = begun == null ? new QueueReading(storage, newest(timing)) : begun;
+      QueueScan current = begun == null ? new QueueScan(storage, newest(timing)) : begun;
       if (current.goOn(timing.next().map(time -> Deadline.in(time, storage.ticker())))) {
         follow(current.index(), current.revision());
         return true;
@@ -241,7 +244,7 @@ final class QueueFollower {
     }
   }
 
-  private Revision newest(Timing timing) {
+  private Revision newest(RequestTimeouts timing) {
     Bytes any = storage.keys().added();
     return store.kv().get(any, o -> timing.next().map(o::timeout).orElse(o)).revision();
   }

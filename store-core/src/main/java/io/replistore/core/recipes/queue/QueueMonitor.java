@@ -1,7 +1,7 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Revision;
-import io.replistore.core.recipes.request.Awaiting;
+import io.replistore.core.recipes.request.BlockingWaits;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -139,7 +139,7 @@ final class QueueMonitor {
 
   /** Calls {@code look} now and on each signal of {@code news}, until it returns non-null. */
   <T> T await(Condition news, Supplier<@Nullable T> look) {
-    Awaiting.lock(lock);
+    BlockingWaits.lock(lock);
     try {
       while (true) {
         T found = look.get();
@@ -150,7 +150,7 @@ final class QueueMonitor {
         news.await();
       }
     } catch (InterruptedException e) {
-      throw Awaiting.interrupted(e);
+      throw BlockingWaits.interrupted(e);
     } finally {
       sleeping.remove(news);
       lock.unlock();

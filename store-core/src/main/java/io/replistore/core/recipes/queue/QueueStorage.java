@@ -19,7 +19,7 @@ import io.replistore.api.watch.Event;
 import io.replistore.core.recipes.request.Backoff;
 import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.EventWait;
-import io.replistore.core.recipes.request.Marks;
+import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -97,7 +97,7 @@ public final class QueueStorage {
   /** Adds an item whose mark starts with {@code prefix}. */
   Revision add(String prefix, Bytes value) {
     sessions.checkPermitted("add");
-    String mark = prefix + Marks.next();
+    String mark = prefix + Nonces.next();
     try {
       return options.sizeMax() == QueueOptions.UNLIMITED
           ? put(mark, value).revision()

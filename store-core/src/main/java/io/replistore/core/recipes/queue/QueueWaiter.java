@@ -10,11 +10,11 @@ import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Marks;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.Gate;
+import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.time.Ticker;
@@ -111,8 +111,8 @@ final class QueueWaiter implements AutoCloseable {
   }
 
   /** Joins the end of the line. Must be retried if the gate has moved. */
-  void lineUp(Timing timing) {
-    String mark = Marks.next();
+  void lineUp(RequestTimeouts timing) {
+    String mark = Nonces.next();
     Bytes key = storage.keys().line(mark);
     TxnRequest request =
         TxnRequest.when(session.gate().unmoved(session.gate().revision()))
@@ -123,7 +123,7 @@ final class QueueWaiter implements AutoCloseable {
       if (result.succeeded()) {
         place = mark;
       } else {
-        session.gate().isAt(Gate.of(result));
+        session.gate().isAt(FenceKey.of(result));
       }
     } catch (NoSpaceException e) {
       isWithoutPlace = true;

@@ -11,7 +11,7 @@ import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
 import io.replistore.core.recipes.request.Backoff;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class StoreConsumer implements QueueConsumer {
     Deadline deadline = Deadline.in(timeout, storage.ticker());
     storage.sessions().checkPermitted("take");
     BoundSession session = checked(storage.sessions().now(deadline));
-    Timing timing = Timing.until(deadline, storage.store());
+    RequestTimeouts timing = RequestTimeouts.until(deadline, storage.store());
     try (QueueWaiter turn =
         new QueueWaiter(storage, follower.monitor(), threads, session, deadline)) {
       while (true) {
@@ -71,7 +71,7 @@ final class StoreConsumer implements QueueConsumer {
         return Optional.empty();
       }
       Claimer claimer =
-          new Claimer(storage, follower.monitor(), session, Timing.DEFAULT, first.get());
+          new Claimer(storage, follower.monitor(), session, RequestTimeouts.DEFAULT, first.get());
       Optional<StoreClaim> claim = claimer.claim();
       if (claim.isPresent()) {
         return Optional.of(claim.get());

@@ -18,7 +18,7 @@ import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.recipes.registry.RegistrationState.Content;
 import io.replistore.core.recipes.registry.RegistrationState.Desired;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.time.RetryDelay;
 import io.replistore.core.time.Ticker;
@@ -179,7 +179,7 @@ final class Reconciler {
 
   private void onFailure(Throwable failure) {
     Throwable cause = Futures.cause(failure);
-    if (Failures.isFinal(cause)) {
+    if (RequestFailures.isFinal(cause)) {
       listener.onStoreClosed();
     } else if (cause instanceof LeaseNotFoundException) {
       replaceSession();

@@ -19,7 +19,7 @@ import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
-import io.replistore.core.threads.ListenerTurn;
+import io.replistore.core.threads.ListenerNotifier;
 import io.replistore.core.time.RetryDelay;
 import java.util.List;
 import java.util.Map;
@@ -295,7 +295,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   /**
    * Calls one listener with the newest state, if it differs from the last one that was reported.
    */
-  private static final class StateTurn extends ListenerTurn implements Subscription {
+  private static final class StateTurn extends ListenerNotifier implements Subscription {
     private final RegistrationListener listener;
     private final Supplier<State> newest;
     private final Consumer<StateTurn> onEnd;

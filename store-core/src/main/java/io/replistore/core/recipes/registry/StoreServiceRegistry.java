@@ -13,7 +13,7 @@ import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.registry.ServiceView;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public final class StoreServiceRegistry implements ServiceRegistry {
       return done;
     } catch (RuntimeException e) {
       boolean isRetried = chosen.retries() && !Thread.currentThread().isInterrupted();
-      if (!isRetried || !Failures.isUnreached(e)) {
+      if (!isRetried || !RequestFailures.isUnreached(e)) {
         session.ifPresent(Session::close); // This also deletes the key, if it was put.
         throw e;
       }

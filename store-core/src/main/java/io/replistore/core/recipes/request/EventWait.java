@@ -113,9 +113,9 @@ public final class EventWait {
     try {
       return end.get();
     } catch (InterruptedException e) {
-      throw Awaiting.interrupted(e);
+      throw BlockingWaits.interrupted(e);
     } catch (ExecutionException e) {
-      throw Rethrown.here(Failures.asStoreException(e));
+      throw Rethrown.here(RequestFailures.asStoreException(e));
     }
   }
 

@@ -12,11 +12,12 @@ public final class Txns {
 
   /** Commits {@code request} on the caller's thread. */
   public static TxnResult commit(ReplicatedStore store, TxnRequest request) {
-    return commit(store, request, Timing.DEFAULT);
+    return commit(store, request, RequestTimeouts.DEFAULT);
   }
 
   /** Commits {@code request} with the timeout from {@code timing}. */
-  public static TxnResult commit(ReplicatedStore store, TxnRequest request, Timing timing) {
+  public static TxnResult commit(
+      ReplicatedStore store, TxnRequest request, RequestTimeouts timing) {
     return store
         .txn()
         .when(request.compares().toArray(Compare[]::new))

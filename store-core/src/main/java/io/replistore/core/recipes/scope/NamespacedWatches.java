@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Watches on the keys of a namespace. */
-record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedAnswers answers)
+record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses answers)
     implements Watches {
   @Override
   public Watcher watch(

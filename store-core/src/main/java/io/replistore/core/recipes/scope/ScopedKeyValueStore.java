@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The key-value API of a scope: translates keys and enforces the scope's restriction. */
 record ScopedKeyValueStore(
-    KeyValueStore store, KeyPrefix prefix, NamespacedAnswers answers, Restriction restriction)
+    KeyValueStore store, KeyPrefix prefix, NamespacedResponses answers, Restriction restriction)
     implements KeyValueStore {
   @Override
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
@@ -66,7 +66,7 @@ record ScopedKeyValueStore(
   record Async(
       AsyncKeyValueStore store,
       KeyPrefix prefix,
-      NamespacedAnswers answers,
+      NamespacedResponses answers,
       Restriction restriction)
       implements AsyncKeyValueStore {
     @Override

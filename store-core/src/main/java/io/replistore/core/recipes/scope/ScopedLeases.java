@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /** Leases belong to the whole store, but only their keys inside the scope are visible. */
-record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restriction)
+record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction restriction)
     implements Leases {
   @Override
   public Lease grant(Duration ttl) {
@@ -33,7 +33,7 @@ record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restri
   @Override
   public LeaseRevoked revoke(LeaseId id) {
     restriction.checkChange("revoke");
-    return NamespacedAnswers.Translated.result(
+    return NamespacedResponses.Translated.result(
         () -> leases.revoke(id, answers.prefix().whole(KeyRange.all())),
         UnaryOperator.identity(),
         failure -> refusal(failure, restriction));
@@ -47,7 +47,7 @@ record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restri
   @Override
   public LeaseRevoked revoke(LeaseId id, KeyRange within) {
     restriction.checkChange("revoke");
-    return NamespacedAnswers.Translated.result(
+    return NamespacedResponses.Translated.result(
         () -> leases.revoke(id, answers.prefix().whole(within)),
         UnaryOperator.identity(),
         failure -> refusal(failure, within));
@@ -87,7 +87,7 @@ record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restri
   }
 
   /** The calls of {@link ScopedLeases} as futures. */
-  record Async(AsyncLeases leases, NamespacedAnswers answers, Restriction restriction)
+  record Async(AsyncLeases leases, NamespacedResponses answers, Restriction restriction)
       implements AsyncLeases {
     @Override
     public CompletableFuture<Lease> grant(Duration ttl) {
@@ -104,7 +104,7 @@ record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restri
       return restriction.change(
           "revoke",
           () ->
-              NamespacedAnswers.Translated.future(
+              NamespacedResponses.Translated.future(
                   () -> leases.revoke(id, answers.prefix().whole(KeyRange.all())),
                   UnaryOperator.identity(),
                   failure -> ScopedLeases.refusal(failure, restriction)));
@@ -115,7 +115,7 @@ record ScopedLeases(Leases leases, NamespacedAnswers answers, Restriction restri
       return restriction.change(
           "revoke",
           () ->
-              NamespacedAnswers.Translated.future(
+              NamespacedResponses.Translated.future(
                   () -> leases.revoke(id, answers.prefix().whole(within)),
                   UnaryOperator.identity(),
                   failure -> ScopedLeases.refusal(failure, within)));

@@ -19,9 +19,9 @@ import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Leases;
 import io.replistore.api.maintenance.Maintenance;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.coordination.WithInner;
-import io.replistore.core.recipes.request.WithReserve;
+import io.replistore.core.recipes.request.ReserveAccess;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,12 +30,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a store that is limited to a namespace or is read-only. */
-public final class ScopedStore implements ReplicatedStore, WithInner, WithReserve {
+public final class ScopedStore implements ReplicatedStore, InternalAccess, ReserveAccess {
   private final ReplicatedStore store;
   private final KeyPrefix prefix;
   private final Restriction restriction;
   private final NamespacedRequests requests;
-  private final NamespacedAnswers answers;
+  private final NamespacedResponses answers;
   private final Recipes recipes;
 
   private ScopedStore(
@@ -45,7 +45,7 @@ public final class ScopedStore implements ReplicatedStore, WithInner, WithReserv
     this.restriction = restriction;
     this.recipes = recipes;
     this.requests = new NamespacedRequests(prefix);
-    this.answers = new NamespacedAnswers(prefix);
+    this.answers = new NamespacedResponses(prefix);
   }
 
   /**
@@ -107,12 +107,12 @@ public final class ScopedStore implements ReplicatedStore, WithInner, WithReserv
 
   @Override
   public ReplicatedStore inner() {
-    return new ScopedStore(WithInner.of(store), prefix, restriction, recipes);
+    return new ScopedStore(InternalAccess.of(store), prefix, restriction, recipes);
   }
 
   @Override
   public ReplicatedStore reserve() {
-    return new ScopedStore(WithReserve.of(store), prefix, restriction, recipes);
+    return new ScopedStore(ReserveAccess.of(store), prefix, restriction, recipes);
   }
 
   @Override

@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 final class ScopedTxn implements Txn {
   private final Txn txn;
   private final NamespacedRequests requests;
-  private final NamespacedAnswers answers;
+  private final NamespacedResponses answers;
   private final Restriction restriction;
   private boolean onlyReads = true;
 
   ScopedTxn(
-      Txn txn, NamespacedRequests requests, NamespacedAnswers answers, Restriction restriction) {
+      Txn txn, NamespacedRequests requests, NamespacedResponses answers, Restriction restriction) {
     this.txn = txn;
     this.requests = requests;
     this.answers = answers;

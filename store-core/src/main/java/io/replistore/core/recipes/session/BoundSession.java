@@ -12,10 +12,10 @@ import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.recipes.request.Failures;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
-import io.replistore.core.recipes.session.SessionHome.GracePeriod;
+import io.replistore.core.recipes.session.SessionRegistry.GracePeriod;
 import io.replistore.core.util.Futures;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +32,14 @@ public final class BoundSession implements SessionSource {
 
   private final SessionLease lease;
   private final ReplicatedStore part;
-  private final SessionHome home;
-  private final Gate gate;
+  private final SessionRegistry home;
+  private final FenceKey gate;
 
-  public BoundSession(SessionLease lease, ReplicatedStore part, SessionHome home) {
+  public BoundSession(SessionLease lease, ReplicatedStore part, SessionRegistry home) {
     this.lease = lease;
     this.part = part;
     this.home = home;
-    this.gate = new Gate(lease, part);
+    this.gate = new FenceKey(lease, part);
   }
 
   public SessionLease sessionLease() {
@@ -52,7 +52,7 @@ public final class BoundSession implements SessionSource {
   }
 
   @Override
-  public SessionHome home() {
+  public SessionRegistry home() {
     return home;
   }
 
@@ -109,7 +109,7 @@ public final class BoundSession implements SessionSource {
   }
 
   /** The gate that fences requests with an unknown outcome. */
-  public Gate gate() {
+  public FenceKey gate() {
     return gate;
   }
 
@@ -156,13 +156,13 @@ public final class BoundSession implements SessionSource {
     return cause instanceof Error
         ? new IndeterminateException(
             "the request failed with an Error; its outcome is unknown", cause)
-        : Failures.asStoreException(cause);
+        : RequestFailures.asStoreException(cause);
   }
 
   /** Like {@link #send}, but blocks for the response, within the timeout of {@code timing}. */
   public void sendAndWait(
       TxnRequest request,
-      Timing timing,
+      RequestTimeouts timing,
       BiConsumer<@Nullable TxnResult, @Nullable StoreException> then) {
     TxnResult answer = null;
     StoreException failure = null;

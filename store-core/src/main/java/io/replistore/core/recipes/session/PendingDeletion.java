@@ -36,7 +36,7 @@ public final class PendingDeletion implements SessionLease.Dependent {
     NONE,
     /**
      * The request that creates the key. So the gate of the session is written as well, and that
-     * request fails (see {@link Gate}).
+     * request fails (see {@link FenceKey}).
      */
     CREATION,
     /** Any other request that changes the key. Nothing fences it, so the key is never reused. */

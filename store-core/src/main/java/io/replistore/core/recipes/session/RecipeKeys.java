@@ -36,7 +36,7 @@ public record RecipeKeys(Bytes directory) {
     return new RecipeKeys(Bytes.utf8(ROOT + kind + "/" + written + "/"));
   }
 
-  /** The key of a session's {@link Gate}. */
+  /** The key of a session's {@link FenceKey}. */
   static Bytes ofSession(LeaseId lease) {
     return Bytes.utf8(ROOT + "session/" + lease);
   }
@@ -104,7 +104,7 @@ public record RecipeKeys(Bytes directory) {
      * Makes {@code key} available for reuse.
      *
      * <p>Call this only when no request that creates or deletes the key can still take effect: each
-     * has completed or is fenced by the {@link Gate}. Otherwise it could change the next user's
+     * has completed or is fenced by the {@link FenceKey}. Otherwise it could change the next user's
      * key.
      */
     public void giveBack(Bytes key) {

@@ -7,7 +7,7 @@ import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.Leases;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -81,7 +81,7 @@ final class SessionGrants {
               if (cause instanceof LeaseNotFoundException) {
                 return grantNew(requests, grant.ttl); // It expired between the two requests.
               }
-              if (Failures.mayPass(cause)) {
+              if (RequestFailures.mayPass(cause)) {
                 addIndeterminate(grant);
               }
               return CompletableFuture.failedFuture(failure);

@@ -8,7 +8,7 @@ import io.replistore.api.error.OverloadedException;
 import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys.Tickets;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Nanos;
@@ -186,7 +186,7 @@ public final class SessionLease {
       onRenewed(sentNanos);
     } else if (cause instanceof LeaseNotFoundException) {
       end(LossReason.EXPIRED);
-    } else if (Failures.mayPass(cause)) {
+    } else if (RequestFailures.mayPass(cause)) {
       renewIn(RetryDelay.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);

@@ -5,9 +5,9 @@ import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.recipes.request.Awaiting;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import java.util.concurrent.CompletableFuture;
 
 /** Supplies a recipe with the session to use next. */
@@ -16,7 +16,7 @@ public interface SessionSource {
   ReplicatedStore part();
 
   /** The sessions of the whole store. */
-  SessionHome home();
+  SessionRegistry home();
 
   default RecipeContext context() {
     return home().context();
@@ -51,7 +51,7 @@ public interface SessionSource {
    * @throws StoreClosedException if the store is closed
    */
   default BoundSession now() {
-    return Awaiting.result(next());
+    return BlockingWaits.result(next());
   }
 
   /**
@@ -63,10 +63,10 @@ public interface SessionSource {
       CompletableFuture<BoundSession> next = next();
       boolean isKnown = next.isDone();
       try {
-        return Awaiting.result(next, deadline, part(), context().ticker());
+        return BlockingWaits.result(next, deadline, part(), context().ticker());
       } catch (UnavailableException e) {
         boolean isOver = isKnown || deadline.isOver() || Thread.currentThread().isInterrupted();
-        if (isOver || !Failures.isUnanswered(e)) {
+        if (isOver || !RequestFailures.isUnanswered(e)) {
           throw e;
         }
       }

@@ -28,7 +28,7 @@ public final class StoreTopic<T> implements Topic<T> {
   private final TopicKeys keys;
   private final Codec<T> codec;
   private final RecipeContext context;
-  private final Retention retention;
+  private final TopicRetention retention;
 
   /** A random publisher ID, which makes this instance's keys unique. */
   private final long publisher = UUID.randomUUID().getMostSignificantBits();
@@ -51,7 +51,7 @@ public final class StoreTopic<T> implements Topic<T> {
     this.keys = new TopicKeys(RecipeKeys.of("topic", name).directory());
     this.codec = Objects.requireNonNull(codec, "codec");
     this.context = context;
-    this.retention = new Retention(store, keys, options, context);
+    this.retention = new TopicRetention(store, keys, options, context);
   }
 
   @Override
@@ -91,8 +91,8 @@ public final class StoreTopic<T> implements Topic<T> {
 
   @Override
   public TopicSubscription subscribe(TopicStart start, TopicListener<T> listener) {
-    Feed<T> feed =
-        new Feed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
+    TopicFeed<T> feed =
+        new TopicFeed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
     Revision seen = store.status().revision(); // also checks that the store is open
     if (start instanceof TopicStart.Now) {
       feed.startAt(seen.next());

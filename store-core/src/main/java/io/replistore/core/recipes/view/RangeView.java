@@ -12,7 +12,7 @@ import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.watch.Watcher;
-import io.replistore.core.recipes.request.Failures;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.time.RetryDelay;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
@@ -47,13 +47,13 @@ public final class RangeView implements LiveView {
   private final KeyRange range;
   private final ViewOptions options;
   private final Consumer<RangeView> onEnd;
-  private final Listing listing;
+  private final RangeLister listing;
   private final List<ViewNotifier> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
 
   private final ReentrantLock lock = new ReentrantLock();
   // Guarded by lock, down to "retry"; the contents are read without it.
-  private volatile Contents contents = Contents.NONE;
+  private volatile ViewState contents = ViewState.NONE;
   private final RevisionWaiters waiters;
   private @Nullable Watcher watcher;
   private Ticker.@Nullable Timer retry;
@@ -68,7 +68,7 @@ public final class RangeView implements LiveView {
     this.range = range;
     this.options = options;
     this.onEnd = onEnd;
-    this.listing = new Listing(context, range, options, this::snapshot);
+    this.listing = new RangeLister(context, range, options, this::snapshot);
     this.waiters = new RevisionWaiters(context.callbacks());
   }
 
@@ -98,7 +98,7 @@ public final class RangeView implements LiveView {
     long number = contents.listings();
     try {
       Revision from = listed.revision().next();
-      Follower follower = new Follower(this, options);
+      ViewUpdater follower = new ViewUpdater(this, options);
       adopt(context.watches().watch(range, o -> o.from(from), follower), number);
     } catch (RuntimeException e) {
       listLater(asStoreException(e));
@@ -161,7 +161,7 @@ public final class RangeView implements LiveView {
   }
 
   /** Changes the contents, unless the view has ended, and notifies listeners and waiters. */
-  private void change(UnaryOperator<Contents> change) {
+  private void change(UnaryOperator<ViewState> change) {
     Runnable tellWaiters;
     lock.lock();
     try {
@@ -201,7 +201,7 @@ public final class RangeView implements LiveView {
     if (lastRetry != null) {
       lastRetry.cancel();
     }
-    if (failure != null && !Failures.isFinal(failure)) {
+    if (failure != null && !RequestFailures.isFinal(failure)) {
       // Code that only reads the snapshot would not notice.
       log.warn(
           "a live view has ended and no longer receives changes range={} reason={}",
@@ -272,7 +272,7 @@ public final class RangeView implements LiveView {
     CompletableFuture<?> unused =
         context
             .fresh()
-            .get(Listing.ANY_KEY, o -> o.serializable().notOlderThan(revision))
+            .get(RangeLister.ANY_KEY, o -> o.serializable().notOlderThan(revision))
             .whenComplete((reached, failure) -> catchUp(revision, waiter, failure));
     return waiter;
   }

@@ -4,7 +4,7 @@ import io.replistore.api.cluster.Subscription;
 import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewUpdate;
-import io.replistore.core.threads.ListenerTurn;
+import io.replistore.core.threads.ListenerNotifier;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -14,17 +14,17 @@ import java.util.function.Supplier;
  * Calls one listener with the difference between the newest content and the last one that was
  * reported. For a slow listener, the next difference is simply larger.
  */
-final class ViewNotifier extends ListenerTurn implements Subscription {
+final class ViewNotifier extends ListenerNotifier implements Subscription {
   private final ViewListener listener;
-  private final Supplier<Contents> newest;
+  private final Supplier<ViewState> newest;
   private final Consumer<ViewNotifier> onEnd;
 
   /** The contents last reported to the listener. Written by the running turn. */
-  private Contents told = Contents.NONE;
+  private ViewState told = ViewState.NONE;
 
   ViewNotifier(
       ViewListener listener,
-      Supplier<Contents> newest,
+      Supplier<ViewState> newest,
       Executor executor,
       Consumer<ViewNotifier> onEnd) {
     super("a view listener", executor);
@@ -35,8 +35,8 @@ final class ViewNotifier extends ListenerTurn implements Subscription {
 
   @Override
   protected void tell() {
-    Contents before = told;
-    Contents now = newest.get();
+    ViewState before = told;
+    ViewState now = newest.get();
     told = now;
     List<ViewChange> changes =
         TreeDifference.between(before.snapshot().tree(), now.snapshot().tree());

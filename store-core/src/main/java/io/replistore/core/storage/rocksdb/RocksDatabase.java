@@ -3,7 +3,7 @@ package io.replistore.core.storage.rocksdb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.core.storage.Table;
-import io.replistore.core.util.UseCount;
+import io.replistore.core.util.RefCount;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -27,7 +27,7 @@ import org.rocksdb.WriteOptions;
 
 /** An open database and its native memory, which is freed when the last user releases it. */
 final class RocksDatabase {
-  private final UseCount uses;
+  private final RefCount uses;
   private final RocksDB db;
   private final Map<Table, ColumnFamilyHandle> families;
   private final Map<Table, Integer> familyIds = new EnumMap<>(Table.class);
@@ -46,7 +46,7 @@ final class RocksDatabase {
       Map<Table, ColumnFamilyOptions> familyOptions) {
     this.dbOptions = dbOptions;
     this.familyOptions = familyOptions;
-    this.uses = new UseCount(handles::close);
+    this.uses = new RefCount(handles::close);
     this.db = db;
     this.allFamilies = allFamilies;
     this.families = byTable(allFamilies);
@@ -122,7 +122,7 @@ final class RocksDatabase {
   }
 
   /** The reference count. The methods below may be called only while holding a reference. */
-  UseCount uses() {
+  RefCount uses() {
     return uses;
   }
 

@@ -3,7 +3,7 @@ package io.replistore.core.storage.rocksdb;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
-import io.replistore.core.util.UseCount;
+import io.replistore.core.util.RefCount;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -14,7 +14,7 @@ import org.rocksdb.Snapshot;
 
 /** A RocksDB snapshot. Holds a database reference until it and all its iterators are closed. */
 final class RocksDbSnapshot implements StorageSnapshot {
-  private final UseCount uses = new UseCount(this::free);
+  private final RefCount uses = new RefCount(this::free);
   private final Path directory;
   private final RocksDatabase database;
   private final Snapshot snapshot;
@@ -71,7 +71,7 @@ final class RocksDbSnapshot implements StorageSnapshot {
   }
 
   /** The reference count. An iterator releases its reference when it is closed. */
-  UseCount uses() {
+  RefCount uses() {
     return uses;
   }
 

@@ -413,7 +413,7 @@ class BackupJobTest {
             });
     BackupJob job =
         new BackupJob(
-            new BackupMaker(null, null, follower, HOUR),
+            new BackupCreator(null, null, follower, HOUR),
             follower,
             clock,
             target,

@@ -12,10 +12,10 @@ import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StepCounter;
-import io.replistore.core.mvcc.read.AnswerMeter;
 import io.replistore.core.mvcc.read.EntryCursor;
 import io.replistore.core.mvcc.read.RangePage;
 import io.replistore.core.mvcc.read.RangeReader;
+import io.replistore.core.mvcc.read.ResponseSize;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,7 +74,8 @@ class RangeCacheTest {
   }
 
   private static List<KeyValue> read(ReadView view, KeyRange range, long limit) {
-    return RangeReader.read(view, range, RangeOptions.DEFAULT.limit(limit), AnswerMeter.unlimited())
+    return RangeReader.read(
+            view, range, RangeOptions.DEFAULT.limit(limit), ResponseSize.unlimited())
         .keyValues();
   }
 
@@ -261,7 +262,7 @@ class RangeCacheTest {
             .map(entry -> entry.getKey().utf8() + "=" + entry.getValue())
             .toList();
     RangePage page =
-        RangeReader.read(view, range, RangeOptions.DEFAULT.limit(limit), AnswerMeter.unlimited());
+        RangeReader.read(view, range, RangeOptions.DEFAULT.limit(limit), ResponseSize.unlimited());
     assertThat(page.count()).isEqualTo(expected.size());
     assertThat(page.keyValues())
         .extracting(found -> found.key().utf8() + "=" + found.value().utf8())

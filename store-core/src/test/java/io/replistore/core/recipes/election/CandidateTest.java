@@ -11,7 +11,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -26,8 +26,8 @@ class CandidateTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final Queue<Runnable> waiting = new ArrayDeque<>();
-  private final SessionHome home =
-      new SessionHome(
+  private final SessionRegistry home =
+      new SessionRegistry(
           store, new RecipeContext(waiting::add, Runnable::run, clock, StoreLimits.DEFAULT));
   private final RecordingCandidate listener = new RecordingCandidate();
 

@@ -78,7 +78,7 @@ class QueueModelTest {
     private final List<Process> processes = new ArrayList<>();
     private final List<BoundSession> sessions = new ArrayList<>();
     private final List<Acquisition> places = new ArrayList<>();
-    private final List<Ownership.Lock> everHeld = new ArrayList<>();
+    private final List<LockHandle.Lock> everHeld = new ArrayList<>();
 
     Run(long seed, QueueKind kind) {
       this.seed = seed;
@@ -155,13 +155,13 @@ class QueueModelTest {
     private void onOutcome(Acquisition acquisition, Boolean isHeld) {
       if (Boolean.TRUE.equals(isHeld)) {
         held++;
-        everHeld.add(new Ownership.Lock("m", acquisition));
+        everHeld.add(new LockHandle.Lock("m", acquisition));
         assertThat(history.holders()).contains(acquisition.token().value());
       }
     }
 
     private void giveBack() {
-      List<Ownership.Lock> now = everHeld.stream().filter(Ownership::isHeld).toList();
+      List<LockHandle.Lock> now = everHeld.stream().filter(LockHandle::isHeld).toList();
       if (!now.isEmpty()) {
         now.get(random.nextInt(now.size())).close();
       }
@@ -178,7 +178,7 @@ class QueueModelTest {
     private void write() {
       if (!everHeld.isEmpty()) {
         int newest = everHeld.size() - 1;
-        Ownership.Lock writer = everHeld.get(Math.max(0, newest - random.nextInt(4)));
+        LockHandle.Lock writer = everHeld.get(Math.max(0, newest - random.nextInt(4)));
         Bytes token = Bytes.utf8(writer.token().toString());
         store.txn().when(writer.guard()).then(Op.put(QueueHistory.GUARDED, token)).commit();
       }
@@ -210,7 +210,7 @@ class QueueModelTest {
       history.throwIfViolated();
       List<Long> believers =
           everHeld.stream()
-              .filter(Ownership::isHeld)
+              .filter(LockHandle::isHeld)
               .map(holder -> holder.token().value())
               .toList();
       assertThat(history.holders()).containsAll(believers);
@@ -226,7 +226,7 @@ class QueueModelTest {
       clock.advance(SETTLE);
       for (int turn = 0; turn < PLACES_MAX + 1; turn++) {
         check();
-        everHeld.stream().filter(Ownership::isHeld).toList().forEach(Ownership::close);
+        everHeld.stream().filter(LockHandle::isHeld).toList().forEach(LockHandle::close);
       }
       assertThat(places).allMatch(Acquisition::isEnded);
       assertThat(places).allMatch(acquisition -> acquisition.outcome().isDone());

@@ -19,9 +19,9 @@ import io.replistore.core.recipes.Process;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +42,8 @@ class ClaimerTest {
 
   /** A claimer that believes that an item can be claimed, whatever has become of it meanwhile. */
   private final class Stale {
-    final SessionHome home =
-        new SessionHome(fixture.store, new RecipeContext(Runnable::run, fixture.clock));
+    final SessionRegistry home =
+        new SessionRegistry(fixture.store, new RecipeContext(Runnable::run, fixture.clock));
     final SessionSource sessions = new SharedSession(fixture.store, new Recipes(home));
     final QueueStorage storage =
         new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
@@ -51,7 +51,7 @@ class ClaimerTest {
     final Item item = follower.look(new ConsumerThreads(), index -> index.first(0)).orElseThrow();
 
     boolean claims() {
-      return new Claimer(storage, follower.monitor(), sessions.now(), Timing.DEFAULT, item)
+      return new Claimer(storage, follower.monitor(), sessions.now(), RequestTimeouts.DEFAULT, item)
           .claim()
           .isPresent();
     }

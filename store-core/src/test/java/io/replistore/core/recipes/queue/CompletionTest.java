@@ -28,7 +28,7 @@ import io.replistore.core.recipes.PausableTicker;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ class CompletionTest {
           }
         };
     RecipeContext context = new RecipeContext(Runnable::run, own, ticker, StoreLimits.DEFAULT);
-    return new Recipes(new SessionHome(store, context)).over(view()).queue("q").consumer();
+    return new Recipes(new SessionRegistry(store, context)).over(view()).queue("q").consumer();
   }
 
   private ReplicatedStore view() {

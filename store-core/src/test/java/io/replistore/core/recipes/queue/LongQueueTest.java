@@ -17,7 +17,7 @@ import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.RecipeContract;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
 import io.replistore.core.recipes.request.Deadline;
-import io.replistore.core.recipes.request.Timing;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,7 +162,7 @@ class LongQueueTest extends QueueFixture {
 
     clock.advance(TIMEOUT);
 
-    assertThat(follower.next(turn, Timing.DEFAULT)).isInstanceOf(ConsumerStep.Take.class);
+    assertThat(follower.next(turn, RequestTimeouts.DEFAULT)).isInstanceOf(ConsumerStep.Take.class);
   }
 
   private QueueWaiter waiter(QueueStorage part, QueueFollower follower) {
@@ -199,7 +199,7 @@ class LongQueueTest extends QueueFixture {
     QueueFollower follower = QueueFollower.join(observed);
     QueueWaiter turn = waiter(observed, follower);
     AtomicReference<ConsumerStep> step = new AtomicReference<>();
-    Timing hurried = () -> Optional.of(Duration.ofNanos(1));
+    RequestTimeouts hurried = () -> Optional.of(Duration.ofNanos(1));
     addMany();
     whileReading.set(() -> step.set(Attempt.of(() -> follower.next(turn, hurried)).value()));
 

@@ -26,7 +26,7 @@ import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueFixture.Taking;
 import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.session.RecipeContext;
-import io.replistore.core.recipes.session.SessionHome;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -198,7 +198,8 @@ class WaitingConsumersTest {
 
   @Test
   void anItemIsGivenToOneWhoGivesUp_theNextOneGetsIt() {
-    SessionHome home = new SessionHome(store, new RecipeContext(Runnable::run, fixture.clock));
+    SessionRegistry home =
+        new SessionRegistry(store, new RecipeContext(Runnable::run, fixture.clock));
     SessionSource sessions = new SharedSession(store, new Recipes(home));
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     QueueFollower follower = QueueFollower.join(storage);

@@ -29,7 +29,8 @@ class SessionTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final PausableTicker process = new PausableTicker(clock);
   private final Coordination pausable =
-      new Recipes(new SessionHome(store, new RecipeContext(Runnable::run, process))).over(store);
+      new Recipes(new SessionRegistry(store, new RecipeContext(Runnable::run, process)))
+          .over(store);
   private final List<LossReason> losses = new ArrayList<>();
 
   @AfterEach

@@ -2,7 +2,7 @@ package io.replistore.gateway.auth;
 
 import io.replistore.api.KeyRange;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Wire;
 import java.util.List;
 import java.util.Set;
@@ -22,8 +22,8 @@ public final class Access {
   private final long since;
   private final boolean isRoot;
   private final Set<String> roles;
-  private final Ranges readable;
-  private final Ranges writable;
+  private final PermittedRanges readable;
+  private final PermittedRanges writable;
 
   private Access(
       @Nullable String name,
@@ -48,8 +48,8 @@ public final class Access {
     return new Access(name, NEVER, false, Set.of(), List.of());
   }
 
-  private static Ranges ranges(List<Permission> permissions, Permission.Type other) {
-    return new Ranges(
+  private static PermittedRanges ranges(List<Permission> permissions, Permission.Type other) {
+    return new PermittedRanges(
         permissions.stream()
             .filter(permission -> permission.getPermType() != other)
             .map(permission -> Wire.range(permission.getKey(), permission.getRangeEnd()))
@@ -79,7 +79,7 @@ public final class Access {
   /** The client must be a user. */
   public void requireUser() {
     if (!isRoot && name == null) {
-      throw Refusal.USER_EMPTY.exception();
+      throw EtcdStatus.USER_EMPTY.exception();
     }
   }
 
@@ -87,7 +87,7 @@ public final class Access {
   public void requireRoot() {
     requireUser();
     if (!isRoot) {
-      throw (since == NEVER ? Refusal.USER_NOT_FOUND : Refusal.NOT_PERMITTED).exception();
+      throw (since == NEVER ? EtcdStatus.USER_NOT_FOUND : EtcdStatus.NOT_PERMITTED).exception();
     }
   }
 
@@ -130,10 +130,10 @@ public final class Access {
     return isRoot ? KeyRange.all() : writable.span();
   }
 
-  private void require(Ranges permitted, KeyRange range) {
+  private void require(PermittedRanges permitted, KeyRange range) {
     requireUser();
     if (!isRoot && !permitted.contains(range)) {
-      throw Refusal.NOT_PERMITTED.exception();
+      throw EtcdStatus.NOT_PERMITTED.exception();
     }
   }
 }

@@ -3,7 +3,7 @@ package io.replistore.gateway.auth;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.GetResult;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -74,7 +74,7 @@ public final class CurrentUsers {
     // The view needs a leader to start, and without auth local reads must work without one.
     return state
         .find()
-        .map(entry -> StoredForm.state(entry.value()))
+        .map(entry -> AuthCodec.state(entry.value()))
         .filter(newer -> !newer.isOn())
         .map(newer -> CompletableFuture.completedFuture(known.disabled(newer, written, at)))
         .orElseGet(() -> awaitView(at));
@@ -83,9 +83,9 @@ public final class CurrentUsers {
   /** A view that has to read its range again waits for a leader without a timeout. */
   private CompletableFuture<Users> awaitView(Revision revision) {
     CompletableFuture<Users> reached = users.view().await(revision).thenApply(view -> users.now());
-    Readiness.limit(
+    StartupGate.limit(
         reached,
-        () -> reached.completeExceptionally(Refusal.NO_LEADER.exception()),
+        () -> reached.completeExceptionally(EtcdStatus.NO_LEADER.exception()),
         timeout,
         timer);
     return reached;

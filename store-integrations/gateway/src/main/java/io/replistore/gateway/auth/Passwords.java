@@ -1,6 +1,6 @@
 package io.replistore.gateway.auth;
 
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -28,7 +28,7 @@ final class Passwords {
   private final int rounds;
   private final Executor executor;
   private final SecureRandom random = new SecureRandom();
-  private final KnownPasswords known = new KnownPasswords(random);
+  private final PasswordCache known = new PasswordCache(random);
 
   Passwords(int rounds, Executor executor) {
     this.rounds = rounds;
@@ -79,7 +79,7 @@ final class Passwords {
     try {
       return CompletableFuture.supplyAsync(work, executor);
     } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(Refusal.TOO_MANY_REQUESTS.exception());
+      return CompletableFuture.failedFuture(EtcdStatus.TOO_MANY_REQUESTS.exception());
     }
   }
 

@@ -7,7 +7,7 @@ import io.replistore.gateway.auth.UserStore.Change;
 import io.replistore.gateway.auth.UserStore.Edit;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Wire;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ public final class UserChanges {
     byte[] secret = new byte[SECRET_BYTES];
     RANDOM.nextBytes(secret);
     return users -> {
-      User root = users.user(User.ROOT).orElseThrow(Refusal.ROOT_NOT_FOUND::exception);
+      User root = users.user(User.ROOT).orElseThrow(EtcdStatus.ROOT_NOT_FOUND::exception);
       if (!root.isRoot()) {
-        throw Refusal.ROOT_ROLE_MISSING.exception();
+        throw EtcdStatus.ROOT_ROLE_MISSING.exception();
       }
       return new Change(
           users.isOn() ? users.state() : new AuthState(true, users.revision(), Bytes.of(secret)),
@@ -50,11 +50,11 @@ public final class UserChanges {
   /** Adds a user; without a {@code password}, it can only authenticate by certificate. */
   public static Edit addUser(String name, Optional<String> password) {
     if (name.isEmpty()) {
-      throw Refusal.USER_EMPTY.exception();
+      throw EtcdStatus.USER_EMPTY.exception();
     }
     return users -> {
       if (users.user(name).isPresent()) {
-        throw Refusal.USER_EXISTS.exception();
+        throw EtcdStatus.USER_EXISTS.exception();
       }
       return next(
           users, put(name, new User(password, users.revision() + 1, new TreeSet<String>())));
@@ -102,7 +102,7 @@ public final class UserChanges {
       requireManaged(users, name.equals(User.ROOT) && role.equals(Role.ROOT));
       User user = user(users, name);
       if (!user.roles().contains(role)) {
-        throw Refusal.ROLE_NOT_GRANTED.exception();
+        throw EtcdStatus.ROLE_NOT_GRANTED.exception();
       }
       return next(users, put(name, user.without(role)));
     };
@@ -111,11 +111,11 @@ public final class UserChanges {
   /** Adds a role without permissions. */
   public static Edit addRole(String name) {
     if (name.isEmpty()) {
-      throw Refusal.ROLE_EMPTY.exception();
+      throw EtcdStatus.ROLE_EMPTY.exception();
     }
     return users -> {
       if (users.role(name).isPresent()) {
-        throw Refusal.ROLE_EXISTS.exception();
+        throw EtcdStatus.ROLE_EXISTS.exception();
       }
       return next(users, put(name, Role.EMPTY));
     };
@@ -147,7 +147,7 @@ public final class UserChanges {
   /** Adds a permission to a role, or replaces the one for the same keys. */
   public static Edit grantPermission(String name, Permission permission) {
     if (!isRange(permission)) {
-      throw Refusal.AUTH_MANAGEMENT.exception();
+      throw EtcdStatus.AUTH_MANAGEMENT.exception();
     }
     return users -> next(users, put(name, role(users, name).with(permission)));
   }
@@ -164,7 +164,7 @@ public final class UserChanges {
       Role before = role(users, name);
       Role after = before.without(key, end);
       if (after.equals(before)) {
-        throw Refusal.PERMISSION_NOT_GRANTED.exception();
+        throw EtcdStatus.PERMISSION_NOT_GRANTED.exception();
       }
       return next(users, put(name, after));
     };
@@ -173,24 +173,24 @@ public final class UserChanges {
   /** A user who can manage users must remain. */
   private static void requireManaged(Users users, boolean endsThat) {
     if (users.isOn() && endsThat) {
-      throw Refusal.AUTH_MANAGEMENT.exception();
+      throw EtcdStatus.AUTH_MANAGEMENT.exception();
     }
   }
 
   private static User user(Users users, String name) {
-    return users.user(name).orElseThrow(Refusal.USER_NOT_FOUND::exception);
+    return users.user(name).orElseThrow(EtcdStatus.USER_NOT_FOUND::exception);
   }
 
   private static Role role(Users users, String name) {
-    return users.role(name).orElseThrow(Refusal.ROLE_NOT_FOUND::exception);
+    return users.role(name).orElseThrow(EtcdStatus.ROLE_NOT_FOUND::exception);
   }
 
   private static Op put(String name, User user) {
-    return Op.put(Users.userKey(name), StoredForm.of(user));
+    return Op.put(Users.userKey(name), AuthCodec.of(user));
   }
 
   private static Op put(String name, Role role) {
-    return Op.put(Users.roleKey(name), StoredForm.of(role));
+    return Op.put(Users.roleKey(name), AuthCodec.of(role));
   }
 
   private static Change next(Users before, Op... ops) {

@@ -118,7 +118,7 @@ public final class UserStore implements AutoCloseable {
 
   private static TxnRequest request(Change change, Users before) {
     List<Op> ops = new ArrayList<>(change.ops());
-    Bytes state = StoredForm.of(change.state());
+    Bytes state = AuthCodec.of(change.state());
     ops.add(Op.put(Users.STATE, state));
     return TxnRequest.when(before.areUnchanged()).then(ops.toArray(Op[]::new));
   }

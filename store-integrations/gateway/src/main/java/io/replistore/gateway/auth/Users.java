@@ -8,8 +8,8 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.gateway.shaded.etcd.PermissionPb.Permission;
-import io.replistore.gateway.translate.OwnKeys;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
+import io.replistore.gateway.translate.ReservedKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** All users and roles as they were at one revision of the store. Immutable. */
 public final class Users {
-  static final KeyRange RANGE = KeyRange.prefix(OwnKeys.of("auth/"));
-  static final Bytes STATE = OwnKeys.of("auth/state");
-  private static final Bytes USERS = OwnKeys.of("auth/user/");
-  private static final Bytes ROLES = OwnKeys.of("auth/role/");
+  static final KeyRange RANGE = KeyRange.prefix(ReservedKeys.of("auth/"));
+  static final Bytes STATE = ReservedKeys.of("auth/state");
+  private static final Bytes USERS = ReservedKeys.of("auth/user/");
+  private static final Bytes ROLES = ReservedKeys.of("auth/role/");
 
   private final ViewSnapshot entries;
   private final AuthState state;
@@ -41,7 +41,7 @@ public final class Users {
     this.state =
         entries
             .get(STATE)
-            .map(entry -> StoredForm.state(entry.value()))
+            .map(entry -> AuthCodec.state(entry.value()))
             .orElse(before.isOn() ? before : AuthState.NEW);
     this.stateRevision = entries.get(STATE).map(entry -> entry.modRevision().value()).orElse(0L);
     this.asOf = entries.revision();
@@ -86,7 +86,7 @@ public final class Users {
     try {
       return directory.concat(Bytes.utf8(name));
     } catch (InvalidArgumentException e) {
-      throw Refusal.NAME_INVALID.exception(); // Only JSON can encode an unpaired surrogate.
+      throw EtcdStatus.NAME_INVALID.exception(); // Only JSON can encode an unpaired surrogate.
     }
   }
 
@@ -121,12 +121,12 @@ public final class Users {
 
   /** The user with that name. */
   public Optional<User> user(String name) {
-    return entries.get(userKey(name)).map(entry -> StoredForm.user(entry.value()));
+    return entries.get(userKey(name)).map(entry -> AuthCodec.user(entry.value()));
   }
 
   /** The role with that name. */
   public Optional<Role> role(String name) {
-    return entries.get(roleKey(name)).map(entry -> StoredForm.role(entry.value()));
+    return entries.get(roleKey(name)).map(entry -> AuthCodec.role(entry.value()));
   }
 
   /** The names of all users, in order. */

@@ -2,10 +2,10 @@ package io.replistore.gateway.http;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
-import io.replistore.gateway.console.ClusterState;
+import io.replistore.gateway.console.ClusterOverview;
 import io.replistore.gateway.console.KeyTree;
+import io.replistore.gateway.service.CallLimiter;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Gate;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.google.gson.Gson;
@@ -13,7 +13,7 @@ import io.replistore.gateway.shaded.google.gson.GsonBuilder;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.Status;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.Reads;
 import io.replistore.gateway.translate.Wire;
@@ -35,8 +35,8 @@ public final class ConsolePages {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private final ConsoleFiles files = new ConsoleFiles();
-  private final Gate gate;
-  private final Function<Caller, ClusterState> state;
+  private final CallLimiter gate;
+  private final Function<Caller, ClusterOverview> state;
   private final Executor blocking;
 
   /**
@@ -46,7 +46,8 @@ public final class ConsolePages {
    * @param state returns the cluster status; may query other members
    * @param blocking runs blocking tasks
    */
-  public ConsolePages(Gate gate, Function<Caller, ClusterState> state, Executor blocking) {
+  public ConsolePages(
+      CallLimiter gate, Function<Caller, ClusterOverview> state, Executor blocking) {
     this.gate = gate;
     this.state = state;
     this.blocking = blocking;
@@ -136,7 +137,7 @@ public final class ConsolePages {
           if (failure == null) {
             exchange.answer(200, "application/json", text);
           } else {
-            exchange.fail(Failures.status(failure));
+            exchange.fail(ErrorMapping.status(failure));
           }
         });
   }

@@ -22,7 +22,7 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.HttpUtil;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpVersion;
 import io.replistore.gateway.shaded.netty.handler.codec.http.LastHttpContent;
 import io.replistore.gateway.shaded.netty.handler.codec.http.QueryStringDecoder;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,7 +36,7 @@ final class Exchange {
   private final ChannelHandlerContext context;
   private final HttpHeaders asked;
   private final boolean keepsAlive;
-  private final Browsers browsers;
+  private final OriginCheck browsers;
   private final Runnable onEnd;
   private final QueryStringDecoder target;
   private final HttpHeaders further = new DefaultHttpHeaders();
@@ -51,7 +51,10 @@ final class Exchange {
 
   /** An exchange that calls {@code onEnd} when the response has been written. */
   Exchange(
-      ChannelHandlerContext context, FullHttpRequest request, Browsers browsers, Runnable onEnd) {
+      ChannelHandlerContext context,
+      FullHttpRequest request,
+      OriginCheck browsers,
+      Runnable onEnd) {
     this.context = context;
     this.asked = request.headers();
     // Nothing after a malformed request is read.
@@ -108,7 +111,7 @@ final class Exchange {
     try {
       action.run();
     } catch (RuntimeException e) {
-      fail(Failures.status(e));
+      fail(ErrorMapping.status(e));
     }
   }
 

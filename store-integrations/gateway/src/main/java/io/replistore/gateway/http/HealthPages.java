@@ -8,7 +8,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.shaded.google.gson.JsonObject;
 import io.replistore.gateway.shaded.grpc.Status;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +101,7 @@ public final class HealthPages {
         (result, failure) ->
             next.accept(
                 Optional.ofNullable(failure)
-                    .map(Failures::unwrapped)
+                    .map(ErrorMapping::unwrapped)
                     .map(StoreException::describe)));
   }
 

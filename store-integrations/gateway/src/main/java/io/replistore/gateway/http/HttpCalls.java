@@ -1,7 +1,7 @@
 package io.replistore.gateway.http;
 
-import io.replistore.gateway.service.Callers;
-import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.CallerFactory;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.service.flow.UploadLimits;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpDecoderConfig;
@@ -19,8 +19,8 @@ public final class HttpCalls {
 
   private final JsonCalls json;
   private final Pages pages;
-  private final Browsers browsers;
-  private final Callers callers;
+  private final OriginCheck browsers;
+  private final CallerFactory callers;
   private final UploadLimits uploads;
 
   /**
@@ -33,7 +33,11 @@ public final class HttpCalls {
    * @param uploads the limits of a request that is still arriving
    */
   public HttpCalls(
-      JsonCalls json, Pages pages, Browsers browsers, Callers callers, UploadLimits uploads) {
+      JsonCalls json,
+      Pages pages,
+      OriginCheck browsers,
+      CallerFactory callers,
+      UploadLimits uploads) {
     this.json = json;
     this.pages = pages;
     this.browsers = browsers;
@@ -49,8 +53,8 @@ public final class HttpCalls {
    * @param connection the accounts of the connection
    */
   public ChannelHandler[] handlers(
-      @Nullable SSLSession session, boolean takesCalls, Connection connection) {
-    WholeRequests requests = new WholeRequests(uploads, connection.requests());
+      @Nullable SSLSession session, boolean takesCalls, ConnectionResources connection) {
+    RequestAggregator requests = new RequestAggregator(uploads, connection.requests());
     return new ChannelHandler[] {
       requests.beforeCodec(),
       new HttpServerCodec(

@@ -1,9 +1,9 @@
 package io.replistore.gateway.http;
 
-import io.replistore.gateway.http.WholeRequests.Request;
+import io.replistore.gateway.http.RequestAggregator.Request;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Callers;
-import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.CallerFactory;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.netty.channel.ChannelHandlerContext;
 import io.replistore.gateway.shaded.netty.channel.SimpleChannelInboundHandler;
@@ -12,7 +12,7 @@ import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMethod;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpResponseStatus;
 import io.replistore.gateway.shaded.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.replistore.gateway.shaded.netty.handler.codec.http.TooLongHttpLineException;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -33,11 +33,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   private final @Nullable JsonCalls json;
   private final Pages pages;
-  private final Browsers browsers;
-  private final Callers callers;
+  private final OriginCheck browsers;
+  private final CallerFactory callers;
   private final List<X509Certificate> certificates;
   private final boolean isEncrypted;
-  private final Connection connection;
+  private final ConnectionResources connection;
 
   // Confined to the connection's thread.
   private final Queue<Request> waiting = new ArrayDeque<>();
@@ -46,16 +46,16 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   HttpConnection(
       @Nullable JsonCalls json,
       Pages pages,
-      Browsers browsers,
-      Callers callers,
+      OriginCheck browsers,
+      CallerFactory callers,
       @Nullable SSLSession session,
-      Connection connection) {
+      ConnectionResources connection) {
     this.connection = connection;
     this.json = json;
     this.pages = pages;
     this.browsers = browsers;
     this.callers = callers;
-    this.certificates = Callers.certificates(session);
+    this.certificates = CallerFactory.certificates(session);
     this.isEncrypted = session != null;
   }
 
@@ -87,8 +87,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
       exchange.answer(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
     } else if (!browsers.admits(request.headers(), isEncrypted || json == null)) {
       exchange.fail(Status.PERMISSION_DENIED.withDescription("this host or origin is not allowed"));
-    } else if (Refusal.TOO_LARGE.status().equals(rejection)) {
-      exchange.answer(413, "application/json", ErrorText.of(Refusal.TOO_LARGE.status()));
+    } else if (EtcdStatus.TOO_LARGE.status().equals(rejection)) {
+      exchange.answer(413, "application/json", ErrorText.of(EtcdStatus.TOO_LARGE.status()));
     } else if (rejection != null) {
       exchange.fail(rejection);
     } else if (request.method().equals(HttpMethod.OPTIONS)) {

@@ -3,10 +3,10 @@ package io.replistore.gateway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.CallLimiter;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Gate;
-import io.replistore.gateway.service.flow.Answers;
-import io.replistore.gateway.service.flow.Pending;
+import io.replistore.gateway.service.flow.PendingResponse;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.google.protobuf.InvalidProtocolBufferException;
 import io.replistore.gateway.shaded.google.protobuf.Message;
@@ -19,9 +19,9 @@ import io.replistore.gateway.shaded.netty.buffer.ByteBuf;
 import io.replistore.gateway.shaded.netty.buffer.Unpooled;
 import io.replistore.gateway.shaded.netty.handler.codec.http.FullHttpRequest;
 import io.replistore.gateway.shaded.netty.handler.codec.http.HttpMethod;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Outcomes;
-import io.replistore.gateway.translate.Refusal;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -40,19 +40,19 @@ public final class JsonCalls {
 
   private final Map<String, String> names = JsonPaths.all();
   private final Map<String, Call<?, ?>> calls;
-  private final Gate gate;
+  private final CallLimiter gate;
   private final SendBudget budget;
-  private final CallTurns turns;
+  private final ConcurrencyLimit turns;
 
   /**
    * Serves {@code calls} through {@code gate}, with responses limited by {@code budget}.
    *
    * @param runningMax the maximum number of concurrent calls
    */
-  public JsonCalls(List<Call<?, ?>> calls, Gate gate, SendBudget budget, int runningMax) {
+  public JsonCalls(List<Call<?, ?>> calls, CallLimiter gate, SendBudget budget, int runningMax) {
     this.gate = gate;
     this.budget = budget;
-    this.turns = new CallTurns(runningMax);
+    this.turns = new ConcurrencyLimit(runningMax);
     this.calls =
         calls.stream()
             .collect(
@@ -80,7 +80,7 @@ public final class JsonCalls {
   private <Q extends Message, A extends Message> void answer(
       Call.Single<Q, A> call, String body, Exchange exchange, Caller caller) {
     CompletableFuture<A> answer = gate.answer(call, parse(call.method(), body), caller);
-    Pending pending = new Pending(answer);
+    PendingResponse pending = new PendingResponse(answer);
     SendBudget.Share share = budget.share();
     exchange.whenOver(
         () -> {
@@ -95,11 +95,11 @@ public final class JsonCalls {
             return;
           }
           if (failure != null) {
-            exchange.fail(Failures.status(failure));
+            exchange.fail(ErrorMapping.status(failure));
           } else if (share.take(result.getSerializedSize())) {
             exchange.attempt(() -> exchange.answer(200, TYPE, written(result)));
           } else {
-            exchange.fail(Refusal.TOO_MANY_REQUESTS.status());
+            exchange.fail(EtcdStatus.TOO_MANY_REQUESTS.status());
           }
         });
   }
@@ -109,7 +109,7 @@ public final class JsonCalls {
       Call.Streamed<Q, A> call, String body, Exchange exchange, Caller caller) {
     boolean isOne = call.method().getType().clientSendsOneMessage();
     Iterator<String> bodies = isOne ? List.of(body).iterator() : new JsonObjects(body);
-    Answers<A> answers = new Answers<>(new JsonSink<>(exchange), budget);
+    ResponseQueue<A> answers = new ResponseQueue<>(new JsonSink<>(exchange), budget);
     Call.Requests<Q> requests = gate.open(call, answers, caller);
     exchange.whenWritable(answers::drain);
     exchange.whenOver(
@@ -125,7 +125,7 @@ public final class JsonCalls {
       MethodDescriptor<Q, ?> method,
       Iterator<String> bodies,
       Call.Requests<Q> requests,
-      Answers<?> answers,
+      ResponseQueue<?> answers,
       Exchange exchange) {
     Runnable further =
         () -> {
@@ -175,7 +175,7 @@ public final class JsonCalls {
   }
 
   /** Starts with the first response, so that an earlier rejection gets its own HTTP status. */
-  private static final class JsonSink<A extends Message> implements Answers.Sink<A> {
+  private static final class JsonSink<A extends Message> implements ResponseQueue.Sink<A> {
     private final Exchange exchange;
     private boolean hasBegun; // its calls come one at a time
 

@@ -12,7 +12,7 @@ import io.replistore.gateway.service.CallCounts;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Versions;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.GrpcCodeNames;
 import io.replistore.gateway.translate.Outcomes;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
 public final class MetricsPage {
   private final CallCounts calls;
   private final Clients clients;
-  private final StoreTimes times;
+  private final StoreLatencies times;
   private final Executor blocking;
 
   /**
@@ -50,7 +50,7 @@ public final class MetricsPage {
    * @param times store latencies
    * @param blocking runs file access
    */
-  public MetricsPage(CallCounts calls, Clients clients, StoreTimes times, Executor blocking) {
+  public MetricsPage(CallCounts calls, Clients clients, StoreLatencies times, Executor blocking) {
     this.calls = calls;
     this.clients = clients;
     this.times = times;
@@ -64,7 +64,7 @@ public final class MetricsPage {
           if (failure == null) {
             exchange.answer(200, "text/plain; version=0.0.4; charset=utf-8", text);
           } else {
-            exchange.fail(Failures.status(failure));
+            exchange.fail(ErrorMapping.status(failure));
           }
         });
   }
@@ -81,7 +81,7 @@ public final class MetricsPage {
     addTraffic(text, store.monitoring().peerTraffic());
     times.addTo(text);
     addCalls(text);
-    ProcessFigures.addTo(text);
+    ProcessMetrics.addTo(text);
     return text.toString();
   }
 

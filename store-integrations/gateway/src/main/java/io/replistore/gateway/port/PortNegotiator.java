@@ -14,13 +14,13 @@ import java.util.Optional;
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
   private final Protocols protocols;
   private final Optional<ServerTls> tls;
-  private final List<Listener> listeners;
+  private final List<ListenEndpoint> listeners;
   private final ConnectionCount count;
 
   PortNegotiator(
       Protocols protocols,
       Optional<ServerTls> tls,
-      List<Listener> listeners,
+      List<ListenEndpoint> listeners,
       ConnectionCount count) {
     this.protocols = protocols;
     this.tls = tls;
@@ -35,7 +35,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-    return new FirstBytes(grpc, protocols, tls, listeners, count);
+    return new ProtocolDetector(grpc, protocols, tls, listeners, count);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.replistore.gateway.port;
 
 import io.replistore.gateway.http.HttpCalls;
-import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -15,5 +15,5 @@ import java.util.function.Supplier;
  */
 record Protocols(
     HttpCalls http,
-    BiConsumer<GrpcHttp2ConnectionHandler, Connection> grpcLimits,
-    Supplier<Connection> connections) {}
+    BiConsumer<GrpcHttp2ConnectionHandler, ConnectionResources> grpcLimits,
+    Supplier<ConnectionResources> connections) {}

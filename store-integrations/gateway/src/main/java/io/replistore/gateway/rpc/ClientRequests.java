@@ -1,7 +1,7 @@
 package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Call;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
@@ -10,11 +10,11 @@ import io.replistore.gateway.translate.Outcomes;
 /** Dispatches a stream's requests, each after the previous one has been handled. */
 final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
   private final Call.Requests<Q> requests;
-  private final Answers<A> answers;
+  private final ResponseQueue<A> answers;
   private final ServerCallStreamObserver<A> client;
 
   ClientRequests(
-      Call.Requests<Q> requests, Answers<A> answers, ServerCallStreamObserver<A> client) {
+      Call.Requests<Q> requests, ResponseQueue<A> answers, ServerCallStreamObserver<A> client) {
     this.requests = requests;
     this.answers = answers;
     this.client = client;

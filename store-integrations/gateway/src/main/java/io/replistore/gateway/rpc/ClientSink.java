@@ -1,6 +1,6 @@
 package io.replistore.gateway.rpc;
 
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 
@@ -9,7 +9,7 @@ import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
  *
  * @param client the recipient
  */
-record ClientSink<A>(ServerCallStreamObserver<A> client) implements Answers.Sink<A> {
+record ClientSink<A>(ServerCallStreamObserver<A> client) implements ResponseQueue.Sink<A> {
   @Override
   public boolean isReady() {
     return client.isReady();

@@ -1,8 +1,8 @@
 package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Callers;
-import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.CallerFactory;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.shaded.grpc.Attributes;
 import io.replistore.gateway.shaded.grpc.Context;
 import io.replistore.gateway.shaded.grpc.Deadline;
@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 /** Identifies the caller of a gRPC call. */
 public final class GrpcCallers {
   /** The transport attribute that holds its connection. */
-  public static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("connection");
+  public static final Attributes.Key<ConnectionResources> CONNECTION =
+      Attributes.Key.create("connection");
 
   private static final Metadata.Key<String> NEEDS_LEADER = key("hasleader");
   private static final Metadata.Key<String> TOKEN = key("token");
@@ -25,10 +26,10 @@ public final class GrpcCallers {
   /** The header in which Rust clients, and those that follow HTTP conventions, send the token. */
   private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
 
-  private final Callers callers;
+  private final CallerFactory callers;
 
   /** Creates callers with {@code callers}. */
-  public GrpcCallers(Callers callers) {
+  public GrpcCallers(CallerFactory callers) {
     this.callers = callers;
   }
 
@@ -42,7 +43,7 @@ public final class GrpcCallers {
         "true".equals(headers.get(NEEDS_LEADER)),
         Optional.ofNullable(headers.get(TOKEN))
             .or(() -> Optional.ofNullable(headers.get(AUTHORIZATION))),
-        Callers.certificates(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
+        CallerFactory.certificates(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)),
         Objects.requireNonNull(call.getAttributes().get(CONNECTION)));
   }
 

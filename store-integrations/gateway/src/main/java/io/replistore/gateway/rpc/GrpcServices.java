@@ -1,10 +1,10 @@
 package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.CallLimiter;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Gate;
-import io.replistore.gateway.service.flow.Answers;
-import io.replistore.gateway.service.flow.Pending;
+import io.replistore.gateway.service.flow.PendingResponse;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.ServerCallHandler;
@@ -12,9 +12,9 @@ import io.replistore.gateway.shaded.grpc.ServerServiceDefinition;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 import io.replistore.gateway.shaded.grpc.stub.ServerCalls;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Outcomes;
-import io.replistore.gateway.translate.Refusal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 
 /** Exposes the calls as gRPC services. */
 public final class GrpcServices {
-  private final Gate gate;
+  private final CallLimiter gate;
   private final GrpcCallers callers;
   private final SendBudget budget;
 
   /** Services whose calls pass {@code gate}. */
-  public GrpcServices(Gate gate, GrpcCallers callers, SendBudget budget) {
+  public GrpcServices(CallLimiter gate, GrpcCallers callers, SendBudget budget) {
     this.gate = gate;
     this.callers = callers;
     this.budget = budget;
@@ -68,7 +68,7 @@ public final class GrpcServices {
   private <Q extends Message, A extends Message> void answer(
       Call.Single<Q, A> call, Q request, Caller caller, ServerCallStreamObserver<A> client) {
     CompletableFuture<A> answer = gate.answer(call, request, caller);
-    Pending pending = new Pending(answer);
+    PendingResponse pending = new PendingResponse(answer);
     SendBudget.Share share = budget.share();
     client.setOnCancelHandler(
         () -> {
@@ -81,12 +81,12 @@ public final class GrpcServices {
         (result, failure) -> {
           pending.forget();
           if (failure != null) {
-            client.onError(Failures.status(failure).asRuntimeException());
+            client.onError(ErrorMapping.status(failure).asRuntimeException());
           } else if (share.take(result.getSerializedSize())) {
             client.onNext(result);
             client.onCompleted();
           } else {
-            client.onError(Refusal.TOO_MANY_REQUESTS.exception());
+            client.onError(EtcdStatus.TOO_MANY_REQUESTS.exception());
           }
         });
   }
@@ -104,14 +104,14 @@ public final class GrpcServices {
 
   private <Q extends Message, A extends Message> StreamObserver<Q> open(
       Call.Streamed<Q, A> call, Caller caller, ServerCallStreamObserver<A> client) {
-    Answers<A> answers = new Answers<>(new ClientSink<>(client), budget);
+    ResponseQueue<A> answers = new ResponseQueue<>(new ClientSink<>(client), budget);
     client.disableAutoRequest();
     client.setOnReadyHandler(answers::drain);
     try {
       Call.Requests<Q> requests = gate.open(call, answers, caller);
       return new ClientRequests<>(requests, answers, client);
     } catch (RuntimeException e) {
-      client.onError(Failures.status(e).asRuntimeException());
+      client.onError(ErrorMapping.status(e).asRuntimeException());
       return new Ignored<>();
     }
   }

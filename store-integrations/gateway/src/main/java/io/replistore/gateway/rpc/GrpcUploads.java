@@ -1,9 +1,9 @@
 package io.replistore.gateway.rpc;
 
 import io.replistore.gateway.service.Call;
-import io.replistore.gateway.service.flow.Connection;
-import io.replistore.gateway.service.flow.MemoryBudget;
-import io.replistore.gateway.service.flow.MemoryBudget.Account.Reservation;
+import io.replistore.gateway.service.flow.ClientMemory;
+import io.replistore.gateway.service.flow.ClientMemory.Account.Reservation;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import io.replistore.gateway.service.flow.UploadLimits;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
@@ -18,7 +18,7 @@ import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Exception;
 import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Headers;
 import io.replistore.gateway.shaded.netty.handler.codec.http2.Http2Stream;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
   private static final int SWEEP_SECONDS = 1;
 
   private final GrpcHttp2ConnectionHandler grpc;
-  private final MemoryBudget.Account account;
+  private final ClientMemory.Account account;
   private final Set<String> streamPaths;
   private final UploadLimits limits;
   private final Http2Connection.PropertyKey key;
@@ -52,7 +52,7 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
 
   private GrpcUploads(
       GrpcHttp2ConnectionHandler grpc,
-      MemoryBudget.Account account,
+      ClientMemory.Account account,
       Set<String> streamPaths,
       UploadLimits limits) {
     super(grpc.decoder().frameListener());
@@ -64,7 +64,7 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
   }
 
   /** Returns what installs the limits in a new connection that serves {@code calls}. */
-  public static BiConsumer<GrpcHttp2ConnectionHandler, Connection> installer(
+  public static BiConsumer<GrpcHttp2ConnectionHandler, ConnectionResources> installer(
       List<Call<?, ?>> calls, UploadLimits limits) {
     Set<String> streamPaths =
         calls.stream()
@@ -158,7 +158,7 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
     try {
       for (Upload upload : List.copyOf(holding)) {
         if (holding.contains(upload) && account(context, upload) && upload.isOverdue()) {
-          reject(context, upload.stream, Refusal.UPLOAD_TIMED_OUT.status());
+          reject(context, upload.stream, EtcdStatus.UPLOAD_TIMED_OUT.status());
         }
       }
     } catch (Http2Exception e) {

@@ -1,6 +1,6 @@
 package io.replistore.gateway.service;
 
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ public sealed interface Call<Q extends Message, A extends Message> {
   @FunctionalInterface
   interface Opener<Q, A extends Message> {
     /** Opens a stream that sends {@code answers}; returns the handler of its requests. */
-    Requests<Q> open(Answers<A> answers, Caller caller);
+    Requests<Q> open(ResponseQueue<A> answers, Caller caller);
   }
 
   /** Handles the requests of a stream. It is never called concurrently. */

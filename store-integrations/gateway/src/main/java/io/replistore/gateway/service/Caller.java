@@ -5,7 +5,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnOptions;
-import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ public record Caller(
     boolean needsLeader,
     Optional<String> token,
     List<X509Certificate> certificates,
-    Connection connection,
+    ConnectionResources connection,
     @Nullable Permit admitted) {
   /** Copies {@code certificates} if it is mutable. */
   public Caller {

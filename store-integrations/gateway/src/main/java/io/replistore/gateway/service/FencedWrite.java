@@ -5,8 +5,8 @@ import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.gateway.translate.Failures;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ public final class FencedWrite<T> {
         .to(fenced.get(), timeout)
         .exceptionallyCompose(
             failure ->
-                Failures.unwrapped(failure) instanceof ConditionFailedException
+                ErrorMapping.unwrapped(failure) instanceof ConditionFailedException
                     ? permit.refresh(remaining()).thenCompose(granted -> attempt(remaining()))
                     : CompletableFuture.failedFuture(failure));
   }
@@ -86,7 +86,7 @@ public final class FencedWrite<T> {
   private Duration remaining() {
     long nanos = deadlineNanos - System.nanoTime();
     if (nanos <= 0) {
-      throw Refusal.TIMED_OUT.exception();
+      throw EtcdStatus.TIMED_OUT.exception();
     }
     return Duration.ofNanos(nanos);
   }

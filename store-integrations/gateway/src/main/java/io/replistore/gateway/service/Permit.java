@@ -6,13 +6,13 @@ import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.auth.Access;
-import io.replistore.gateway.auth.Guard;
+import io.replistore.gateway.auth.Authenticator;
 import io.replistore.gateway.auth.Users;
-import io.replistore.gateway.service.flow.Steps;
+import io.replistore.gateway.service.flow.CancellableFuture;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +28,7 @@ public final class Permit implements AutoCloseable {
   /** The result of a check that had nothing to wait for. */
   public static final CompletableFuture<Boolean> GRANTED = CompletableFuture.completedFuture(true);
 
-  private final Guard guard;
+  private final Authenticator guard;
   private final Caller caller;
   private final Rule rule;
 
@@ -51,14 +51,14 @@ public final class Permit implements AutoCloseable {
 
   private record Grant(Users users, Access access) {}
 
-  Permit(Guard guard, Caller caller, Rule rule) {
+  Permit(Authenticator guard, Caller caller, Rule rule) {
     this.guard = guard;
     this.caller = caller;
     this.rule = rule;
   }
 
   /** Grants a permit for {@code rule}, which needs no lease, or throws the rejection. */
-  public static Permit granted(Guard guard, Caller caller, Consumer<Access> rule) {
+  public static Permit granted(Authenticator guard, Caller caller, Consumer<Access> rule) {
     Permit permit =
         new Permit(
             guard,
@@ -73,7 +73,7 @@ public final class Permit implements AutoCloseable {
 
   /** Whether {@code failure} rejects the client, unlike a check that could not be completed. */
   public static boolean isRejection(Throwable failure) {
-    return Failures.unwrapped(failure) instanceof StatusRuntimeException rejection
+    return ErrorMapping.unwrapped(failure) instanceof StatusRuntimeException rejection
         && rejection.getStatus().getCode() != Status.Code.UNAVAILABLE;
   }
 
@@ -135,7 +135,7 @@ public final class Permit implements AutoCloseable {
 
   /** Checks against all that the cluster has committed. */
   CompletableFuture<Boolean> refresh(Duration timeout) {
-    return Steps.of(guard.current().committed(timeout)).then(this::check);
+    return CancellableFuture.of(guard.current().committed(timeout)).then(this::check);
   }
 
   /** Checks against all that this member has applied, and so against all that was read here. */
@@ -157,8 +157,8 @@ public final class Permit implements AutoCloseable {
 
   /** The outcome of {@code read} once the permit is confirmed. An error reveals something, too. */
   public <T> CompletableFuture<T> after(CompletableFuture<T> read) {
-    Steps<T> confirmed =
-        Steps.always(read, result -> confirmRead(result).thenCompose(granted -> read));
+    CancellableFuture<T> confirmed =
+        CancellableFuture.always(read, result -> confirmRead(result).thenCompose(granted -> read));
     confirmed.cancelWith(read);
     return confirmed;
   }

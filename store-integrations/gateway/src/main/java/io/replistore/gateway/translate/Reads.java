@@ -27,11 +27,11 @@ public final class Reads {
   /** Throws if the request is invalid regardless of the store's contents. */
   static void check(RangeRequest request) {
     if (request.getKey().isEmpty()) {
-      throw Refusal.KEY_EMPTY.exception();
+      throw EtcdStatus.KEY_EMPTY.exception();
     }
     if (request.getSortOrder() == SortOrder.UNRECOGNIZED
         || request.getSortTarget() == SortTarget.UNRECOGNIZED) {
-      throw Refusal.SORT_UNKNOWN.exception();
+      throw EtcdStatus.SORT_UNKNOWN.exception();
     }
   }
 

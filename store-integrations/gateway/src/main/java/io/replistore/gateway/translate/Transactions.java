@@ -27,8 +27,8 @@ import java.util.function.BooleanSupplier;
 public final class Transactions {
   /**
    * Represents a negative revision, which the store does not accept. The store rejects this value
-   * too, but only if the branch is taken, so the error can be translated; see {@link Failures}. No
-   * client can pass it; see {@link Wire#revision}.
+   * too, but only if the branch is taken, so the error can be translated; see {@link ErrorMapping}.
+   * No client can pass it; see {@link Wire#revision}.
    */
   static final Revision BELOW_ALL = Revision.of(Long.MAX_VALUE);
 
@@ -55,7 +55,7 @@ public final class Transactions {
   private static void check(KvPb.TxnRequest request) {
     for (KvPb.Compare compare : request.getCompareList()) {
       if (compare.getKey().isEmpty()) {
-        throw Refusal.KEY_EMPTY.exception();
+        throw EtcdStatus.KEY_EMPTY.exception();
       }
     }
     request.getSuccessList().forEach(Transactions::check);
@@ -65,14 +65,14 @@ public final class Transactions {
   private static void check(RequestOp op) {
     switch (op.getRequestCase()) {
       case REQUEST_RANGE -> Reads.check(op.getRequestRange());
-      case REQUEST_PUT -> Changes.check(op.getRequestPut());
+      case REQUEST_PUT -> Writes.check(op.getRequestPut());
       case REQUEST_DELETE_RANGE -> {
         if (op.getRequestDeleteRange().getKey().isEmpty()) {
-          throw Refusal.KEY_EMPTY.exception();
+          throw EtcdStatus.KEY_EMPTY.exception();
         }
       }
       case REQUEST_TXN -> check(op.getRequestTxn());
-      case REQUEST_NOT_SET -> throw Refusal.KEY_NOT_FOUND.exception();
+      case REQUEST_NOT_SET -> throw EtcdStatus.KEY_NOT_FOUND.exception();
     }
   }
 
@@ -122,10 +122,10 @@ public final class Transactions {
   private Op op(RequestOp op) {
     return switch (op.getRequestCase()) {
       case REQUEST_RANGE -> range(op.getRequestRange());
-      case REQUEST_PUT -> Changes.op(op.getRequestPut());
-      case REQUEST_DELETE_RANGE -> Changes.op(op.getRequestDeleteRange());
+      case REQUEST_PUT -> Writes.op(op.getRequestPut());
+      case REQUEST_DELETE_RANGE -> Writes.op(op.getRequestDeleteRange());
       case REQUEST_TXN -> new Op.Nested(unchecked(op.getRequestTxn()));
-      case REQUEST_NOT_SET -> throw Refusal.KEY_NOT_FOUND.exception();
+      case REQUEST_NOT_SET -> throw EtcdStatus.KEY_NOT_FOUND.exception();
     };
   }
 
@@ -167,9 +167,9 @@ public final class Transactions {
     if (result instanceof RangeResult range) {
       answer.setResponseRange(Reads.answer(asked.getRequestRange(), range, header));
     } else if (result instanceof PutResult put) {
-      answer.setResponsePut(Changes.answer(put, header));
+      answer.setResponsePut(Writes.answer(put, header));
     } else if (result instanceof DeleteResult delete) {
-      answer.setResponseDeleteRange(Changes.answer(delete, header));
+      answer.setResponseDeleteRange(Writes.answer(delete, header));
     } else if (result instanceof TxnResult txn) {
       answer.setResponseTxn(answer(asked.getRequestTxn(), txn, header));
     }

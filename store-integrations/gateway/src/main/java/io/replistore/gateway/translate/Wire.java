@@ -25,7 +25,7 @@ public final class Wire {
 
   /** A key that a client names. */
   public static Bytes key(ByteString key) {
-    return OwnKeys.check(bytes(key));
+    return ReservedKeys.check(bytes(key));
   }
 
   /** A revision from a client. The largest value is reserved here. */
@@ -39,7 +39,7 @@ public final class Wire {
    * @throws io.replistore.api.error.EmptyKeyException if {@code key} is empty
    */
   public static KeyRange range(ByteString key, ByteString end) {
-    return OwnKeys.without(named(key, end));
+    return ReservedKeys.without(named(key, end));
   }
 
   private static KeyRange named(ByteString key, ByteString end) {

@@ -39,7 +39,7 @@ class LastBackupTest {
           .untilAsserted(
               () -> {
                 ReplicatedStore leader = cluster.leader().store();
-                new Figures().sample(leader);
+                new RequestMetrics().sample(leader);
                 String told = LastBackup.atLeader(cluster.followers().get(0).store().cluster());
                 assertThat(leader.monitoring().scheduledBackups().get(0).newest())
                     .map(Instant::toString)
@@ -63,7 +63,7 @@ class LastBackupTest {
     try (ReplicatedStore store = InMemoryStore.create()) {
       IntStream.range(0, 16).forEach(i -> store.cluster().setAttribute("a" + i, ""));
       awaitBackup(store);
-      Figures figures = new Figures();
+      RequestMetrics figures = new RequestMetrics();
       figures.sample(store);
       assertThat(figures.all()).hasSize(1);
     }

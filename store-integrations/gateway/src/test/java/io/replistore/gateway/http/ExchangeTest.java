@@ -47,7 +47,7 @@ class ExchangeTest {
           new Exchange(
               channel.pipeline().lastContext(),
               new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/v3/watch"),
-              new Browsers(List.of(), List.of(), List.of()),
+              new OriginCheck(List.of(), List.of(), List.of()),
               () -> {}));
     } finally {
       threads.shutdownGracefully().sync();

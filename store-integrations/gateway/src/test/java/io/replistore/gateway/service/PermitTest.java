@@ -6,8 +6,8 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.gateway.GatewayAuth;
-import io.replistore.gateway.auth.Guard;
-import io.replistore.gateway.service.flow.Connection;
+import io.replistore.gateway.auth.Authenticator;
+import io.replistore.gateway.service.flow.ConnectionResources;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
@@ -31,10 +31,10 @@ class PermitTest {
   @Test
   void closedBeforeItWaitsForChanges_isForgotten() {
     try (ReplicatedStore store = InMemoryStore.create();
-        Guard guard =
-            new Guard(
+        Authenticator guard =
+            new Authenticator(
                 store, GatewayAuth.DEFAULT, true, TIMEOUT, timer, Runnable::run, Runnable::run)) {
-      Callers callers = new Callers(shown -> store, Runnable::run, TIMEOUT);
+      CallerFactory callers = new CallerFactory(shown -> store, Runnable::run, TIMEOUT);
       WeakReference<Permit> permit =
           closed(
               guard,
@@ -43,7 +43,7 @@ class PermitTest {
                   false,
                   Optional.empty(),
                   List.of(),
-                  Connection.sharing(1, 1).get()));
+                  ConnectionResources.sharing(1, 1).get()));
       await()
           .until(
               () -> {
@@ -53,7 +53,7 @@ class PermitTest {
     }
   }
 
-  private static WeakReference<Permit> closed(Guard guard, Caller caller) {
+  private static WeakReference<Permit> closed(Authenticator guard, Caller caller) {
     Permit permit = Permit.granted(guard, caller, access -> access.requireRead(KeyRange.all()));
     permit.close();
     permit.whenRevoked(refusal -> {});

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * single apply thread, except that another thread computes the checksums of snapshot files.
  *
  * <p>The state machine keeps its data on disk together with the applied index, which jraft is
- * unaware of. {@code NodeParts#skipApplied} makes jraft resume there if the log allows it;
+ * unaware of. {@code NodeProgress#skipApplied} makes jraft resume there if the log allows it;
  * otherwise jraft replays all entries after the last snapshot. So entries that were already applied
  * are skipped here, and a snapshot that is older than the data is not loaded, provided that their
  * terms fit the data.

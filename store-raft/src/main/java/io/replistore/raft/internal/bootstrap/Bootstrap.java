@@ -11,9 +11,9 @@ import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Peers;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Seed;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Situation;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.context.Timing;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
@@ -42,7 +42,7 @@ public final class Bootstrap {
   private static final String UNNAMED = "another instance";
 
   private final Members members;
-  private final Timing timing;
+  private final MemberClock timing;
   private final Settings settings;
   private final Consumer<Start> onDecided;
   private final long openedNanos;
@@ -91,7 +91,8 @@ public final class Bootstrap {
    *
    * @param onDecided called once; must not throw
    */
-  public Bootstrap(Members members, Timing timing, Settings settings, Consumer<Start> onDecided) {
+  public Bootstrap(
+      Members members, MemberClock timing, Settings settings, Consumer<Start> onDecided) {
     this.members = members;
     this.timing = timing;
     this.settings = settings;

@@ -26,7 +26,7 @@ import java.util.Arrays;
  * @param isPreparing whether it has no data and is not ready to bootstrap yet
  */
 public record MessageHeader(
-    Founding founding,
+    ClusterId founding,
     boolean hasEntries,
     int incarnation,
     long base,
@@ -45,7 +45,7 @@ public record MessageHeader(
   private static final int PREPARING = 32;
 
   /** A header as 0.2.0 sends it. */
-  public MessageHeader(Founding founding, boolean hasEntries, int incarnation, long base) {
+  public MessageHeader(ClusterId founding, boolean hasEntries, int incarnation, long base) {
     this(founding, hasEntries, incarnation, base, false, false, false, false);
   }
 
@@ -80,7 +80,7 @@ public record MessageHeader(
     ByteBuffer in = ByteBuffer.wrap(bytes);
     HessianReader.requireVersion("a message between members", in.get(), VERSION);
     int flags = in.get();
-    Founding founding = new Founding(in.getLong(), (flags & CERTAIN) != 0);
+    ClusterId founding = new ClusterId(in.getLong(), (flags & CERTAIN) != 0);
     return new MessageHeader(
         founding,
         (flags & HAS_ENTRIES) != 0,
@@ -110,7 +110,7 @@ public record MessageHeader(
    */
   private boolean isNewerThan(MessageHeader other) {
     return founding.isCertain()
-        && Founding.isOfNewCluster(founding.id())
+        && ClusterId.isOfNewCluster(founding.id())
         && other.founding.id() == 0
         && other.hasEntries;
   }

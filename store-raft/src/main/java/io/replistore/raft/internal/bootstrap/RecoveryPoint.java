@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * in the configuration never applies again.
  *
  * @param member the name of the surviving member
- * @param founding the ID of its cluster, as {@link Founding#text} formats it
+ * @param founding the ID of its cluster, as {@link ClusterId#text} formats it
  * @param index its last log index
  */
 public record RecoveryPoint(String member, String founding, long index) {

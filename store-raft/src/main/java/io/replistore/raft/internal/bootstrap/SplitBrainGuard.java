@@ -3,10 +3,10 @@ package io.replistore.raft.internal.bootstrap;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.context.Timing;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,10 +29,10 @@ public final class SplitBrainGuard {
   private static final Duration DISCOVERED_INTERVAL = Duration.ofMinutes(1);
 
   private final Members members;
-  private final Timing timing;
+  private final MemberClock timing;
   private final LeaderCalls calls;
   private final Map<MemberId, String> configured;
-  private final PeerFoundings others;
+  private final PeerIdentities others;
   private final HeaderProbe probe;
   private final BooleanSupplier isOnDuty;
   private final Set<String> probing = ConcurrentHashMap.newKeySet();
@@ -50,7 +50,7 @@ public final class SplitBrainGuard {
    * @param isOnDuty whether this member probes; not all of a hundred learners need to
    */
   public SplitBrainGuard(
-      MemberContext context, PeerFoundings others, HeaderProbe probe, BooleanSupplier isOnDuty) {
+      MemberContext context, PeerIdentities others, HeaderProbe probe, BooleanSupplier isOnDuty) {
     RaftStoreConfig config = context.config();
     this.members = context.members();
     this.timing = context.timing();

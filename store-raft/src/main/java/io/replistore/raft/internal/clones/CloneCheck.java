@@ -4,7 +4,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.clones.Probes.Duplicate;
+import io.replistore.raft.internal.clones.CloneProbes.Duplicate;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * name, incarnation and cluster ID, and looks like a member that has moved; only a second live
  * address shows the difference.
  *
- * <p>A member that opens at a new address therefore stays isolated for one round of {@link Probes}.
- * The rounds continue until the cluster has recorded the address, because the original may be down
- * at first.
+ * <p>A member that opens at a new address therefore stays isolated for one round of {@link
+ * CloneProbes}. The rounds continue until the cluster has recorded the address, because the
+ * original may be down at first.
  *
  * <p>If its listed peers are all elsewhere too, it sends nothing but probes to the stored
  * addresses, and stops as soon as any member is found running at one.
@@ -41,7 +41,7 @@ public final class CloneCheck implements AutoCloseable {
   private final MemberContext context;
   private final RaftStoreConfig config;
   private final Members members;
-  private final Probes probes;
+  private final CloneProbes probes;
   private final ListedPeers listed;
   private final Consumer<String> record;
   private volatile Consumer<StoreException> stop = failure -> {};
@@ -56,7 +56,7 @@ public final class CloneCheck implements AutoCloseable {
     this.context = context;
     this.config = context.config();
     this.members = context.members();
-    this.probes = new Probes(members, context.calls());
+    this.probes = new CloneProbes(members, context.calls());
     this.record = record;
     this.listed = new ListedPeers(config, members);
     members.addresses().avoid(listed::isLeftBehind);

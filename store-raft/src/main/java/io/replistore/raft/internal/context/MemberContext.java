@@ -16,7 +16,7 @@ public record MemberContext(
     RaftStoreConfig config,
     Members members,
     LeaderTracker leadership,
-    Timing timing,
+    MemberClock timing,
     LeaderCalls calls) {
 
   public Ticker ticker() {

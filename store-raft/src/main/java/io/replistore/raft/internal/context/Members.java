@@ -3,9 +3,9 @@ package io.replistore.raft.internal.context;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.members.Incarnation;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.RaftStoreConfig;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class Members {
   /** This member's incarnation number; 0 until the bootstrap decision is made. */
   private volatile int incarnation;
 
-  private volatile MemberBook book = new MemberBook(MemberTable.EMPTY);
+  private volatile MemberTableHolder book = new MemberTableHolder(MemberTable.EMPTY);
 
   private Members(
       String cluster,
@@ -88,12 +88,12 @@ public final class Members {
    *
    * @return stops following it, and keeps the last table
    */
-  public Runnable follow(MemberBook replicated) {
+  public Runnable follow(MemberTableHolder replicated) {
     book = replicated;
     Runnable remove = replicated.addListener(table -> listeners.forEach(Runnable::run));
     return () -> {
       remove.run();
-      book = new MemberBook(replicated.table());
+      book = new MemberTableHolder(replicated.table());
     };
   }
 

@@ -49,7 +49,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final Ticker ticker;
   private final LocalState state;
   private final Duration interval;
-  private final CheckLeader leader;
+  private final CheckCoordinator leader;
   private volatile boolean isDisputed;
 
   // All guarded by this.
@@ -66,7 +66,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.ticker = context.ticker();
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
-    this.leader = new CheckLeader(context, new Local());
+    this.leader = new CheckCoordinator(context, new Local());
     this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
   }
 
@@ -274,7 +274,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
   }
 
-  private final class Local implements CheckLeader.Local {
+  private final class Local implements CheckCoordinator.Local {
     @Override
     public CompletableFuture<byte[]> send(MemberId target, Message message) {
       return CorruptionCheck.this.send(target, message);

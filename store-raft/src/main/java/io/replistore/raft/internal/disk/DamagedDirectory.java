@@ -9,7 +9,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,17 +72,17 @@ public final class DamagedDirectory {
    * first one without entries, it would count towards a bootstrap.
    */
   public void identify(MemberDisk standIn) {
-    Optional<Identity> known = readIdentity();
-    standIn.record(known.map(Identity::founding).orElse(Founding.NONE));
+    Optional<DirectoryIdentity> known = readIdentity();
+    standIn.record(known.map(DirectoryIdentity::founding).orElse(ClusterId.NONE));
     standIn.recordIncarnation(
-        known.map(Identity::incarnation).orElseGet(DamagedDirectory::newIncarnation));
+        known.map(DirectoryIdentity::incarnation).orElseGet(DamagedDirectory::newIncarnation));
   }
 
   private static int newIncarnation() {
     return Incarnation.newNumber(new SecureRandom());
   }
 
-  private Optional<Identity> readIdentity() {
+  private Optional<DirectoryIdentity> readIdentity() {
     try {
       return DataDirectory.read(root);
     } catch (CorruptionException unreadable) {
@@ -118,8 +118,9 @@ public final class DamagedDirectory {
       }
       DurableFiles.syncDirectory(aside);
       DurableFiles.syncDirectory(root);
-      Identity next =
-          new Identity(config.clusterName(), config.self().name(), 0, 0).with(newIncarnation());
+      DirectoryIdentity next =
+          new DirectoryIdentity(config.clusterName(), config.self().name(), 0, 0)
+              .with(newIncarnation());
       DurableFiles.replace(identity, next.text().getBytes(UTF_8));
       keepIfThereIsSpace();
     } catch (IOException e) {

@@ -13,8 +13,8 @@ import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OwnerOnly;
-import io.replistore.raft.internal.bootstrap.Founding;
-import io.replistore.raft.internal.bootstrap.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -71,10 +71,10 @@ final class DataDirectory implements AutoCloseable {
    * The current identity, which may be ahead of the IDENTITY file. Updated only under this object's
    * lock, which is held during disk I/O; volatile because every outgoing message reads it.
    */
-  private volatile Identity identity = new Identity("", "", 0, 0);
+  private volatile DirectoryIdentity identity = new DirectoryIdentity("", "", 0, 0);
 
   /** The content of IDENTITY. Guarded by this. */
-  private Identity written = identity;
+  private DirectoryIdentity written = identity;
 
   private DataDirectory(Path root, DirectoryLock lock) {
     this.root = root;
@@ -118,7 +118,7 @@ final class DataDirectory implements AutoCloseable {
         root,
         directory -> {
           directory.clearForFilling();
-          directory.write(new Identity(cluster, member.name(), 0, 0));
+          directory.write(new DirectoryIdentity(cluster, member.name(), 0, 0));
         });
   }
 
@@ -185,7 +185,7 @@ final class DataDirectory implements AutoCloseable {
    * write to IDENTITY is the commit point: after a crash, the next open completes or undoes this.
    */
   synchronized void adopt(Path restored) throws IOException {
-    Identity theirs = read(restored).orElseThrow();
+    DirectoryIdentity theirs = read(restored).orElseThrow();
     Files.move(restored, root.resolve(ADOPTED));
     DurableFiles.syncDirectory(root);
     write(theirs);
@@ -194,7 +194,7 @@ final class DataDirectory implements AutoCloseable {
 
   private void finishAdoption() throws IOException {
     Path adopted = root.resolve(ADOPTED);
-    String snapshot = "snapshot_" + FoundingGuard.BASE_INDEX;
+    String snapshot = "snapshot_" + ClusterIdGuard.BASE_INDEX;
     if (identity.base() != 0) {
       moveIfPresent(adopted.resolve("meta"), metaDirectory(), VoteFile.NAME);
       moveIfPresent(adopted.resolve("snapshot"), snapshotDirectory(), snapshot);
@@ -219,27 +219,27 @@ final class DataDirectory implements AutoCloseable {
           "a restore or recovery into the data directory did not complete; repeat it, or empty the directory: "
               + root);
     }
-    Optional<Identity> found = read(root);
+    Optional<DirectoryIdentity> found = read(root);
     if (found.isEmpty()) {
       requireEmpty();
-      write(new Identity(cluster, member.name(), 0, 0));
+      write(new DirectoryIdentity(cluster, member.name(), 0, 0));
       return;
     }
     identity = found.get();
     written = identity;
     if (identity.isBlank() && identity.member().equals(member.name())) {
       // The cluster name may have been wrong, so that the peers rejected this member.
-      record(new Identity(cluster, member.name(), 0, 0));
+      record(new DirectoryIdentity(cluster, member.name(), 0, 0));
     }
     check(identity, cluster, member);
   }
 
   /** The directory's identity; empty if it has never been used. */
-  static Optional<Identity> read(Path root) throws IOException {
+  static Optional<DirectoryIdentity> read(Path root) throws IOException {
     Path file = root.resolve("IDENTITY");
     try {
       byte[] text = Files.size(file) > IDENTITY_BYTES_MAX ? new byte[0] : Files.readAllBytes(file);
-      return Optional.of(Identity.parse(text, root));
+      return Optional.of(DirectoryIdentity.parse(text, root));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -270,7 +270,7 @@ final class DataDirectory implements AutoCloseable {
     return List.of(logDirectory(), metaDirectory(), snapshotDirectory(), stateDirectory());
   }
 
-  private void check(Identity found, String cluster, MemberId member) {
+  private void check(DirectoryIdentity found, String cluster, MemberId member) {
     if (!found.cluster().equals(cluster) || !found.member().equals(member.name())) {
       throw new DataDirectoryMismatchException(
           root, describe(cluster, member.name()), describe(found.cluster(), found.member()));
@@ -281,7 +281,7 @@ final class DataDirectory implements AutoCloseable {
     return "member " + member + " of cluster " + cluster;
   }
 
-  private synchronized void write(Identity next) throws IOException {
+  private synchronized void write(DirectoryIdentity next) throws IOException {
     DurableFiles.replace(root.resolve("IDENTITY"), next.text().getBytes(UTF_8));
     identity = next;
     written = next;
@@ -304,7 +304,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   /** The current identity, which may be ahead of the IDENTITY file. */
-  Identity identity() {
+  DirectoryIdentity identity() {
     return identity;
   }
 
@@ -339,7 +339,7 @@ final class DataDirectory implements AutoCloseable {
    *
    * @throws StorageException if it cannot be written
    */
-  synchronized void record(Founding founding) {
+  synchronized void record(ClusterId founding) {
     record(identity.with(founding));
   }
 
@@ -378,7 +378,7 @@ final class DataDirectory implements AutoCloseable {
     record(identity.withoutIndex());
   }
 
-  private synchronized void record(Identity next) {
+  private synchronized void record(DirectoryIdentity next) {
     if (next.equals(written)) {
       return;
     }

@@ -10,7 +10,7 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class DirectoryDisk implements MemberDisk {
     try {
       return DataDirectory.read(directory)
           .filter(identity -> !identity.isBlank())
-          .map(Identity::cluster);
+          .map(DirectoryIdentity::cluster);
     } catch (IOException e) {
       throw unreadable(directory, e);
     }
@@ -189,7 +189,7 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
-  public Founding founding() {
+  public ClusterId founding() {
     return directory.identity().founding();
   }
 
@@ -199,13 +199,13 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
-  public void record(Founding founding) {
+  public void record(ClusterId founding) {
     directory.record(founding);
   }
 
   @Override
   public int incarnation() {
-    Identity identity = directory.identity();
+    DirectoryIdentity identity = directory.identity();
     boolean isDecided = identity.hasTakenPart() || identity.incarnation() != Incarnation.FIRST;
     return isDecided ? identity.incarnation() : 0;
   }

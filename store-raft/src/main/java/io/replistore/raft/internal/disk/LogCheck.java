@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.DataLostException;
-import io.replistore.raft.internal.bootstrap.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
@@ -78,7 +78,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
   }
 
   private void checkFiles(long snapshotIndex) {
-    long base = directory.identity().base() == 0 ? 0 : FoundingGuard.BASE_INDEX;
+    long base = directory.identity().base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
     boolean isNew =
         !directory.identity().hasTakenPart() && Math.max(appliedIndex, snapshotIndex) <= base;
     if (isNew) {

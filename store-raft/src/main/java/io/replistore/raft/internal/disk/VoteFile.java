@@ -114,7 +114,7 @@ final class VoteFile implements VoteStorage {
    * vote for itself prevents it from voting for another member in that term.
    */
   private boolean catchUpWithLog() {
-    Identity identity = directory.identity();
+    DirectoryIdentity identity = directory.identity();
     Incarnation self = new Incarnation(MemberId.of(identity.member()), identity.incarnation());
     return setTermAndVotedFor(logTerm, PeerIds.of(self));
   }

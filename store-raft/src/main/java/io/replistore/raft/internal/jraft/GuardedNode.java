@@ -165,7 +165,7 @@ public final class GuardedNode extends NodeImpl {
         && !log.hasAvailableCapacityToAppendEntries(1)) {
       writeLock.lock();
       try {
-        NodeParts parts = NodeParts.of(this);
+        NodeProgress parts = NodeProgress.of(this);
         if (parts.appliedIndex() >= parts.committedIndex()) {
           log.evictWrittenEntries();
         }

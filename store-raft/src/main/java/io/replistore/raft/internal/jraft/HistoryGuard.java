@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * <p>Terms repeat because the voters have forgotten their elections too.
  */
 public final class HistoryGuard {
-  /** An unknown protobuf field, which older releases ignore. {@code FoundingTag} uses 1000. */
+  /** An unknown protobuf field, which older releases ignore. {@code ClusterIdTag} uses 1000. */
   private static final int PREVIOUS_CHECKSUM = 1_001;
 
   private static final String LEADERS_LOG = "the leader's log";
@@ -51,7 +51,7 @@ public final class HistoryGuard {
    */
   public HistoryGuard(
       Supplier<AppliedEntry> applied,
-      NodeParts parts,
+      NodeProgress parts,
       LongSupplier currentTerm,
       Consumer<CorruptionException> stop) {
     this.applied = applied;

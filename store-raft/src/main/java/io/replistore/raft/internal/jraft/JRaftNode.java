@@ -49,7 +49,7 @@ public final class JRaftNode implements AutoCloseable {
   private final Members members;
   private final FixedThreadsExecutorGroup appendExecutors;
   private final RaftTimers timers;
-  private volatile @Nullable NodeParts parts;
+  private volatile @Nullable NodeProgress parts;
 
   /**
    * A node's dependencies.
@@ -65,7 +65,7 @@ public final class JRaftNode implements AutoCloseable {
       MemberDisk disk,
       PauseGate gate,
       RpcClient client,
-      Consumer<NodeParts> onLoaded,
+      Consumer<NodeProgress> onLoaded,
       MemberDisk.LogListener logListener) {}
 
   private JRaftNode(
@@ -114,7 +114,7 @@ public final class JRaftNode implements AutoCloseable {
           () -> clientFor(node, around), () -> timers.use(() -> node.init(options)))) {
         throw notStarted(config, null);
       }
-      started.parts = NodeParts.of(node);
+      started.parts = NodeProgress.of(node);
       isReady = true;
       return started;
     } catch (StoreException e) {
@@ -140,7 +140,7 @@ public final class JRaftNode implements AutoCloseable {
    */
   private static RpcClient clientFor(GuardedNode loaded, Environment around) {
     FailStop.watch(loaded);
-    around.onLoaded.accept(NodeParts.of(loaded));
+    around.onLoaded.accept(NodeProgress.of(loaded));
     return around.client;
   }
 
@@ -242,7 +242,7 @@ public final class JRaftNode implements AutoCloseable {
     return PeerIds.of(members, id);
   }
 
-  /** See {@link NodeParts#announceCommit}. */
+  /** See {@link NodeProgress#announceCommit}. */
   boolean announceCommit(MemberId to) {
     return parts().announceCommit(peerId(to));
   }
@@ -253,7 +253,7 @@ public final class JRaftNode implements AutoCloseable {
   }
 
   /** The node's components; only available once it has started. */
-  public NodeParts parts() {
+  public NodeProgress parts() {
     return Objects.requireNonNull(parts, "not started");
   }
 
@@ -268,7 +268,7 @@ public final class JRaftNode implements AutoCloseable {
     return parts().isAnswering(peerId(id), node.getOptions().getElectionTimeoutMs());
   }
 
-  /** See {@link NodeParts#isWithinReach}. */
+  /** See {@link NodeProgress#isWithinReach}. */
   boolean isWithinReach(MemberId id) {
     return parts().isWithinReach(peerId(id));
   }

@@ -3,7 +3,7 @@ package io.replistore.raft.internal.jraft;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
-import io.replistore.raft.internal.bootstrap.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 
 /**
@@ -11,7 +11,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
  * lose the same things in a crash: entries of the log, terms and votes that were not synced, and
  * data that was not flushed.
  */
-public interface MemberDisk extends FoundingGuard.Storage, AutoCloseable {
+public interface MemberDisk extends ClusterIdGuard.Storage, AutoCloseable {
   /** Opens the data. The caller closes it before this. */
   OrderedStorage openState();
 

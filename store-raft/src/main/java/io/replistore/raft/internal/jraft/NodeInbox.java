@@ -49,7 +49,7 @@ final class NodeInbox {
   }
 
   private void appendOrEnqueue(Task task) {
-    if (!AppendAtOnce.attempt(node, task)) {
+    if (!InlineAppend.attempt(node, task)) {
       enqueue(task);
     }
   }

@@ -30,7 +30,7 @@ final class ReadIndex {
   private static final long NONE = -1;
 
   private final GuardedNode node;
-  private final NodeParts parts;
+  private final NodeProgress parts;
   private final Executor completer;
   private final Executor patient;
   private final ReadIndexRequest request;
@@ -45,7 +45,7 @@ final class ReadIndex {
    * @param completer calls listeners when the current thread must not
    * @param patient sends the request when another thread holds the node's lock
    */
-  ReadIndex(GuardedNode node, NodeParts parts, Executor completer, Executor patient) {
+  ReadIndex(GuardedNode node, NodeProgress parts, Executor completer, Executor patient) {
     this.node = node;
     this.parts = parts;
     this.completer = completer;

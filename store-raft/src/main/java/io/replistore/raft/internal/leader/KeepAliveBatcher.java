@@ -8,7 +8,7 @@ import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderTracker;
-import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.propose.Batcher;
 import io.replistore.raft.internal.wire.KeepAliveCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -37,7 +37,7 @@ final class KeepAliveBatcher {
 
   private final LeaderRequests requests;
   private final LeaderTracker leadership;
-  private final Timing timing;
+  private final MemberClock timing;
   private final BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> askSingly;
   private final BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere;
   private final OpenRequests<KeepAlive> open;

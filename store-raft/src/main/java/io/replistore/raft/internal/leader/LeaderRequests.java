@@ -8,7 +8,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.raft.internal.context.Deadlines;
-import io.replistore.raft.internal.context.LeaderInquiry;
+import io.replistore.raft.internal.context.LeaderRequest;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -122,7 +122,7 @@ public final class LeaderRequests {
   private record SentRequest(MemberId leader, CompletableFuture<?> answer) {}
 
   /** One request. */
-  private final class Inquiry<T> extends LeaderInquiry<T> {
+  private final class Inquiry<T> extends LeaderRequest<T> {
     private final Exchange<T> request;
     private volatile @Nullable SentRequest current;
 

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.membership;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.engine.state.OwnAttributes;
+import io.replistore.core.engine.state.LocalAttributes;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -22,7 +22,7 @@ public final class MemberAttributes {
   private final Members members;
   private final LeaderCalls calls;
   private final Duration timeout;
-  private final OwnAttributes own = new OwnAttributes();
+  private final LocalAttributes own = new LocalAttributes();
   private final Map<MemberId, Map<String, String>> heard = new ConcurrentHashMap<>();
 
   public MemberAttributes(MemberContext context) {

@@ -20,7 +20,7 @@ import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.membership.autopilot.ArrangingView;
+import io.replistore.raft.internal.membership.autopilot.AutopilotView;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
 import io.replistore.raft.internal.wire.AddressForm;
 import java.time.Duration;
@@ -45,13 +45,13 @@ public final class MembershipView implements Membership {
   private final Deadlines deadlines;
   private final Duration requestTimeout;
   private final boolean isArranged;
-  private final ArrangingView arranging;
+  private final AutopilotView arranging;
 
   public MembershipView(
       MemberContext context,
       MemberChangeRequests requests,
       ReadBarrier barrier,
-      ArrangingView arranging) {
+      AutopilotView arranging) {
     this.members = context.members();
     this.requests = requests;
     this.barrier = barrier;

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.membership;
 
-import io.replistore.core.threads.ListenerTurn;
+import io.replistore.core.threads.ListenerNotifier;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiPredicate;
@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Calls one listener whenever a state of the cluster has changed. */
-public final class StateNotifier<T> extends ListenerTurn {
+public final class StateNotifier<T> extends ListenerNotifier {
   private final Source<T> source;
   private final Consumer<T> listener;
 

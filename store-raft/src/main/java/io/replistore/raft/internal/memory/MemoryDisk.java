@@ -2,7 +2,7 @@ package io.replistore.raft.internal.memory;
 
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
@@ -21,7 +21,7 @@ public final class MemoryDisk implements MemberDisk {
   private volatile MemoryLog log = new MemoryLog();
   private volatile MemoryVote vote = new MemoryVote();
   private volatile InMemoryStorage state = new InMemoryStorage();
-  private volatile Founding founding = Founding.NONE;
+  private volatile ClusterId founding = ClusterId.NONE;
   private volatile int incarnation;
 
   /**
@@ -63,7 +63,7 @@ public final class MemoryDisk implements MemberDisk {
     log = new MemoryLog();
     vote = new MemoryVote();
     state = new InMemoryStorage();
-    founding = Founding.NONE;
+    founding = ClusterId.NONE;
     incarnation = 0;
   }
 
@@ -83,7 +83,7 @@ public final class MemoryDisk implements MemberDisk {
   public void record(long index) {}
 
   @Override
-  public Founding founding() {
+  public ClusterId founding() {
     return founding;
   }
 
@@ -94,7 +94,7 @@ public final class MemoryDisk implements MemberDisk {
   }
 
   @Override
-  public void record(Founding belongsTo) {
+  public void record(ClusterId belongsTo) {
     founding = belongsTo;
   }
 

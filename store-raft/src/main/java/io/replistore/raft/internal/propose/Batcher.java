@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.propose;
 
 import io.replistore.core.threads.Tasks;
-import io.replistore.raft.internal.context.Distance;
+import io.replistore.raft.internal.context.RttEstimator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   private final Executor executor;
   private final Carrier<T> carrier;
   private final LongSupplier nanos;
-  private final Regrouping regrouping;
+  private final BatchLinger regrouping;
 
   // All guarded by waiting.
   private final Queue<T> waiting = new ArrayDeque<>();
@@ -69,7 +69,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
       this.batches = batches;
     }
 
-    static Room on(Distance distance) {
+    static Room on(RttEstimator distance) {
       return distance.isFar() ? SEVERAL : ONE_BATCH;
     }
   }
@@ -126,7 +126,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
    * @param nanos the clock
    */
   public Batcher(Supplier<Room> room, Executor executor, Carrier<T> carrier, LongSupplier nanos) {
-    this(room, executor, carrier, nanos, new Regrouping(System::nanoTime, Thread::yield));
+    this(room, executor, carrier, nanos, new BatchLinger(System::nanoTime, Thread::yield));
   }
 
   Batcher(
@@ -134,7 +134,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
       Executor executor,
       Carrier<T> carrier,
       LongSupplier nanos,
-      Regrouping regrouping) {
+      BatchLinger regrouping) {
     this.room = room;
     this.executor = executor;
     this.carrier = carrier;

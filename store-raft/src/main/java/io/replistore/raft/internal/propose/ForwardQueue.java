@@ -4,9 +4,9 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.raft.internal.context.Distance;
 import io.replistore.raft.internal.context.LeaderCalls;
-import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.RttEstimator;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +31,9 @@ final class ForwardQueue {
   static final Duration UNTOLD_MAX = Duration.ofMillis(10);
 
   private final LeaderCalls calls;
-  private final Timing timing;
+  private final MemberClock timing;
   private final Executor executor;
-  private final Distance distance;
+  private final RttEstimator distance;
   private final OpenRequests<Untold> untold;
 
   /** One per leader, so that a paused or partitioned former leader holds up nothing. */
@@ -114,11 +114,11 @@ final class ForwardQueue {
   /**
    * Sends through {@code calls}, on caller threads and on {@code executor}, which may reject tasks.
    */
-  ForwardQueue(LeaderCalls calls, Timing timing, Executor executor) {
+  ForwardQueue(LeaderCalls calls, MemberClock timing, Executor executor) {
     this.calls = calls;
     this.timing = timing;
     this.executor = executor;
-    this.distance = new Distance(timing.ticker(), FAR);
+    this.distance = new RttEstimator(timing.ticker(), FAR);
     this.untold = new OpenRequests<>(timing.ticker(), Duration.ZERO);
   }
 

@@ -3,8 +3,8 @@ package io.replistore.raft.internal.propose;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.ListenerCall;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.RaftPort;
-import io.replistore.raft.internal.context.Timing;
 import io.replistore.raft.internal.wire.CommandCodec;
 import java.util.Iterator;
 import java.util.List;
@@ -60,7 +60,7 @@ final class LogQueue {
   }
 
   /** Proposes to {@code port}, on the threads of callers and of {@code executor}. */
-  LogQueue(RaftPort port, Timing timing, Executor executor) {
+  LogQueue(RaftPort port, MemberClock timing, Executor executor) {
     this.port = port;
     // Each entry costs every member an fsync and two messages. Pipelining only pays off if an entry
     // spends most of its time on the network.

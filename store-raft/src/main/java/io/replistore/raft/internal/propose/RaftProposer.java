@@ -4,8 +4,8 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadYourWrites;
 import io.replistore.core.time.OpenRequests;
@@ -106,9 +106,9 @@ public final class RaftProposer implements Proposer {
 
   @Override
   public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
-    Origin origin = new Origin(session, sequence.getAndIncrement(), appliedIndex.getAsLong());
+    RequestId origin = new RequestId(session, sequence.getAndIncrement(), appliedIndex.getAsLong());
     try {
-      return begin(new OwnProposal(this, command, origin, timeout), pendingMax);
+      return begin(new LocalProposal(this, command, origin, timeout), pendingMax);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }

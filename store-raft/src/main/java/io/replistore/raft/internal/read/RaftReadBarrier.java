@@ -2,10 +2,10 @@ package io.replistore.raft.internal.read;
 
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.request.ReadBarrier;
-import io.replistore.core.util.StackRoom;
+import io.replistore.core.util.StackGuard;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.RaftPort;
-import io.replistore.raft.internal.context.Timing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +26,11 @@ public final class RaftReadBarrier implements ReadBarrier {
 
   /** A barrier for reads: when it completes, everything committed before the read is applied. */
   public RaftReadBarrier(
-      LeaderTracker leadership, LeaderLease lease, RaftPort port, Timing timing, int waitingMax) {
+      LeaderTracker leadership,
+      LeaderLease lease,
+      RaftPort port,
+      MemberClock timing,
+      int waitingMax) {
     this(leadership, lease, (view, listener) -> port.readIndex(listener), timing, waitingMax);
   }
 
@@ -34,7 +38,7 @@ public final class RaftReadBarrier implements ReadBarrier {
       LeaderTracker leadership,
       LeaderLease lease,
       Confirmation confirmation,
-      Timing timing,
+      MemberClock timing,
       int waitingMax) {
     this.lease = lease;
     this.reads = new WaitingReads(leadership, timing, waitingMax);
@@ -45,12 +49,12 @@ public final class RaftReadBarrier implements ReadBarrier {
   public CompletableFuture<Void> await(Duration timeout) {
     if (lease.covers()) {
       if (lease.isHalfOver()) {
-        StackRoom.check();
+        StackGuard.check();
         rounds.beginIfIdle();
       }
       return FRESH;
     }
-    StackRoom.check();
+    StackGuard.check();
     CompletableFuture<Void> served = reads.add(timeout);
     rounds.beginIfAwaited();
     return served;

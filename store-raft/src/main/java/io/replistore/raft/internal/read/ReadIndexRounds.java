@@ -1,8 +1,8 @@
 package io.replistore.raft.internal.read;
 
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.context.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ final class ReadIndexRounds {
       LeaderLease lease,
       RaftReadBarrier.Confirmation confirmation,
       WaitingReads reads,
-      Timing timing) {
+      MemberClock timing) {
     this.leadership = leadership;
     this.lease = lease;
     this.confirmation = confirmation;

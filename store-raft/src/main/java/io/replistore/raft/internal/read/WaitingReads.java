@@ -7,7 +7,7 @@ import io.replistore.core.time.Sweep;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderTracker;
-import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.context.MemberClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class WaitingReads {
   private record Read(
       long number, Duration timeout, long deadlineNanos, CompletableFuture<Void> future) {}
 
-  WaitingReads(LeaderTracker leadership, Timing timing, int max) {
+  WaitingReads(LeaderTracker leadership, MemberClock timing, int max) {
     this.leadership = leadership;
     this.deadlines = timing.deadlines();
     this.ticker = timing.ticker();

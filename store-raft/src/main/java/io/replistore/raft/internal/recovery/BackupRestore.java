@@ -14,7 +14,7 @@ import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ public final class BackupRestore {
   public static BackupSummary restore(RaftStoreConfig config, Path backup, RestoreOptions options) {
     Path directory = config.dataDirectory();
     return DirectoryDisk.hasStartedEmpty(directory)
-        ? LastMember.replaceIfNeverWritten(
+        ? ForceNewCluster.replaceIfNeverWritten(
             directory, next -> restore(config, next, backup, options))
         : restore(config, directory, backup, options);
   }
@@ -63,7 +63,7 @@ public final class BackupRestore {
         summary ->
             new DirectorySeed.Beginning(
                 members,
-                Founding.NONE,
+                ClusterId.NONE,
                 0,
                 baseOf(summary, options),
                 DirectorySeed.termByClock(),

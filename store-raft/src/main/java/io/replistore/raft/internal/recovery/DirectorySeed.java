@@ -8,8 +8,8 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
-import io.replistore.raft.internal.bootstrap.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.snapshot.FirstSnapshot;
 import java.io.IOException;
@@ -23,8 +23,8 @@ import java.util.function.Function;
  * other snapshot.
  */
 final class DirectorySeed {
-  private static final long INDEX = FoundingGuard.BASE_INDEX;
-  private static final long TERM = FoundingGuard.BASE_INDEX;
+  private static final long INDEX = ClusterIdGuard.BASE_INDEX;
+  private static final long TERM = ClusterIdGuard.BASE_INDEX;
 
   private DirectorySeed() {}
 
@@ -41,7 +41,7 @@ final class DirectorySeed {
    */
   record Beginning(
       MemberTable members,
-      Founding founding,
+      ClusterId founding,
       int incarnation,
       long base,
       long term,

@@ -4,7 +4,7 @@ import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.MajorityAliveException;
 import io.replistore.api.error.StorageException;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.bootstrap.RecoveryPoint;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class ForcedRecovery {
     try {
       Optional<Remains> recovered =
           mayBeAt(config, point)
-              ? LastMember.foundAnew(config, config.dataDirectory(), Set.of(), point.index())
+              ? ForceNewCluster.foundAnew(config, config.dataDirectory(), Set.of(), point.index())
               : Optional.empty();
       if (recovered.isPresent()) {
         log.warn(
@@ -60,7 +60,7 @@ public final class ForcedRecovery {
       return point.member().equals(config.self().name())
           && DirectoryDisk.ownerOf(config.dataDirectory())
               .filter(owner -> owner.member().equals(config.self()))
-              .filter(owner -> Founding.text(owner.founding()).equals(point.founding()))
+              .filter(owner -> ClusterId.text(owner.founding()).equals(point.founding()))
               .filter(owner -> owner.index() <= point.index())
               .isPresent();
     } catch (IOException e) {

@@ -50,7 +50,11 @@ final class RepairPolicy {
    * @param yieldedFor how long the decision has been {@link Action#YIELD}
    */
   record Situation(
-      MemberId self, boolean isReplaced, Survey survey, Duration stoppedFor, Duration yieldedFor) {}
+      MemberId self,
+      boolean isReplaced,
+      PeerReports survey,
+      Duration stoppedFor,
+      Duration yieldedFor) {}
 
   enum Action {
     /** The data must not be touched. */

@@ -6,7 +6,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
-import io.replistore.core.engine.state.Serving;
+import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.RaftStoreConfig;
@@ -50,7 +50,7 @@ public final class Repairer implements AutoCloseable {
   private final RaftStoreConfig config;
   private final boolean isEnabled;
   private final LocalState state;
-  private final Serving serving;
+  private final ServingState serving;
   private final Member member;
   private final ExecutorService thread;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -68,10 +68,10 @@ public final class Repairer implements AutoCloseable {
 
   /** The member that is repaired. */
   public interface Member {
-    /** See {@link Surveyor#voters}. */
+    /** See {@link PeerReportCollector#voters}. */
     List<MemberId> voters();
 
-    CompletableFuture<Survey> survey();
+    CompletableFuture<PeerReports> survey();
 
     /** Moves the data aside and starts as a new incarnation. Blocks. */
     void restartEmpty();
@@ -187,7 +187,7 @@ public final class Repairer implements AutoCloseable {
     String logged = "";
     while (pause()) {
       Duration stoppedFor = since(stopped);
-      Optional<Survey> survey = await(member.survey());
+      Optional<PeerReports> survey = await(member.survey());
       if (survey.isEmpty()) {
         continue;
       }

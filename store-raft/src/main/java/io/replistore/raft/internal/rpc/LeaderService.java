@@ -17,16 +17,16 @@ import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.AgesCodec;
-import io.replistore.raft.internal.wire.ArrangingCodec;
+import io.replistore.raft.internal.wire.AutopilotCodec;
 import io.replistore.raft.internal.wire.CheckCodec;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.KeepAliveCodec;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
+import io.replistore.raft.internal.wire.MemberSettings;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
-import io.replistore.raft.internal.wire.Wishes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +95,7 @@ public final class LeaderService {
      * @param isForAnybody whether the instance knows no leader, so that this member forwards the
      *     announcement
      */
-    CompletableFuture<Boolean> announce(Wishes wishes, boolean isForAnybody);
+    CompletableFuture<Boolean> announce(MemberSettings wishes, boolean isForAnybody);
 
     CompletableFuture<Arrangement> arrangement();
 
@@ -196,9 +196,9 @@ public final class LeaderService {
       case ANNOUNCE ->
           handlers
               .announce(
-                  ArrangingCodec.decodeWishes(payload), !question.target().equals(members.self()))
-              .thenApply(ArrangingCodec::encode);
-      case ARRANGEMENT -> handlers.arrangement().thenApply(ArrangingCodec::encode);
+                  AutopilotCodec.decodeWishes(payload), !question.target().equals(members.self()))
+              .thenApply(AutopilotCodec::encode);
+      case ARRANGEMENT -> handlers.arrangement().thenApply(AutopilotCodec::encode);
       case ATTRIBUTES ->
           CompletableFuture.completedFuture(
               AgesCodec.isRequest(payload)

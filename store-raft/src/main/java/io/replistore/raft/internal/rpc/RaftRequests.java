@@ -1,12 +1,12 @@
 package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.raft.internal.bootstrap.FoundingGuard;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.jraft.AppendAtOnce;
+import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.transport.call.RequestHandler;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -34,8 +34,8 @@ public final class RaftRequests implements RequestHandler {
   private final Members members;
   private final LeaderService leaderService;
   private final OfferedSnapshots snapshots;
-  private final FoundingGuard founding;
-  private final PeerFoundings others;
+  private final ClusterIdGuard founding;
+  private final PeerIdentities others;
   private final Executors executors;
 
   /** The Raft address of this member, as long as there is a node. */
@@ -65,7 +65,7 @@ public final class RaftRequests implements RequestHandler {
       Members members,
       LeaderService leaderService,
       OfferedSnapshots snapshots,
-      PeerFoundings others,
+      PeerIdentities others,
       Executors executors) {
     this.group = members.cluster();
     this.members = members;
@@ -110,7 +110,7 @@ public final class RaftRequests implements RequestHandler {
     if (running == null
         || runner == null
         || members.isolation().isOn()
-        || body.length > AppendAtOnce.BYTES_MAX
+        || body.length > InlineAppend.BYTES_MAX
         || !founding.own().isCertain()) {
       return false;
     }
@@ -213,7 +213,7 @@ public final class RaftRequests implements RequestHandler {
   private void handleUnlessClosing(
       RaftServerService running, Message request, MessageType type, Reply reply) {
     try {
-      handle(running, request, new NodeAnswer(type, reply), reply);
+      handle(running, request, new NodeResponse(type, reply), reply);
     } catch (IllegalStateException e) {
       if (node == running) {
         throw e;
@@ -222,7 +222,7 @@ public final class RaftRequests implements RequestHandler {
     }
   }
 
-  private void handle(RaftServerService running, Message request, NodeAnswer done, Reply reply) {
+  private void handle(RaftServerService running, Message request, NodeResponse done, Reply reply) {
     if (!isForUs(request)) {
       reply.refuse("another member listens on this address");
       return;
@@ -284,7 +284,7 @@ public final class RaftRequests implements RequestHandler {
     } else if (request instanceof RpcRequests.InstallSnapshotRequest r) {
       return node.handleInstallSnapshot(r, done);
     } else if (request instanceof RpcRequests.ReadIndexRequest r) {
-      node.handleReadIndexRequest(r, new NodeAnswer.OfReadIndex(done));
+      node.handleReadIndexRequest(r, new NodeResponse.OfReadIndex(done));
       return null;
     } else if (request instanceof RpcRequests.GetFileRequest r) {
       return readFile(r, done);

@@ -2,12 +2,12 @@ package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
-import io.replistore.raft.internal.bootstrap.FoundingTag;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
-import io.replistore.raft.internal.context.Distance;
+import io.replistore.raft.internal.bootstrap.ClusterIdTag;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.RttEstimator;
 import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.internal.jraft.HistoryGuard;
@@ -46,11 +46,11 @@ public final class RaftRpcClient implements RpcClient {
   private final Peers peers;
   private final Members members;
   private final OfferedSnapshots snapshots;
-  private final PeerFoundings others;
+  private final PeerIdentities others;
   private final AdaptiveElectionTimeout electionTimeout;
-  private final Distance distance;
+  private final RttEstimator distance;
   private final AtOnce atOnce;
-  private final HeartbeatAnswers heartbeatAnswers = new HeartbeatAnswers();
+  private final HeartbeatResponses heartbeatAnswers = new HeartbeatResponses();
   private volatile TimingListener timings = new TimingListener() {};
   private volatile @Nullable HistoryGuard history;
   private volatile boolean closed;
@@ -75,7 +75,7 @@ public final class RaftRpcClient implements RpcClient {
       Peers peers,
       MemberContext context,
       OfferedSnapshots snapshots,
-      PeerFoundings others,
+      PeerIdentities others,
       AdaptiveElectionTimeout electionTimeout,
       AtOnce atOnce) {
     this.peers = peers;
@@ -165,9 +165,9 @@ public final class RaftRpcClient implements RpcClient {
     }
     HistoryGuard guard = history;
     Message message = guard == null ? (Message) request : guard.withChecksum((Message) request);
-    byte[] body = FoundingTag.encode(message, others.foundingId());
+    byte[] body = ClusterIdTag.encode(message, others.foundingId());
     CallListener listener =
-        new AnswerListener(
+        new ResponseListener(
             type,
             GuardedNode.isHeartbeat(request) ? heartbeatAnswers.to(callback) : callback,
             answer -> heartbeatAnswers.isFree() && atOnce.isQuick(target, request, answer));

@@ -4,11 +4,11 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.bootstrap.HeaderProbe;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.jraft.AppendAtOnce;
+import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.transport.call.CallFailedException;
 import io.replistore.raft.internal.transport.call.CallListener;
 import io.replistore.raft.internal.transport.call.Peers;
@@ -31,7 +31,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(900);
 
   private final Members members;
-  private final PeerFoundings others;
+  private final PeerIdentities others;
   private final Executor executor;
   private final Executor urgent;
   private volatile @Nullable Peers peers;
@@ -43,7 +43,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
    * @param executor handles responses
    * @param urgent handles responses that must not queue behind others
    */
-  public RpcCalls(Members members, PeerFoundings others, Executor executor, Executor urgent) {
+  public RpcCalls(Members members, PeerIdentities others, Executor executor, Executor urgent) {
     this.members = members;
     this.others = others;
     this.executor = executor;
@@ -216,7 +216,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     private boolean isReadAtOnce(byte[] answer) {
       Peers connected = peers;
       return question.kind().isQuick()
-          && answer.length <= AppendAtOnce.BYTES_MAX
+          && answer.length <= InlineAppend.BYTES_MAX
           && connected != null
           && connected.ownThread().isPresent()
           && others.guard().own().isCertain();

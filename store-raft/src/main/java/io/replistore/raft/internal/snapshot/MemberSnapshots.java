@@ -4,7 +4,7 @@ import io.replistore.api.error.StorageException;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
-import io.replistore.raft.internal.jraft.NodeParts;
+import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -65,7 +65,7 @@ public final class MemberSnapshots {
    *
    * @param skipped how many entries since the last snapshot the data already holds
    */
-  public void onLoaded(NodeParts parts, long skipped) {
+  public void onLoaded(NodeProgress parts, long skipped) {
     long logBytes = disk.logBytes();
     // These entries were not read, so their size is estimated from that of the whole log.
     count(skipped, (long) ((double) skipped / Math.max(1, parts.logEntries()) * logBytes));

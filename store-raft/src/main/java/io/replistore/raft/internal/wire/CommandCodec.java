@@ -7,7 +7,7 @@ import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
-import io.replistore.core.command.Origin;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberChange;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class CommandCodec {
    * @param origin identifies the proposal, so that copies of it are recognized; null if there is at
    *     most one copy
    */
-  public record Proposed(Command command, @Nullable Origin origin) {}
+  public record Proposed(Command command, @Nullable RequestId origin) {}
 
   /**
    * Encodes a command that is proposed at most once, and so needs no origin.
@@ -160,7 +160,7 @@ public final class CommandCodec {
     }
   }
 
-  private static void writeOrigin(HessianWriter out, @Nullable Origin origin) {
+  private static void writeOrigin(HessianWriter out, @Nullable RequestId origin) {
     out.putBoolean(origin != null);
     if (origin != null) {
       out.putLong(origin.session()).putLong(origin.sequence()).putLong(origin.afterIndex());
@@ -220,8 +220,8 @@ public final class CommandCodec {
     return new Proposed(command, in.takeBoolean("origin") ? readOrigin(in) : null);
   }
 
-  private static Origin readOrigin(HessianReader in) {
-    return new Origin(
+  private static RequestId readOrigin(HessianReader in) {
+    return new RequestId(
         in.takeLong("session"), notNegative(in, "sequence"), notNegative(in, "index before"));
   }
 

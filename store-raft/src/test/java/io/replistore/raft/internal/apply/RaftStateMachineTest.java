@@ -13,8 +13,8 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LogEntry;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.RaftPort;
 import io.replistore.raft.internal.jraft.Divergence;
@@ -253,7 +253,7 @@ class RaftStateMachineTest {
 
   private static byte[] withOrigin(long sequence) {
     return CommandCodec.encode(
-        new CommandCodec.Proposed(new Command.Compact(sequence), new Origin(1, sequence, 0)));
+        new CommandCodec.Proposed(new Command.Compact(sequence), new RequestId(1, sequence, 0)));
   }
 
   @Test

@@ -6,8 +6,8 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +21,11 @@ class BootstrapTest {
   private static final MemberId C = MemberId.of("c");
   private static final int SILENCES = 3;
 
-  private static final MessageHeader NEW = new MessageHeader(new Founding(5, false), false, 0, 0);
-  private static final MessageHeader FOUNDED = new MessageHeader(new Founding(5, true), true, 1, 0);
-  private static final MessageHeader BACK = new MessageHeader(new Founding(0, false), false, 77, 0);
+  private static final MessageHeader NEW = new MessageHeader(new ClusterId(5, false), false, 0, 0);
+  private static final MessageHeader FOUNDED =
+      new MessageHeader(new ClusterId(5, true), true, 1, 0);
+  private static final MessageHeader BACK =
+      new MessageHeader(new ClusterId(0, false), false, 77, 0);
 
   private final List<Integer> decisions = new ArrayList<>();
   private final ManualTicker ticker = new ManualTicker();
@@ -37,7 +39,7 @@ class BootstrapTest {
     Bootstrap bootstrap =
         new Bootstrap(
             members,
-            Timing.of(ticker, Runnable::run),
+            MemberClock.of(ticker, Runnable::run),
             new Bootstrap.Settings(
                 rule,
                 base,
@@ -108,7 +110,7 @@ class BootstrapTest {
 
   @Test
   void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
-    MessageHeader sent = new MessageHeader(Founding.NONE, false, 0, 0, true, true, true, false);
+    MessageHeader sent = new MessageHeader(ClusterId.NONE, false, 0, 0, true, true, true, false);
     majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
     assertThat(decisions).isEmpty();
     ticker.advance(BootstrapPolicy.WAIT_MIN);
@@ -117,7 +119,7 @@ class BootstrapTest {
 
   @Test
   void onHeader_unreachableMemberReturnsWithEntries_isNoLongerIgnored() {
-    majorityWithoutC().onHeader(C, new MessageHeader(new Founding(5, false), true, 1, 0));
+    majorityWithoutC().onHeader(C, new MessageHeader(new ClusterId(5, false), true, 1, 0));
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).isEmpty();
   }
@@ -178,15 +180,15 @@ class BootstrapTest {
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("different backup", "[b, c]");
 
-    bootstrap.onHeader(B, new MessageHeader(new Founding(5, false), false, 0, 8));
-    bootstrap.onHeader(C, new MessageHeader(new Founding(5, false), false, 0, 8));
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, false), false, 0, 8));
+    bootstrap.onHeader(C, new MessageHeader(new ClusterId(5, false), false, 0, 8));
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
   @Test
   void onHeader_emptyMemberOfARestoredCluster_joins() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onHeader(B, new MessageHeader(new Founding(5, true), true, 1, 8));
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, true), true, 1, 8));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 }

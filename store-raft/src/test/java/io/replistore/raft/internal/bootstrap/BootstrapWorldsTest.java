@@ -6,8 +6,8 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.Timing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Empty initial members in random worlds: they start at any time or never, lose messages, receive
  * requests, and have backup targets that may differ or fail. An instance with data may be running
- * elsewhere. {@link FoundingModelTest} covers crashes and elections.
+ * elsewhere. {@link ClusterIdModelTest} covers crashes and elections.
  */
 class BootstrapWorldsTest {
   private static final int WORLDS = Integer.getInteger("replistore.worlds", 400);
@@ -30,7 +30,8 @@ class BootstrapWorldsTest {
   private static final Duration TICK = Duration.ofMillis(500);
   private static final String ELSEWHERE = "elsewhere:1";
   private static final long UNREADABLE = -1;
-  private static final MessageHeader RUNNING = new MessageHeader(new Founding(5, true), true, 1, 0);
+  private static final MessageHeader RUNNING =
+      new MessageHeader(new ClusterId(5, true), true, 1, 0);
 
   /** How the initial members can learn of a running cluster. */
   private enum Existing {
@@ -111,7 +112,7 @@ class BootstrapWorldsTest {
       bootstrap =
           new Bootstrap(
               members,
-              Timing.of(world.ticker, Runnable::run),
+              MemberClock.of(world.ticker, Runnable::run),
               new Bootstrap.Settings(
                   world.rule,
                   0,
@@ -136,7 +137,7 @@ class BootstrapWorldsTest {
       Bootstrap.Status status = bootstrap.status();
       int incarnation = start == null ? 0 : start.incarnation();
       return new MessageHeader(
-          Founding.NONE,
+          ClusterId.NONE,
           false,
           incarnation,
           status.base(),

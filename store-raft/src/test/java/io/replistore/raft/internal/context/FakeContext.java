@@ -55,7 +55,7 @@ public final class FakeContext {
         options.apply(config).build(),
         members,
         leadership,
-        Timing.of(ticker, Runnable::run),
+        MemberClock.of(ticker, Runnable::run),
         calls);
   }
 }

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +37,9 @@ class MembersTest {
     assertThat(members.otherAddress()).contains("host-0:7400");
   }
 
-  private static MemberBook bookWith(String address) {
+  private static MemberTableHolder bookWith(String address) {
     MemberEntry entry = new MemberEntry(SELF, address, true);
-    return new MemberBook(new MemberTable(List.of(entry), Set.of(), Optional.empty(), List.of()));
+    return new MemberTableHolder(
+        new MemberTable(List.of(entry), Set.of(), Optional.empty(), List.of()));
   }
 }

@@ -8,7 +8,7 @@ import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,12 +102,12 @@ class DamagedDirectoryTest {
   void identify_passesOnWhatIsReadable_orElseIsANewIncarnation() throws IOException {
     DamagedDirectory directory = used("old");
     try (DirectoryDisk disk = DirectoryDisk.open(config("a"))) {
-      disk.record(new Founding(11, true));
+      disk.record(new ClusterId(11, true));
     }
     MemoryDisk standIn = new MemoryDisk(otherDisk);
 
     directory.identify(standIn);
-    assertThat(standIn.founding()).isEqualTo(new Founding(11, true));
+    assertThat(standIn.founding()).isEqualTo(new ClusterId(11, true));
     assertThat(standIn.incarnation()).isEqualTo(Incarnation.FIRST);
 
     Files.writeString(root.resolve("IDENTITY"), "garbage");

@@ -10,7 +10,7 @@ import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -75,7 +75,7 @@ class DataDirectoryTest {
       directory.record(2, 60);
     }
     try (DataDirectory directory = open()) {
-      assertThat(directory.identity()).isEqualTo(new Identity("orders", "node-a", 3, 70));
+      assertThat(directory.identity()).isEqualTo(new DirectoryIdentity("orders", "node-a", 3, 70));
       assertThat(directory.identity().hasTakenPart()).isTrue();
     }
     assertThat(Files.readString(root().resolve("IDENTITY")))
@@ -86,10 +86,10 @@ class DataDirectoryTest {
   @Test
   void record_founding_makesTheDirectoryOneOfFormat2() throws IOException {
     try (DataDirectory directory = open()) {
-      directory.record(new Founding(0x7c0e, false));
+      directory.record(new ClusterId(0x7c0e, false));
       assertThat(Files.readString(root().resolve("IDENTITY")))
           .contains("\noffered=0000000000007c0e");
-      directory.record(new Founding(0x7c0e, true));
+      directory.record(new ClusterId(0x7c0e, true));
     }
     assertThat(Files.readString(root().resolve("IDENTITY")))
         .isEqualTo(
@@ -97,7 +97,7 @@ class DataDirectoryTest {
                 "format=2\ncluster=orders\nmember=node-a\nterm=0\nindex=0\n"
                     + "founding=0000000000007c0e\n"));
     try (DataDirectory directory = open()) {
-      assertThat(directory.identity().founding()).isEqualTo(new Founding(0x7c0e, true));
+      assertThat(directory.identity().founding()).isEqualTo(new ClusterId(0x7c0e, true));
     }
   }
 
@@ -234,7 +234,7 @@ class DataDirectoryTest {
         .isInstanceOf(DataDirectoryMismatchException.class);
 
     try (DataDirectory directory = open()) {
-      directory.record(new Founding(0x7c0e, false));
+      directory.record(new ClusterId(0x7c0e, false));
     }
     assertThat(DirectoryDisk.clusterOf(root())).contains("orders");
   }
@@ -246,7 +246,7 @@ class DataDirectoryTest {
     }
     try (DataDirectory directory = open()) {
       directory.recordVersion(ClusterVersion.V0_2);
-      directory.record(new Founding(0x7c0e, true));
+      directory.record(new ClusterId(0x7c0e, true));
     }
 
     assertThat(Files.readString(root().resolve("IDENTITY"))).startsWith("format=3\n");

@@ -73,8 +73,8 @@ class HistoryGuardTest {
             return committed;
           }
         };
-    NodeParts parts =
-        new NodeParts(
+    NodeProgress parts =
+        new NodeProgress(
             ballots,
             fake(FSMCaller.class, reads),
             fake(LogManager.class, reads),

@@ -30,8 +30,8 @@ class ReadIndexTest {
     Field state = NodeImpl.class.getDeclaredField("state");
     state.setAccessible(true);
     state.set(broken, State.STATE_LEADER); // It was never started, so it has no members to ask.
-    NodeParts parts =
-        new NodeParts(
+    NodeProgress parts =
+        new NodeProgress(
             new BallotBox(),
             idle(FSMCaller.class),
             idle(LogManager.class),

@@ -14,8 +14,8 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.Timing;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.RaftReadBarrier;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class LeaderLeaseTest {
   private final FakePort port = new FakePort();
   private final LeaderLease lease = new LeaderLease(leadership, port, ticker, ELECTION, true);
   private final RaftReadBarrier barrier =
-      new RaftReadBarrier(leadership, lease, port, Timing.of(ticker, Runnable::run), 100);
+      new RaftReadBarrier(leadership, lease, port, MemberClock.of(ticker, Runnable::run), 100);
 
   private void lead(long term) {
     leadership.lead(term);

@@ -17,8 +17,8 @@ import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.Timing;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.RaftReadBarrier;
 import java.time.Duration;
@@ -40,7 +40,7 @@ class LeaseLeaderTest {
 
   private final FakeContext context = new FakeContext(new Members("c", SELF, Map.of(SELF, "h:1")));
   private final ManualTicker ticker = context.ticker;
-  private final Timing timing = context.get().timing();
+  private final MemberClock timing = context.get().timing();
   private final LeaderTracker leadership = context.leadership;
   private final FakePort port = new FakePort();
   private final LeaderLease noLease =

@@ -11,13 +11,13 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
-import io.replistore.raft.internal.context.Timing;
-import io.replistore.raft.internal.membership.autopilot.Announcer;
-import io.replistore.raft.internal.membership.autopilot.ArrangingView;
+import io.replistore.raft.internal.membership.autopilot.AutopilotView;
+import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
-import io.replistore.raft.internal.wire.ArrangingCodec;
+import io.replistore.raft.internal.wire.AutopilotCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class MembershipViewTest {
               .build(),
           new Members("c", A, Map.of(A, "127.0.0.1:1", B, "127.0.0.1:2")),
           leadership,
-          Timing.of(new ManualTicker(), Runnable::run),
+          MemberClock.of(new ManualTicker(), Runnable::run),
           (target, kind, payload, timeout) ->
               CompletableFuture.completedFuture(answer(kind, payload)));
 
@@ -64,7 +64,7 @@ class MembershipViewTest {
           context,
           requests,
           null,
-          new ArrangingView(context, null, new Announcer(context, () -> true)));
+          new AutopilotView(context, null, new SettingsReporter(context, () -> true)));
 
   /** To b, a is a member until somebody asks to forget it. */
   private RpcCodec.Answer answer(RpcCodec.Kind kind, byte[] payload) {
@@ -75,8 +75,8 @@ class MembershipViewTest {
       }
       return new RpcCodec.Answer.Failed(new MemberNotFoundException(A));
     }
-    wishes.add(ArrangingCodec.decodeWishes(payload).leaves());
-    return new RpcCodec.Answer.Done(new RpcCodec.Payload(ArrangingCodec.encode(true)));
+    wishes.add(AutopilotCodec.decodeWishes(payload).leaves());
+    return new RpcCodec.Answer.Done(new RpcCodec.Payload(AutopilotCodec.encode(true)));
   }
 
   @BeforeEach

@@ -96,7 +96,7 @@ class BatcherTest {
               trips.add(trip);
             },
             () -> nanos,
-            new Regrouping(() -> 0, () -> patient.get(0).add(comeBack.remove()))));
+            new BatchLinger(() -> 0, () -> patient.get(0).add(comeBack.remove()))));
     patient.get(0).add(new One(1, 1, "a"));
     patient.get(0).add(new One(2, 1, "a"));
 

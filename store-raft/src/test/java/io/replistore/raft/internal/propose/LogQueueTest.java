@@ -7,7 +7,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakePort;
-import io.replistore.raft.internal.context.Timing;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.wire.CommandCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ class LogQueueTest {
 
   private final FakePort port = new FakePort();
   private final LogQueue log =
-      new LogQueue(port, Timing.of(new ManualTicker(), Runnable::run), Runnable::run);
+      new LogQueue(port, MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
   private final List<String> told = new ArrayList<>();
 
   /** Notes what it is told, and then has no memory if it is the {@code bad} one. */

@@ -14,8 +14,8 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.Failure;
@@ -181,13 +181,13 @@ class RaftProposerRetryTest {
   void propose_onlyCopyIsForgotten_isMadeAnewBehindIt() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    Origin first = CommandCodec.decode(calls.last().payload()).origin();
+    RequestId first = CommandCodec.decode(calls.last().payload()).origin();
     calls.last().done(new Outcome.Forgotten(70));
     ticker.advance(Duration.ofMillis(5));
 
     assertThat(calls.calls).hasSize(2);
     assertThat(CommandCodec.decode(calls.last().payload()).origin())
-        .isEqualTo(new Origin(first.session(), first.sequence(), 70));
+        .isEqualTo(new RequestId(first.session(), first.sequence(), 70));
     calls.last().done(OUTCOME);
     assertThat(future).isCompletedWithValue(OUTCOME);
   }

@@ -18,8 +18,8 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.PutOptions;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Deadlines;
@@ -173,12 +173,12 @@ class RaftProposerTest {
   void propose_severalCommands_haveOriginsOfTheirOwn() {
     leadership.lead(3);
     fixture.proposeTwo();
-    Origin first = CommandCodec.decode(port.proposals.get(0).command()).origin();
+    RequestId first = CommandCodec.decode(port.proposals.get(0).command()).origin();
     port.proposals.get(0).applied(OUTCOME);
-    Origin second = CommandCodec.decode(port.proposals.get(1).command()).origin();
+    RequestId second = CommandCodec.decode(port.proposals.get(1).command()).origin();
 
     assertThat(first.afterIndex()).isEqualTo(COMMITTED);
-    assertThat(second).isEqualTo(new Origin(first.session(), first.sequence() + 1, COMMITTED));
+    assertThat(second).isEqualTo(new RequestId(first.session(), first.sequence() + 1, COMMITTED));
     assertThat(fixture.newProposer(2).propose(COMMAND, TIMEOUT)).isNotDone();
     assertThat(CommandCodec.decode(port.lastProposal().command()).origin().session())
         .isNotEqualTo(first.session());

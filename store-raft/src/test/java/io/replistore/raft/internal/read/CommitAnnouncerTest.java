@@ -3,10 +3,10 @@ package io.replistore.raft.internal.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -37,7 +37,7 @@ class CommitAnnouncerTest {
             new MemberEntry(A, "a:1", true),
             new MemberEntry(FOLLOWER, "b:1", true),
             new MemberEntry(LEARNER, "c:1", false));
-    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(all))));
+    members.follow(new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(all))));
   }
 
   /** Lets the thread that tells callers go on. */

@@ -13,8 +13,8 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.RaftPort;
-import io.replistore.raft.internal.context.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ class RaftReadBarrierTest {
           leadership,
           new LeaderLease(leadership, port, ticker, Duration.ofSeconds(1), false),
           port,
-          Timing.of(ticker, Runnable::run),
+          MemberClock.of(ticker, Runnable::run),
           3);
 
   @Test
@@ -199,7 +199,7 @@ class RaftReadBarrierTest {
               }
               port.readIndex(listener);
             },
-            Timing.of(full, Runnable::run),
+            MemberClock.of(full, Runnable::run),
             3);
     CompletableFuture<Void> before = unlucky.await(TIMEOUT);
     port.rounds.get(0).onRead(true);
@@ -245,7 +245,7 @@ class RaftReadBarrierTest {
             leadership,
             new LeaderLease(leadership, port, ticker, Duration.ofSeconds(1), true),
             port,
-            Timing.of(ticker, Runnable::run),
+            MemberClock.of(ticker, Runnable::run),
             3);
     CompletableFuture<Void> first = leased.await(TIMEOUT);
     port.rounds.get(0).onRead(true);

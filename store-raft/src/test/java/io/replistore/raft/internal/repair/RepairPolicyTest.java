@@ -12,7 +12,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
-import io.replistore.raft.internal.bootstrap.Founding;
+import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.repair.RepairPolicy.Action;
 import io.replistore.raft.internal.repair.RepairPolicy.Situation;
@@ -35,7 +35,7 @@ class RepairPolicyTest {
   private static final MessageHeader OURS = header(11, 0);
 
   private static MessageHeader header(long clusterId, long base) {
-    return new MessageHeader(new Founding(clusterId, clusterId != 0), clusterId != 0, 1, base);
+    return new MessageHeader(new ClusterId(clusterId, clusterId != 0), clusterId != 0, 1, base);
   }
 
   private static MemberHealth member(char name, String kind) {
@@ -69,22 +69,23 @@ class RepairPolicyTest {
         Optional.of(report));
   }
 
-  private static Survey survey(String kinds, MessageHeader voter) {
+  private static PeerReports survey(String kinds, MessageHeader voter) {
     List<MemberHealth> members = new ArrayList<>();
     for (String kind : kinds.split(" ", -1)) {
       members.add(member((char) ('a' + members.size()), kind));
     }
     ClusterHealth health =
         new ClusterHealth(LEADER, Optional.of(LEADER), TERM, Optional.empty(), members);
-    return new Survey(OURS, false, List.of(voter), Optional.of(health));
+    return new PeerReports(OURS, false, List.of(voter), Optional.of(health));
   }
 
-  private static Action decide(Survey survey, Duration yielded) {
+  private static Action decide(PeerReports survey, Duration yielded) {
     return RepairPolicy.decide(new Situation(SELF, false, survey, STOPPED_FOR, yielded)).action();
   }
 
   private static Action withoutLeader(boolean isLearner, MessageHeader... voters) {
-    return decide(new Survey(OURS, isLearner, List.of(voters), Optional.empty()), Duration.ZERO);
+    return decide(
+        new PeerReports(OURS, isLearner, List.of(voters), Optional.empty()), Duration.ZERO);
   }
 
   @ParameterizedTest

@@ -16,8 +16,8 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.members.MemberTable;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.context.Members;
@@ -25,12 +25,12 @@ import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.KeepAliveCodec;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
+import io.replistore.raft.internal.wire.MemberSettings;
 import io.replistore.raft.internal.wire.Mutations;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.RandomValues;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
-import io.replistore.raft.internal.wire.Wishes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +96,8 @@ class LeaderServiceTest {
             }
 
             @Override
-            public CompletableFuture<Boolean> announce(Wishes wishes, boolean isForAnybody) {
+            public CompletableFuture<Boolean> announce(
+                MemberSettings wishes, boolean isForAnybody) {
               return CompletableFuture.failedFuture(new NotLeaderSignal());
             }
 
@@ -143,7 +144,7 @@ class LeaderServiceTest {
 
   private static byte[] compact(long revision) {
     return CommandCodec.encode(
-        new CommandCodec.Proposed(new Command.Compact(revision), new Origin(1, revision, 0)));
+        new CommandCodec.Proposed(new Command.Compact(revision), new RequestId(1, revision, 0)));
   }
 
   private List<RpcCodec.Answer> askAll(byte[]... commands) {

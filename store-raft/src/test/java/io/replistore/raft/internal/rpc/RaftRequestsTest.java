@@ -11,22 +11,22 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.raft.internal.bootstrap.Founding;
-import io.replistore.raft.internal.bootstrap.FoundingGuard;
-import io.replistore.raft.internal.bootstrap.FoundingTag;
+import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.ClusterIdTag;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
-import io.replistore.raft.internal.bootstrap.PeerFoundings;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
-import io.replistore.raft.internal.jraft.AppendAtOnce;
+import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.call.RequestHandler.Reply;
 import io.replistore.raft.internal.wire.MemberChangeCodec;
+import io.replistore.raft.internal.wire.MemberSettings;
 import io.replistore.raft.internal.wire.Mutations;
 import io.replistore.raft.internal.wire.ReportResponse;
 import io.replistore.raft.internal.wire.RpcCodec;
-import io.replistore.raft.internal.wire.Wishes;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
@@ -66,7 +66,7 @@ class RaftRequestsTest {
   private final List<Message> handled = new ArrayList<>();
   private final Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:7400"));
   private final OfferedSnapshots offers = new OfferedSnapshots();
-  private final FoundingGuard founding = new FoundingGuard(new MemoryDisk(Path.of("unused")));
+  private final ClusterIdGuard founding = new ClusterIdGuard(new MemoryDisk(Path.of("unused")));
   private final RaftRequests requests = newRequests();
 
   private RaftRequests newRequests() {
@@ -75,7 +75,7 @@ class RaftRequestsTest {
         members,
         new LeaderService(members, new Unable()),
         offers,
-        new PeerFoundings(members, founding, new ManualTicker()),
+        new PeerIdentities(members, founding, new ManualTicker()),
         new RaftRequests.Executors(
             Runnable::run, RaftRequestsTest::runOthers, RaftRequestsTest::runUrgent));
   }
@@ -213,7 +213,7 @@ class RaftRequestsTest {
     }
 
     @Override
-    public CompletableFuture<Boolean> announce(Wishes wishes, boolean isForAnybody) {
+    public CompletableFuture<Boolean> announce(MemberSettings wishes, boolean isForAnybody) {
       return no();
     }
 
@@ -302,7 +302,7 @@ class RaftRequestsTest {
         new RpcCodec.Question("c", members.self(), kind, 1, new RpcCodec.Payload(new byte[9]));
     byte[] body = RpcCodec.encode(question);
     Executor executor = requests.executorOf(MessageType.LEADER_CALL, body);
-    byte[] withHeader = new MessageHeader(new Founding(1, true), false, 1, 0).before(body);
+    byte[] withHeader = new MessageHeader(new ClusterId(1, true), false, 1, 0).before(body);
     assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, withHeader)).isSameAs(executor);
     return executor;
   }
@@ -337,7 +337,7 @@ class RaftRequestsTest {
   private List<String> handleAtOnce(Message message) {
     Replies replies = new Replies();
     int type = MessageType.ofRequest(message).orElseThrow().code();
-    byte[] body = FoundingTag.encode(message, 7);
+    byte[] body = ClusterIdTag.encode(message, 7);
     boolean isHandled = requests.handleAtOnce(type, body, replies);
     assertThat(isHandled).isEqualTo(!replies.replies.isEmpty());
     return replies.replies;
@@ -374,7 +374,7 @@ class RaftRequestsTest {
     assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> isAnsweredAtOnce(kind, 1)))
         .containsExactlyInAnyOrder(
             RpcCodec.Kind.PROPOSE, RpcCodec.Kind.PROPOSE_ALL, RpcCodec.Kind.KEEP_ALIVE);
-    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, AppendAtOnce.BYTES_MAX)).isFalse();
+    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
   }
 
   private boolean isAnsweredAtOnce(RpcCodec.Kind kind, int payloadBytes) {

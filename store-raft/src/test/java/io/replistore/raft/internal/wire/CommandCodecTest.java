@@ -18,7 +18,7 @@ import io.replistore.api.kv.Sort;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import java.time.Duration;
@@ -69,7 +69,7 @@ class CommandCodecTest {
 
   @Test
   void encode_origin_givesTheBytesOfTheFormat() {
-    Origin origin = new Origin(0xfedc_ba98_7654_3210L, 5, 1_000_000);
+    RequestId origin = new RequestId(0xfedc_ba98_7654_3210L, 5, 1_000_000);
     byte[] bytes = CommandCodec.encode(new CommandCodec.Proposed(new Command.Compact(0), origin));
 
     assertThat(HexFormat.of().formatHex(bytes))
@@ -97,15 +97,15 @@ class CommandCodecTest {
 
   @Test
   void join_severalCommands_givesTheBytesOfTheFormat() {
-    byte[] first = CommandCodec.encode(proposed(0, new Origin(1, 2, 3)));
-    byte[] second = CommandCodec.encode(proposed(4, new Origin(5, 6, 7)));
+    byte[] first = CommandCodec.encode(proposed(0, new RequestId(1, 2, 3)));
+    byte[] second = CommandCodec.encode(proposed(4, new RequestId(5, 6, 7)));
 
     assertThat(HexFormat.of().formatHex(CommandCodec.join(List.of(first, second))))
         .isEqualTo("919b92" + "94e054e1e2e3" + "94e454e5e6e7");
     assertThat(CommandCodec.join(List.of(first))).isSameAs(first);
   }
 
-  private static CommandCodec.Proposed proposed(long revision, Origin origin) {
+  private static CommandCodec.Proposed proposed(long revision, RequestId origin) {
     return new CommandCodec.Proposed(new Command.Compact(revision), origin);
   }
 
@@ -116,7 +116,7 @@ class CommandCodecTest {
     for (int i = 0; i < 200; i++) {
       List<CommandCodec.Proposed> commands = new ArrayList<>();
       for (int count = 1 + i % 130; count > 0; count--) {
-        commands.add(new CommandCodec.Proposed(values.command(), new Origin(i, count, seed)));
+        commands.add(new CommandCodec.Proposed(values.command(), new RequestId(i, count, seed)));
       }
       byte[] entry = CommandCodec.join(commands.stream().map(CommandCodec::encode).toList());
 

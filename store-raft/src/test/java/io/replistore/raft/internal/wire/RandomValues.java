@@ -55,8 +55,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.command.Command;
-import io.replistore.core.command.Origin;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.command.RequestId;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -112,8 +112,10 @@ public final class RandomValues {
   }
 
   public CommandCodec.Proposed proposed() {
-    Origin origin =
-        random.nextBoolean() ? null : new Origin(random.nextLong(), nonNegative(), nonNegative());
+    RequestId origin =
+        random.nextBoolean()
+            ? null
+            : new RequestId(random.nextLong(), nonNegative(), nonNegative());
     return new CommandCodec.Proposed(command(), origin);
   }
 

@@ -48,8 +48,8 @@ final class ClosedLoop {
       List<Future<Histogram>> callers =
           operations.stream().map(operation -> begin(operation, threads)).toList();
       TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
-      double cpu = SystemFigures.cpuSeconds();
-      long flushes = SystemFigures.flushes();
+      double cpu = SystemMetrics.cpuSeconds();
+      long flushes = SystemMetrics.flushes();
       if (run.workload() == Workload.FAIL_OVER) {
         stage.client().killLeader();
       }
@@ -60,9 +60,9 @@ final class ClosedLoop {
       Measurement.Effort effort =
           new Measurement.Effort(
               (System.nanoTime() - from) / 1e9,
-              SystemFigures.cpuSeconds() - cpu,
+              SystemMetrics.cpuSeconds() - cpu,
               failures.sum(),
-              SystemFigures.flushes() - flushes);
+              SystemMetrics.flushes() - flushes);
       return Measurement.of(run, stage, nanos, effort);
     } finally {
       threads.shutdownNow();

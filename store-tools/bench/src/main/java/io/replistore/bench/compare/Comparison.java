@@ -120,10 +120,10 @@ final class Comparison implements AutoCloseable {
    * is short, because some targets are never idle.
    */
   private static void awaitQuiet() throws InterruptedException {
-    double before = SystemFigures.cpuSeconds();
+    double before = SystemMetrics.cpuSeconds();
     for (int look = 0; look < QUIET_LOOKS_MAX; look++) {
       Thread.sleep(QUIET_LOOK_MILLIS);
-      double now = SystemFigures.cpuSeconds();
+      double now = SystemMetrics.cpuSeconds();
       if ((now - before) * 1_000 < QUIET_SHARE * QUIET_LOOK_MILLIS) {
         return;
       }

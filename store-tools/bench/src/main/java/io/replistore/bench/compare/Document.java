@@ -27,7 +27,7 @@ final class Document {
    */
   static void write(Path root, Results results) throws IOException {
     Path all = root.resolve("store-tools/bench/RESULTS.md");
-    String text = replace(Files.readString(all), "MACHINE", SystemFigures.machine() + "\n");
+    String text = replace(Files.readString(all), "MACHINE", SystemMetrics.machine() + "\n");
     for (Table table : Table.values()) {
       List<Measurement> measurements = results.load(table);
       if (!measurements.isEmpty()) {

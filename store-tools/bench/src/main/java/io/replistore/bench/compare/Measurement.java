@@ -47,8 +47,8 @@ record Measurement(
         nanos.getMaxValue() / 1e3,
         effort.failures(),
         effort.flushes(),
-        SystemFigures.residentBytes(stage.client().processes()),
-        SystemFigures.diskBytes(stage.place().directory()));
+        SystemMetrics.residentBytes(stage.client().processes()),
+        SystemMetrics.diskBytes(stage.place().directory()));
   }
 
   /** Totals over all operations, named as above. */

@@ -26,10 +26,10 @@ public final class Ctl {
       --command-timeout 5s  --user NAME:PASSWORD
       """;
 
-  private final Words words;
+  private final Arguments words;
   private final PrintStream out;
 
-  private Ctl(Words words, PrintStream out) {
+  private Ctl(Arguments words, PrintStream out) {
     this.words = words;
     this.out = out;
   }
@@ -42,7 +42,7 @@ public final class Ctl {
       return 0;
     }
     try {
-      return new Ctl(new Words(arguments, environment), out).run();
+      return new Ctl(new Arguments(arguments, environment), out).run();
     } catch (CtlException e) {
       err.println("Error: " + e.getMessage());
     } catch (StatusRuntimeException e) {

@@ -17,15 +17,16 @@ import javax.net.ssl.SSLException;
  * @param connection closed with this endpoint
  * @param words the arguments, which include the credentials
  */
-record Endpoint(String address, ManagedChannel connection, Words words) implements AutoCloseable {
+record Endpoint(String address, ManagedChannel connection, Arguments words)
+    implements AutoCloseable {
   /** A response may be as large as the store allows. */
   private static final int ANSWER_BYTES_MAX = Integer.MAX_VALUE;
 
-  static List<String> addresses(Words words) {
+  static List<String> addresses(Arguments words) {
     return Stream.of(words.text("endpoints", "127.0.0.1:2379").split(",", -1)).toList();
   }
 
-  static Endpoint open(String text, Words words) {
+  static Endpoint open(String text, Arguments words) {
     String address = text.replaceFirst("^https?://", "");
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(address).maxInboundMessageSize(ANSWER_BYTES_MAX);
@@ -34,7 +35,7 @@ record Endpoint(String address, ManagedChannel connection, Words words) implemen
         address, (isEncrypted ? encrypted(builder, words) : builder.usePlaintext()).build(), words);
   }
 
-  private static NettyChannelBuilder encrypted(NettyChannelBuilder builder, Words words) {
+  private static NettyChannelBuilder encrypted(NettyChannelBuilder builder, Arguments words) {
     try {
       SslContextBuilder context = GrpcSslContexts.forClient();
       if (!words.text("cacert", "").isEmpty()) {

@@ -21,11 +21,11 @@ import java.util.concurrent.CompletionException;
 
 /** Reads, writes and watches keys. */
 final class KeyCommands {
-  private final Words words;
+  private final Arguments words;
   private final PrintStream out;
   private final Endpoint endpoint;
 
-  KeyCommands(Words words, PrintStream out, Endpoint endpoint) {
+  KeyCommands(Arguments words, PrintStream out, Endpoint endpoint) {
     this.words = words;
     this.out = out;
     this.endpoint = endpoint;

@@ -25,10 +25,10 @@ import java.util.Iterator;
 
 /** Membership and maintenance commands. */
 final class MemberCommands {
-  private final Words words;
+  private final Arguments words;
   private final PrintStream out;
 
-  MemberCommands(Words words, PrintStream out) {
+  MemberCommands(Arguments words, PrintStream out) {
     this.words = words;
     this.out = out;
   }
@@ -103,7 +103,7 @@ final class MemberCommands {
   }
 
   private long id(int index) {
-    return Words.number(words.word(index, "the member ID"), "the member ID", 16);
+    return Arguments.number(words.word(index, "the member ID"), "the member ID", 16);
   }
 
   private void members(Endpoint endpoint) {

@@ -25,7 +25,7 @@ final class UserChannel extends Channel {
   }
 
   /** Logs in if {@code --user} is set and the cluster has authentication enabled. */
-  static Channel of(Channel channel, Words words) {
+  static Channel of(Channel channel, Arguments words) {
     String user = words.text("user", "");
     if (user.isEmpty()) {
       return channel;

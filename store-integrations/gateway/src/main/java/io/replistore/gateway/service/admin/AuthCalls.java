@@ -1,7 +1,7 @@
 package io.replistore.gateway.service.admin;
 
 import io.replistore.api.Header;
-import io.replistore.gateway.auth.Guard;
+import io.replistore.gateway.auth.Authenticator;
 import io.replistore.gateway.auth.Role;
 import io.replistore.gateway.auth.User;
 import io.replistore.gateway.auth.UserChanges;
@@ -9,7 +9,7 @@ import io.replistore.gateway.auth.UserStore.Edit;
 import io.replistore.gateway.auth.Users;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.shaded.etcd.AuthGrpc;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthRoleDeleteRequest;
 import io.replistore.gateway.shaded.etcd.AuthPb.AuthRoleGetRequest;
@@ -30,7 +30,7 @@ import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,10 +50,10 @@ public final class AuthCalls {
           .setRangeEnd(ByteString.copyFrom(new byte[] {0}))
           .build();
 
-  private final Home home;
-  private final Guard guard;
+  private final GatewayContext home;
+  private final Authenticator guard;
 
-  public AuthCalls(Home home) {
+  public AuthCalls(GatewayContext home) {
     this.home = home;
     this.guard = home.guard();
   }
@@ -134,7 +134,7 @@ public final class AuthCalls {
   /** A client that is restricted to a view could otherwise lock out all others. */
   private void requireWhole(Caller caller) {
     if (!guard.isWhole(caller.store())) {
-      throw Refusal.NOT_PERMITTED.exception();
+      throw EtcdStatus.NOT_PERMITTED.exception();
     }
   }
 
@@ -172,12 +172,12 @@ public final class AuthCalls {
   }
 
   private static AuthUserGetResponse user(AuthUserGetRequest request, Users users) {
-    User user = users.user(request.getName()).orElseThrow(Refusal.USER_NOT_FOUND::exception);
+    User user = users.user(request.getName()).orElseThrow(EtcdStatus.USER_NOT_FOUND::exception);
     return AuthUserGetResponse.newBuilder().addAllRoles(user.roles()).build();
   }
 
   private static AuthRoleGetResponse role(AuthRoleGetRequest request, Users users) {
-    Role role = users.role(request.getRole()).orElseThrow(Refusal.ROLE_NOT_FOUND::exception);
+    Role role = users.role(request.getRole()).orElseThrow(EtcdStatus.ROLE_NOT_FOUND::exception);
     return AuthRoleGetResponse.newBuilder()
         .addAllPerm(request.getRole().equals(Role.ROOT) ? List.of(EVERYTHING) : role.permissions())
         .build();
@@ -206,13 +206,13 @@ public final class AuthCalls {
 
   private static void requirePlain(String password, String hashed) {
     if (password.isEmpty() && !hashed.isEmpty()) {
-      throw Refusal.PASSWORD_HASHED.exception();
+      throw EtcdStatus.PASSWORD_HASHED.exception();
     }
   }
 
   private static Edit grantPermission(AuthRoleGrantPermissionRequest request) {
     if (!request.hasPerm()) {
-      throw Refusal.PERMISSION_MISSING.exception();
+      throw EtcdStatus.PERMISSION_MISSING.exception();
     }
     return UserChanges.grantPermission(request.getName(), request.getPerm());
   }

@@ -7,9 +7,9 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Home;
-import io.replistore.gateway.service.members.Invitations.Invitation;
-import io.replistore.gateway.service.members.MemberNotes.Known;
+import io.replistore.gateway.service.GatewayContext;
+import io.replistore.gateway.service.members.MemberMetadata.Known;
+import io.replistore.gateway.service.members.PendingMembers.Invitation;
 import io.replistore.gateway.shaded.etcd.ClusterGrpc;
 import io.replistore.gateway.shaded.etcd.ClusterPb;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberAddRequest;
@@ -22,7 +22,7 @@ import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberRemoveResponse;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberUpdateRequest;
 import io.replistore.gateway.shaded.etcd.ClusterPb.MemberUpdateResponse;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 
 /** The Cluster service. All calls except the member list block. */
 public final class ClusterCalls {
-  private final Home home;
+  private final GatewayContext home;
 
-  public ClusterCalls(Home home) {
+  public ClusterCalls(GatewayContext home) {
     this.home = home;
   }
 
@@ -124,7 +124,7 @@ public final class ClusterCalls {
     try {
       return cluster.membership().changeAddress(member, address);
     } catch (InvalidArgumentException e) {
-      throw Refusal.MEMBER_URLS_INVALID.exception();
+      throw EtcdStatus.MEMBER_URLS_INVALID.exception();
     }
   }
 
@@ -153,7 +153,7 @@ public final class ClusterCalls {
             // If this member was the one removed, other members can respond.
             throw e.member().equals(caller.store().cluster().self())
                 ? e
-                : Refusal.MEMBER_NOT_FOUND.exception();
+                : EtcdStatus.MEMBER_NOT_FOUND.exception();
           }
         });
   }
@@ -169,7 +169,7 @@ public final class ClusterCalls {
         .map(Member::id)
         .filter(member -> home.identity().id(member) == id)
         .findFirst()
-        .orElseThrow(Refusal.MEMBER_NOT_FOUND::exception);
+        .orElseThrow(EtcdStatus.MEMBER_NOT_FOUND::exception);
   }
 
   /** A member has only one address here, so the first is used. */
@@ -187,7 +187,7 @@ public final class ClusterCalls {
         // Rejected below.
       }
     }
-    throw Refusal.MEMBER_URLS_INVALID.exception();
+    throw EtcdStatus.MEMBER_URLS_INVALID.exception();
   }
 
   private List<ClusterPb.Member> messages(List<Member> members, Caller caller) {

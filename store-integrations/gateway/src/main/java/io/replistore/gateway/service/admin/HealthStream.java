@@ -3,7 +3,7 @@ package io.replistore.gateway.service.admin;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.service.Call;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckRequest;
 import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Streams this member's serving status, now and on every change. */
 final class HealthStream implements Call.Requests<HealthCheckRequest> {
-  private final Answers<HealthCheckResponse> answers;
+  private final ResponseQueue<HealthCheckResponse> answers;
   private final ReplicatedStore store;
 
   // Guarded by this object.
@@ -19,7 +19,7 @@ final class HealthStream implements Call.Requests<HealthCheckRequest> {
   private @Nullable Subscription subscription;
   private boolean isClosed;
 
-  HealthStream(Answers<HealthCheckResponse> answers, ReplicatedStore store) {
+  HealthStream(ResponseQueue<HealthCheckResponse> answers, ReplicatedStore store) {
     this.answers = answers;
     this.store = store;
   }

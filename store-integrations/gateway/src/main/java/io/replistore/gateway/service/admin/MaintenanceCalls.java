@@ -10,7 +10,7 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.maintenance.StoreHash;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.Versions;
 import io.replistore.gateway.shaded.etcd.MaintenanceGrpc;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.AlarmMember;
@@ -32,7 +32,7 @@ import io.replistore.gateway.shaded.etcd.MaintenancePb.MoveLeaderResponse;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.StatusResponse;
 import io.replistore.gateway.shaded.grpc.Status;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Wire;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +46,12 @@ public final class MaintenanceCalls {
 
   private static final long NEVER = -1;
 
-  private final Home home;
+  private final GatewayContext home;
 
   /** The revision at which a NOSPACE alarm was last reported. */
   private final AtomicLong fullAt = new AtomicLong(NEVER);
 
-  public MaintenanceCalls(Home home) {
+  public MaintenanceCalls(GatewayContext home) {
     this.home = home;
   }
 
@@ -181,7 +181,7 @@ public final class MaintenanceCalls {
                   .map(Member::id)
                   .filter(member -> home.identity().id(member) == request.getTargetID())
                   .findFirst()
-                  .orElseThrow(Refusal.BAD_LEADER::exception);
+                  .orElseThrow(EtcdStatus.BAD_LEADER::exception);
           caller.store().cluster().transferLeadership(target);
           return MoveLeaderResponse.getDefaultInstance();
         });
@@ -190,7 +190,7 @@ public final class MaintenanceCalls {
   /** As in etcd, cancelling succeeds even if there is nothing to cancel. */
   private CompletableFuture<DowngradeResponse> downgrade(DowngradeRequest request, Caller caller) {
     if (request.getAction() != DowngradeAction.CANCEL) {
-      throw Refusal.DOWNGRADE_INVALID.exception();
+      throw EtcdStatus.DOWNGRADE_INVALID.exception();
     }
     return CompletableFuture.completedFuture(
         DowngradeResponse.newBuilder()

@@ -3,10 +3,10 @@ package io.replistore.gateway.service.admin;
 import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.Permit;
 import io.replistore.gateway.service.Versions;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotRequest;
 import io.replistore.gateway.shaded.etcd.MaintenancePb.SnapshotResponse;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
@@ -26,12 +26,12 @@ import java.util.concurrent.CompletionException;
 final class SnapshotStream implements Call.Requests<SnapshotRequest> {
   private static final int BLOCK = 512;
 
-  private final Home home;
-  private final Answers<SnapshotResponse> answers;
+  private final GatewayContext home;
+  private final ResponseQueue<SnapshotResponse> answers;
   private final Caller caller;
   private final Room room = new Room();
 
-  SnapshotStream(Home home, Answers<SnapshotResponse> answers, Caller caller) {
+  SnapshotStream(GatewayContext home, ResponseQueue<SnapshotResponse> answers, Caller caller) {
     this.home = home;
     this.answers = answers;
     this.caller = caller;
@@ -41,7 +41,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
   @Override
   public CompletableFuture<?> next(SnapshotRequest request) {
     Permit permit = Permit.granted(home.guard(), caller, Access::requireRoot);
-    return Home.on(
+    return GatewayContext.on(
             home.backups(),
             () -> {
               send(permit);

@@ -12,8 +12,8 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.FencedWrite;
-import io.replistore.gateway.service.Home;
-import io.replistore.gateway.service.flow.Steps;
+import io.replistore.gateway.service.GatewayContext;
+import io.replistore.gateway.service.flow.CancellableFuture;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.CompactionRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.CompactionResponse;
@@ -25,11 +25,11 @@ import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeResponse;
 import io.replistore.gateway.shaded.etcd.KvPb.TxnRequest;
 import io.replistore.gateway.shaded.etcd.KvPb.TxnResponse;
-import io.replistore.gateway.translate.Changes;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Reads;
-import io.replistore.gateway.translate.Refusal;
 import io.replistore.gateway.translate.Transactions;
 import io.replistore.gateway.translate.Wire;
+import io.replistore.gateway.translate.Writes;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +37,9 @@ import java.util.function.Function;
 
 /** The KV service: reads, writes and transactions. */
 public final class KeyValueCalls {
-  private final Home home;
+  private final GatewayContext home;
 
-  public KeyValueCalls(Home home) {
+  public KeyValueCalls(GatewayContext home) {
     this.home = home;
   }
 
@@ -69,10 +69,10 @@ public final class KeyValueCalls {
   }
 
   private CompletableFuture<PutResponse> put(PutRequest request, Caller caller) {
-    Op.Put put = Changes.op(request);
+    Op.Put put = Writes.op(request);
     return FencedWrite.commit(
             caller, request.getPrevKv(), (store, timeout) -> put(store.kv(), put, timeout))
-        .thenApply(result -> Changes.answer(result, home.header(result.header())));
+        .thenApply(result -> Writes.answer(result, home.header(result.header())));
   }
 
   private static CompletableFuture<PutResult> put(
@@ -84,13 +84,13 @@ public final class KeyValueCalls {
   }
 
   private CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request, Caller caller) {
-    Op.Delete delete = Changes.op(request);
+    Op.Delete delete = Writes.op(request);
     return FencedWrite.commit(
             caller,
             request.getPrevKv(),
             (store, timeout) ->
                 store.kv().delete(delete.range(), o -> delete.options().timeout(timeout)))
-        .thenApply(result -> Changes.answer(result, home.header(result.header())));
+        .thenApply(result -> Writes.answer(result, home.header(result.header())));
   }
 
   private CompletableFuture<TxnResponse> txn(TxnRequest request, Caller caller) {
@@ -111,13 +111,13 @@ public final class KeyValueCalls {
 
   private CompletableFuture<CompactionResponse> compact(CompactionRequest request, Caller caller) {
     if (request.getRevision() < 0) {
-      throw Refusal.COMPACTED.exception();
+      throw EtcdStatus.COMPACTED.exception();
     }
     Revision revision = Wire.revision(request.getRevision());
     CompletableFuture<CompactResult> compacted =
         request.getPhysical()
             // Removing old versions may take long. Finding a leader must not.
-            ? Steps.of(home.led(caller))
+            ? CancellableFuture.of(home.led(caller))
                 .then(
                     led ->
                         FencedWrite.commit(

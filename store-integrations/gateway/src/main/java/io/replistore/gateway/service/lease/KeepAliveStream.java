@@ -2,7 +2,7 @@ package io.replistore.gateway.service.lease;
 
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseKeepAliveRequest;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseKeepAliveResponse;
 import java.util.concurrent.CompletableFuture;
@@ -18,13 +18,13 @@ final class KeepAliveStream implements Call.Requests<LeaseKeepAliveRequest> {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   private final LeaseCalls leases;
-  private final Answers<LeaseKeepAliveResponse> answers;
+  private final ResponseQueue<LeaseKeepAliveResponse> answers;
   private final Caller caller;
 
   /** Counts the renewals in flight, plus one while the client may send more. */
   private final AtomicInteger pending = new AtomicInteger(1);
 
-  KeepAliveStream(LeaseCalls leases, Answers<LeaseKeepAliveResponse> answers, Caller caller) {
+  KeepAliveStream(LeaseCalls leases, ResponseQueue<LeaseKeepAliveResponse> answers, Caller caller) {
     this.leases = leases;
     this.answers = answers;
     this.caller = caller;

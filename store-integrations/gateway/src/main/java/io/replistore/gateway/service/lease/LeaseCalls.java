@@ -8,7 +8,7 @@ import io.replistore.gateway.auth.Access;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.FencedWrite;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.shaded.etcd.LeaseGrpc;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseGrantRequest;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseGrantResponse;
@@ -21,7 +21,7 @@ import io.replistore.gateway.shaded.etcd.LeasePb.LeaseRevokeResponse;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseStatus;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseTimeToLiveRequest;
 import io.replistore.gateway.shaded.etcd.LeasePb.LeaseTimeToLiveResponse;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Wire;
 import java.time.Duration;
 import java.util.List;
@@ -32,9 +32,9 @@ public final class LeaseCalls {
   /** The minimum TTL that etcd grants. */
   private static final long SECONDS_MIN = 2;
 
-  private final Home home;
+  private final GatewayContext home;
 
-  public LeaseCalls(Home home) {
+  public LeaseCalls(GatewayContext home) {
     this.home = home;
   }
 
@@ -85,7 +85,7 @@ public final class LeaseCalls {
   /** Renews a lease. An unknown lease is not an error: its TTL is 0. */
   CompletableFuture<LeaseKeepAliveResponse> keepAlive(
       LeaseKeepAliveRequest request, Caller caller) {
-    return Failures.unlessLeaseUnknown(
+    return ErrorMapping.unlessLeaseUnknown(
         caller
             .async()
             .leases()
@@ -109,7 +109,7 @@ public final class LeaseCalls {
 
   private CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
       LeaseTimeToLiveRequest request, Caller caller) {
-    return Failures.unlessLeaseUnknown(
+    return ErrorMapping.unlessLeaseUnknown(
         caller
             .async()
             .leases()

@@ -12,8 +12,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.FencedWrite;
-import io.replistore.gateway.service.Home;
-import io.replistore.gateway.service.flow.Steps;
+import io.replistore.gateway.service.GatewayContext;
+import io.replistore.gateway.service.flow.CancellableFuture;
 import io.replistore.gateway.service.lock.KeyQueue.Place;
 import io.replistore.gateway.shaded.etcd.ElectionGrpc;
 import io.replistore.gateway.shaded.etcd.ElectionPb.CampaignRequest;
@@ -25,16 +25,16 @@ import io.replistore.gateway.shaded.etcd.ElectionPb.ProclaimRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.ProclaimResponse;
 import io.replistore.gateway.shaded.etcd.ElectionPb.ResignRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.ResignResponse;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Wire;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The Election service, for clients whose library has no election recipe. */
 public final class ElectionCalls {
-  private final Home home;
+  private final GatewayContext home;
 
-  public ElectionCalls(Home home) {
+  public ElectionCalls(GatewayContext home) {
     this.home = home;
   }
 
@@ -52,13 +52,14 @@ public final class ElectionCalls {
   private CompletableFuture<CampaignResponse> campaign(CampaignRequest request, Caller caller) {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
     Bytes value = Wire.bytes(request.getValue());
-    return Steps.of(queue.join(LeaseId.of(request.getLease()), value))
+    return CancellableFuture.of(queue.join(LeaseId.of(request.getLease()), value))
         .then(
             place ->
-                Steps.of(withValue(place, value, caller))
+                CancellableFuture.of(withValue(place, value, caller))
                     .then(
                         changed ->
-                            new Turn(queue, caller, place, Refusal.LEASE_NOT_FOUND::exception)
+                            new LockWaiter(
+                                    queue, caller, place, EtcdStatus.LEASE_NOT_FOUND::exception)
                                 .begin())
                     .map(header -> elected(request, place, header)));
   }
@@ -99,7 +100,7 @@ public final class ElectionCalls {
 
   private static void requireLeader(TxnResult result) {
     if (!result.succeeded()) {
-      throw Refusal.ELECTION_NOT_LEADER.exception();
+      throw EtcdStatus.ELECTION_NOT_LEADER.exception();
     }
   }
 
@@ -112,7 +113,7 @@ public final class ElectionCalls {
 
   private static Place place(boolean isGiven, LeaderKey leader) {
     if (!isGiven) {
-      throw Refusal.ELECTION_LEADER_MISSING.exception();
+      throw EtcdStatus.ELECTION_LEADER_MISSING.exception();
     }
     return new Place(
         Wire.key(leader.getKey()),
@@ -128,7 +129,7 @@ public final class ElectionCalls {
   private LeaderResponse leader(RangeResult result) {
     KeyValue leader = result.first();
     if (leader == null) {
-      throw Refusal.ELECTION_NO_LEADER.exception();
+      throw EtcdStatus.ELECTION_NO_LEADER.exception();
     }
     return LeaderResponse.newBuilder()
         .setHeader(home.header(result.header()))

@@ -6,23 +6,23 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.FencedWrite;
-import io.replistore.gateway.service.Home;
-import io.replistore.gateway.service.flow.Steps;
+import io.replistore.gateway.service.GatewayContext;
+import io.replistore.gateway.service.flow.CancellableFuture;
 import io.replistore.gateway.shaded.etcd.LockGrpc;
 import io.replistore.gateway.shaded.etcd.LockPb.LockRequest;
 import io.replistore.gateway.shaded.etcd.LockPb.LockResponse;
 import io.replistore.gateway.shaded.etcd.LockPb.UnlockRequest;
 import io.replistore.gateway.shaded.etcd.LockPb.UnlockResponse;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.Wire;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The Lock service, for clients whose library has no lock recipe. */
 public final class LockCalls {
-  private final Home home;
+  private final GatewayContext home;
 
-  public LockCalls(Home home) {
+  public LockCalls(GatewayContext home) {
     this.home = home;
   }
 
@@ -34,10 +34,12 @@ public final class LockCalls {
 
   private CompletableFuture<LockResponse> lock(LockRequest request, Caller caller) {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
-    return Steps.of(queue.join(LeaseId.of(request.getLease()), Bytes.empty()))
+    return CancellableFuture.of(queue.join(LeaseId.of(request.getLease()), Bytes.empty()))
         .then(
             place ->
-                Steps.of(new Turn(queue, caller, place, Refusal.SESSION_EXPIRED::exception).begin())
+                CancellableFuture.of(
+                        new LockWaiter(queue, caller, place, EtcdStatus.SESSION_EXPIRED::exception)
+                            .begin())
                     .map(
                         header ->
                             LockResponse.newBuilder()

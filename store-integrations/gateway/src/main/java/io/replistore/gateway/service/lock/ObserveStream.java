@@ -9,9 +9,9 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.Permit;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderRequest;
 import io.replistore.gateway.shaded.etcd.ElectionPb.LeaderResponse;
 import io.replistore.gateway.translate.Outcomes;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * be skipped.
  */
 final class ObserveStream implements Call.Requests<LeaderRequest> {
-  private final Home home;
-  private final Answers<LeaderResponse> answers;
+  private final GatewayContext home;
+  private final ResponseQueue<LeaderResponse> answers;
   private final Caller caller;
 
   /** Not 0 while the leader is being read; more than 1 if it has to be read once more. */
@@ -41,7 +41,7 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   private volatile boolean isClosed;
   private Revision told = Revision.ZERO; // owned by the read in progress
 
-  ObserveStream(Home home, Answers<LeaderResponse> answers, Caller caller) {
+  ObserveStream(GatewayContext home, ResponseQueue<LeaderResponse> answers, Caller caller) {
     this.home = home;
     this.answers = answers;
     this.caller = caller;

@@ -4,7 +4,7 @@ import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NotPermittedException;
-import io.replistore.gateway.service.members.MemberNotes.Known;
+import io.replistore.gateway.service.members.MemberMetadata.Known;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

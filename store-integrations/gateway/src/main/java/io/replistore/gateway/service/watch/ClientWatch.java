@@ -11,14 +11,14 @@ import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
-import io.replistore.gateway.service.Home;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.GatewayContext;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.grpc.Status;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
-import io.replistore.gateway.translate.Failures;
+import io.replistore.gateway.translate.ErrorMapping;
 import io.replistore.gateway.translate.Outcomes;
 import io.replistore.gateway.translate.WatchMessages;
 import java.util.List;
@@ -37,8 +37,8 @@ final class ClientWatch {
   private static final String TOO_LARGE =
       "a revision has more events than a response can hold; watch fewer keys, or without prev_kv";
 
-  private final Home home;
-  private final Answers<WatchResponse> answers;
+  private final GatewayContext home;
+  private final ResponseQueue<WatchResponse> answers;
   private final Term term;
   private final long id;
   private final BooleanSupplier isFull;
@@ -61,8 +61,8 @@ final class ClientWatch {
    * @param onEnd notified when the watch ends for any reason; possibly twice
    */
   ClientWatch(
-      Home home,
-      Answers<WatchResponse> answers,
+      GatewayContext home,
+      ResponseQueue<WatchResponse> answers,
       Term term,
       long id,
       BooleanSupplier isFull,
@@ -147,9 +147,9 @@ final class ClientWatch {
    * member. An error of this watch alone cancels it, which clients treat as final.
    */
   private void fail(Throwable cause) {
-    if (Failures.known(cause).getCode() == Status.Code.UNAVAILABLE) {
+    if (ErrorMapping.known(cause).getCode() == Status.Code.UNAVAILABLE) {
       endStream(cause);
-    } else if (Failures.unwrapped(cause) instanceof StatusRuntimeException rejection) {
+    } else if (ErrorMapping.unwrapped(cause) instanceof StatusRuntimeException rejection) {
       end(
           WatchResponse.newBuilder().setCancelReason(WatchMessages.reason(rejection)),
           Revision.ZERO);
@@ -300,11 +300,11 @@ final class ClientWatch {
     private boolean send(WatchSignal.Events events) {
       boolean fragments = request.getFragment();
       if (!(events.events() instanceof StoredList)) {
-        return send(EventParts.of(events, fragments, Long.MAX_VALUE));
+        return send(EventFragments.of(events, fragments, Long.MAX_VALUE));
       }
       return answers.makeLarge(
           bytesMax -> {
-            List<EventParts.Part> parts = EventParts.of(events, fragments, bytesMax);
+            List<EventFragments.Part> parts = EventFragments.of(events, fragments, bytesMax);
             if (!parts.isEmpty()) {
               return send(parts);
             }
@@ -314,7 +314,7 @@ final class ClientWatch {
           });
     }
 
-    private boolean send(List<EventParts.Part> parts) {
+    private boolean send(List<EventFragments.Part> parts) {
       synchronized (ClientWatch.this) {
         // Contiguously: a client reassembles the fragments of a revision, and drops them if
         // anything else arrives in between.

@@ -5,14 +5,14 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.Caller;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.Permit;
-import io.replistore.gateway.service.flow.Answers;
+import io.replistore.gateway.service.flow.ResponseQueue;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdStatus;
 import io.replistore.gateway.translate.WatchMessages;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,15 +34,15 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-  private final Home home;
-  private final Answers<WatchResponse> answers;
+  private final GatewayContext home;
+  private final ResponseQueue<WatchResponse> answers;
   private final Caller caller;
   private final Map<Long, ClientWatch> watches = new ConcurrentHashMap<>();
   private long nextId;
   private volatile boolean isFull;
   private volatile boolean isClosed;
 
-  public WatchStream(Home home, Answers<WatchResponse> answers, Caller caller) {
+  public WatchStream(GatewayContext home, ResponseQueue<WatchResponse> answers, Caller caller) {
     this.home = home;
     this.answers = answers;
     this.caller = caller;
@@ -81,7 +81,7 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
     WatchResponse.Builder created =
         WatchResponse.newBuilder().setHeader(home.header(now)).setCreated(true);
     if (request.getStartRevision() < 0) {
-      reject(created, Refusal.COMPACTED.text());
+      reject(created, EtcdStatus.COMPACTED.text());
       return;
     }
     Permit permit;

@@ -13,17 +13,17 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.gateway.TestWatches;
-import io.replistore.gateway.service.Home;
+import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.Permit;
-import io.replistore.gateway.service.flow.Answers;
-import io.replistore.gateway.service.flow.AnswersTest;
+import io.replistore.gateway.service.flow.ResponseQueue;
+import io.replistore.gateway.service.flow.ResponseQueueTest;
 import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
 import io.replistore.gateway.shaded.google.protobuf.ByteString;
 import io.replistore.gateway.shaded.grpc.Status;
-import io.replistore.gateway.translate.Identity;
-import io.replistore.gateway.translate.Refusal;
+import io.replistore.gateway.translate.EtcdIds;
+import io.replistore.gateway.translate.EtcdStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Test;
 /** Watches whose events do not fit. */
 class ClientWatchTest {
   /** What a watch needs of it. */
-  private static final Home HOME =
-      new Home(
-          new Identity("cluster", MemberId.of("a")),
+  private static final GatewayContext HOME =
+      new GatewayContext(
+          new EtcdIds("cluster", MemberId.of("a")),
           Runnable::run,
           Runnable::run,
           Duration.ofMinutes(1),
@@ -49,19 +49,22 @@ class ClientWatchTest {
 
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
   private final SendBudget budget = new SendBudget(8L * SendBudget.STREAM_MAX, Runnable::run);
-  private final Answers<WatchResponse> others = new Answers<>(AnswersTest.STUCK, budget);
+  private final ResponseQueue<WatchResponse> others =
+      new ResponseQueue<>(ResponseQueueTest.STUCK, budget);
 
   @AfterEach
   void close() {
     store.close();
   }
 
-  private void watch(Answers<WatchResponse> answers, WatchCreateRequest.Builder request) {
+  private void watch(ResponseQueue<WatchResponse> answers, WatchCreateRequest.Builder request) {
     watch(store, answers, request);
   }
 
   private static void watch(
-      ReplicatedStore store, Answers<WatchResponse> answers, WatchCreateRequest.Builder request) {
+      ReplicatedStore store,
+      ResponseQueue<WatchResponse> answers,
+      WatchCreateRequest.Builder request) {
     new ClientWatch(
             HOME, answers, new Term(1), 7, () -> false, revision -> Permit.GRANTED, ended -> {})
         .open(
@@ -74,9 +77,9 @@ class ClientWatchTest {
   }
 
   /** A client that reads all it gets. */
-  private static Answers<WatchResponse> reader(SendBudget budget, List<WatchResponse> read) {
-    return new Answers<>(
-        new Answers.Sink<>() {
+  private static ResponseQueue<WatchResponse> reader(SendBudget budget, List<WatchResponse> read) {
+    return new ResponseQueue<>(
+        new ResponseQueue.Sink<>() {
           @Override
           public boolean isReady() {
             return true;
@@ -114,7 +117,7 @@ class ClientWatchTest {
   @Test
   void revisionBeyondTheBudget_endsItsWatchAlone() {
     List<WatchResponse> read = new ArrayList<>();
-    Answers<WatchResponse> answers = reader(budget, read);
+    ResponseQueue<WatchResponse> answers = reader(budget, read);
     watch(answers, largeDelete(store));
     assertThat(read).singleElement().matches(WatchResponse::getCanceled);
     assertThat(read.get(0).getCancelReason()).contains("watch fewer keys");
@@ -124,21 +127,21 @@ class ClientWatchTest {
 
   @Test
   void storeClosesWhileEventsWaitForRoom_clientIsToldToGoOnElsewhere() {
-    Answers<WatchResponse> answers = new Answers<>(AnswersTest.STUCK, budget);
+    ResponseQueue<WatchResponse> answers = new ResponseQueue<>(ResponseQueueTest.STUCK, budget);
     watch(answers, WatchCreateRequest.newBuilder());
-    AnswersTest.send(others, 9 * SendBudget.STREAM_MAX);
+    ResponseQueueTest.send(others, 9 * SendBudget.STREAM_MAX);
     store.kv().put(Bytes.utf8("k"), Bytes.of(new byte[SendBudget.STREAM_MAX]), o -> o);
     assertThat(store.metrics().watchers()).isZero();
 
     store.close();
     others.close();
-    assertThat(answers.ending()).isSameAs(Refusal.STOPPED.status());
+    assertThat(answers.ending()).isSameAs(EtcdStatus.STOPPED.status());
   }
 
   @Test
   void largeRevision_compactedBeforeThereIsRoom_clientIsTold() {
     List<WatchResponse> read = new CopyOnWriteArrayList<>();
-    AnswersTest.send(others, 9 * SendBudget.STREAM_MAX);
+    ResponseQueueTest.send(others, 9 * SendBudget.STREAM_MAX);
     try (ReplicatedStore threaded = InMemoryStore.create()) {
       WatchCreateRequest.Builder deleted = largeDelete(threaded);
       Revision later = threaded.kv().put("other", "1").revision();

@@ -14,7 +14,7 @@ import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderCalls;
-import io.replistore.raft.internal.context.LeaderInquiry;
+import io.replistore.raft.internal.context.LeaderRequest;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -88,7 +88,7 @@ public final class MemberChangeRequests {
   }
 
   /** One request, whose attempts have the same number. */
-  private final class Inquiry extends LeaderInquiry<List<Member>> {
+  private final class Inquiry extends LeaderRequest<List<Member>> {
     private final Request request;
 
     /** Whether an earlier attempt may have begun the change. */

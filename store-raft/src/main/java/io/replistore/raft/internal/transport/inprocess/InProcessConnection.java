@@ -4,7 +4,7 @@ import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
-import io.replistore.raft.internal.transport.Introduction;
+import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.RemoteMember;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +67,8 @@ final class InProcessConnection {
     } else if (called == null || called.isClosed()) {
       end(ConnectFailure.NOT_RUNNING, "nothing listens on the address");
     } else {
-      Optional<String> refusal = Introduction.of(from.local(), to).refusedBy(called.local());
-      refusal.ifPresentOrElse(text -> end(Introduction.failureOf(text), text), () -> open(called));
+      Optional<String> refusal = Hello.of(from.local(), to).refusedBy(called.local());
+      refusal.ifPresentOrElse(text -> end(Hello.failureOf(text), text), () -> open(called));
     }
   }
 

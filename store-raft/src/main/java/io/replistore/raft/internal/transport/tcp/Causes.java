@@ -3,7 +3,7 @@ package io.replistore.raft.internal.transport.tcp;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Frame;
-import io.replistore.raft.internal.transport.Introduction;
+import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.shaded.netty.channel.ConnectTimeoutException;
 import io.replistore.raft.shaded.netty.handler.codec.DecoderException;
 import io.replistore.raft.shaded.netty.handler.codec.TooLongFrameException;
@@ -39,8 +39,8 @@ final class Causes {
       return ConnectFailure.NOT_RUNNING;
     } else if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
       return ConnectFailure.REJECTED;
-    } else if (cause instanceof Greeting.RefusedException) {
-      return Introduction.failureOf(String.valueOf(cause.getMessage()));
+    } else if (cause instanceof Handshake.RefusedException) {
+      return Hello.failureOf(String.valueOf(cause.getMessage()));
     }
     return ConnectFailure.INCONCLUSIVE;
   }
@@ -54,7 +54,7 @@ final class Causes {
     Throwable cause = unwrap(failure);
     if (cause instanceof OutOfMemoryError) {
       return "this member is out of memory: " + cause.getMessage();
-    } else if (cause instanceof Greeting.RefusedException) {
+    } else if (cause instanceof Handshake.RefusedException) {
       return String.valueOf(cause.getMessage());
     } else if (cause instanceof NotSslRecordException) {
       return "TLS is required, but the other side sent plaintext";

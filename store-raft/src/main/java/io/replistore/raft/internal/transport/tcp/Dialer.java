@@ -111,7 +111,7 @@ final class Dialer {
           handler.setHandshakeTimeoutMillis(port.limits().greetingTimeout().toMillis());
           channel.pipeline().addLast(handler);
         });
-    Pipelines.plain(channel, port.limits(), new CallerGreeting(port, to, listener));
+    Pipelines.plain(channel, port.limits(), new ClientHandshake(port, to, listener));
   }
 
   private void fail(ConnectionListener listener, Throwable cause) {

@@ -32,7 +32,7 @@ final class LengthDecoder extends ByteToMessageDecoder {
       return;
     }
     int length = in.getInt(in.readerIndex());
-    int max = greeted ? frameBytesMax : Greeting.BYTES_MAX;
+    int max = greeted ? frameBytesMax : Handshake.BYTES_MAX;
     if (length < 0 || length > max) {
       throw new TooLongFrameException("invalid message length of " + length + " bytes");
     }

@@ -36,7 +36,7 @@ final class Pipelines {
   }
 
   /** Adds all handlers except the one for TLS. */
-  static void plain(Channel channel, TcpLimits limits, GreetingHandler greeting) {
+  static void plain(Channel channel, TcpLimits limits, HandshakeHandler greeting) {
     channel
         .pipeline()
         .addLast(new FlushConsolidationHandler(FLUSHES_MAX, true))

@@ -4,7 +4,7 @@ import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.transport.ConnectionListener;
-import io.replistore.raft.internal.transport.Introduction;
+import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.LocalMember;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.NetworkPort;
@@ -32,9 +32,9 @@ final class TcpPort implements NetworkPort {
   private final Optional<Tls> tls;
   private final ByteCounts counts;
   private final Network.Acceptor acceptor;
-  private final RefusalLog refusals;
+  private final RejectionLog refusals;
   private final TcpThreads threads;
-  private final Callers callers;
+  private final InboundConnections callers;
   private final Dialer dialer;
   private volatile boolean closed;
 
@@ -50,9 +50,9 @@ final class TcpPort implements NetworkPort {
     this.tls = tls;
     this.counts = counts;
     this.acceptor = acceptor;
-    this.refusals = new RefusalLog(System::nanoTime, refusals);
+    this.refusals = new RejectionLog(System::nanoTime, refusals);
     threads = new TcpThreads(local.name());
-    callers = new Callers(limits);
+    callers = new InboundConnections(limits);
     dialer = new Dialer(this, threads);
   }
 
@@ -63,7 +63,7 @@ final class TcpPort implements NetworkPort {
     if (address.isUnresolved()) {
       throw new InvalidConfigException("bindHost", host, "cannot be resolved");
     }
-    Answerer answerer = new Answerer(this, threads);
+    ConnectionAcceptor answerer = new ConnectionAcceptor(this, threads);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads.loop())
@@ -120,7 +120,7 @@ final class TcpPort implements NetworkPort {
     return counts;
   }
 
-  Callers callers() {
+  InboundConnections callers() {
     return callers;
   }
 
@@ -130,7 +130,7 @@ final class TcpPort implements NetworkPort {
 
   /** Logs a rejected incoming connection. */
   void refused(Channel channel, String reason) {
-    if (!closed && !Introduction.isSearch(reason)) {
+    if (!closed && !Hello.isSearch(reason)) {
       String from =
           channel.remoteAddress() instanceof InetSocketAddress address
               ? String.valueOf(address.getAddress().getHostAddress())

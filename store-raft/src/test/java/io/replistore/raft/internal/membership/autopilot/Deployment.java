@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.health.Fact;
 import io.replistore.core.health.MemberState;
-import io.replistore.raft.internal.membership.autopilot.Situation.Known;
-import io.replistore.raft.internal.membership.autopilot.Situation.Newcomer;
-import io.replistore.raft.internal.membership.autopilot.Situation.Progress;
-import io.replistore.raft.internal.membership.autopilot.Situation.Wish;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Deployment {
 
   private final int wanted;
   private final Map<String, Instance> instances = new TreeMap<>();
-  private final LeaderWatch watch = new LeaderWatch(SECOND);
+  private final FailureDetector watch = new FailureDetector(SECOND);
   private @Nullable Instance leader;
 
   private static final class Instance {
@@ -164,7 +164,7 @@ final class Deployment {
     }
     all(one -> one.isMember && one.isUp && !one.isRejected).forEach(this::replicateTo);
     watch.onRound(SECOND, ids(one -> one.isMember), ids(Instance::responds), ids(one -> one.votes));
-    apply(Arranger.next(situation()));
+    apply(VoterPlanner.next(situation()));
   }
 
   private void replicateTo(Instance one) {
@@ -181,8 +181,8 @@ final class Deployment {
     }
   }
 
-  private Situation situation() {
-    return new Situation(
+  private ClusterObservation situation() {
+    return new ClusterObservation(
         wanted,
         PATIENCE,
         100,
@@ -206,15 +206,15 @@ final class Deployment {
         state(one.id.name()) == MemberState.REPLACING_VOTER);
   }
 
-  private void apply(Step step) {
-    if (step instanceof Step.Promote promote) {
+  private void apply(AutopilotAction step) {
+    if (step instanceof AutopilotAction.Promote promote) {
       get(promote.member().name()).votes = true;
-    } else if (step instanceof Step.Demote demote) {
+    } else if (step instanceof AutopilotAction.Demote demote) {
       get(demote.member().name()).votes = false;
-    } else if (step instanceof Step.Forget forget) {
+    } else if (step instanceof AutopilotAction.Forget forget) {
       get(forget.member().name()).votes = false;
       get(forget.member().name()).isMember = false;
-    } else if (step instanceof Step.TakeIn in) {
+    } else if (step instanceof AutopilotAction.TakeIn in) {
       get(in.member().name()).isMember = true;
     }
   }

@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.raft.internal.membership.autopilot.Situation.Known;
-import io.replistore.raft.internal.membership.autopilot.Situation.Newcomer;
-import io.replistore.raft.internal.membership.autopilot.Situation.Progress;
-import io.replistore.raft.internal.membership.autopilot.Situation.Wish;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ final class World {
 
   final TreeMap<String, Instance> instances = new TreeMap<>();
   private final int learnersMax;
-  private final LeaderWatch watch = new LeaderWatch(ROUND.multipliedBy(2));
+  private final FailureDetector watch = new FailureDetector(ROUND.multipliedBy(2));
   private Optional<Instance> leader = Optional.empty();
   private int steps;
 
@@ -100,7 +100,7 @@ final class World {
   }
 
   /** One round of questions, and what the leader does then; empty if there is none. */
-  Optional<Step> round() {
+  Optional<AutopilotAction> round() {
     if (!hasQuorum()) {
       leader = Optional.empty();
       return Optional.empty();
@@ -118,8 +118,8 @@ final class World {
         members.stream().map(one -> one.id).toList(),
         ids(members.stream().filter(one -> one.isUp).toList()),
         ids(at(Place.VOTER)));
-    Step step = Arranger.next(situation(members));
-    if (!(step instanceof Step.Rest)) {
+    AutopilotAction step = VoterPlanner.next(situation(members));
+    if (!(step instanceof AutopilotAction.Rest)) {
       steps++;
       check(step);
       make(step);
@@ -131,8 +131,8 @@ final class World {
     return instances.stream().map(one -> one.id).collect(Collectors.toSet());
   }
 
-  private Situation situation(List<Instance> members) {
-    return new Situation(
+  private ClusterObservation situation(List<Instance> members) {
+    return new ClusterObservation(
         wanted,
         PATIENCE,
         learnersMax,
@@ -161,23 +161,23 @@ final class World {
     return instances.get(id.name());
   }
 
-  private void make(Step step) {
-    if (step instanceof Step.Promote promote) {
+  private void make(AutopilotAction step) {
+    if (step instanceof AutopilotAction.Promote promote) {
       get(promote.member()).place = Place.VOTER;
-    } else if (step instanceof Step.Demote demote) {
+    } else if (step instanceof AutopilotAction.Demote demote) {
       get(demote.member()).place = Place.LEARNER;
-    } else if (step instanceof Step.Forget forget) {
+    } else if (step instanceof AutopilotAction.Forget forget) {
       get(forget.member()).place = Place.NONE;
-    } else if (step instanceof Step.TakeIn in) {
+    } else if (step instanceof AutopilotAction.TakeIn in) {
       get(in.member()).place = Place.LEARNER;
     }
   }
 
   /** What must be true of every step, whatever has led to it. */
-  private void check(Step step) {
+  private void check(AutopilotAction step) {
     List<Instance> before = at(Place.VOTER);
     List<Instance> after = new ArrayList<>(before);
-    if (step instanceof Step.Promote promote) {
+    if (step instanceof AutopilotAction.Promote promote) {
       Instance learner = get(promote.member());
       require(learner.place == Place.LEARNER && learner.isUp && learner.copyLeft == 0, step);
       require(learner.wish == Wish.MAY_VOTE, step);
@@ -191,10 +191,10 @@ final class World {
               || before.size() == 1
               || before.stream().anyMatch(one -> one.wish != Wish.MAY_VOTE),
           step);
-    } else if (step instanceof Step.Demote demote) {
+    } else if (step instanceof AutopilotAction.Demote demote) {
       require(get(demote.member()).isVoter() && before.size() > wanted, step);
       after.remove(get(demote.member()));
-    } else if (step instanceof Step.Forget forget) {
+    } else if (step instanceof AutopilotAction.Forget forget) {
       Instance gone = get(forget.member());
       require(gone.place != Place.NONE && (!gone.isUp || gone.wish == Wish.LEAVES), step);
       // Removals must not add up: a voter that may return needs a replacement.
@@ -203,14 +203,14 @@ final class World {
               || (before.size() % 2 == 1 && at(Place.LEARNER).stream().anyMatch(Instance::canVote));
       require(!gone.isVoter() || isReplaced || gone.wish == Wish.LEAVES, step);
       after.remove(gone);
-    } else if (step instanceof Step.TakeIn in) {
+    } else if (step instanceof AutopilotAction.TakeIn in) {
       require(get(in.member()).place == Place.NONE, step);
       require(at(Place.LEARNER).size() < learnersMax, step);
     }
     require(after.stream().filter(one -> one.isUp).count() > after.size() / 2, step);
   }
 
-  private void require(boolean condition, Step step) {
+  private void require(boolean condition, AutopilotAction step) {
     if (!condition) {
       throw new AssertionError("wrong: " + step + " in " + this);
     }

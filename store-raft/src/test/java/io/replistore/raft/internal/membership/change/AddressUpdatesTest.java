@@ -3,10 +3,10 @@ package io.replistore.raft.internal.membership.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.Members;
@@ -30,7 +30,8 @@ class AddressUpdatesTest {
   private void tableHasThisMemberAt(String address) {
     List<MemberEntry> founders =
         List.of(new MemberEntry(A, address, true), new MemberEntry(B, "h:2", true));
-    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 5))));
+    members.follow(
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 5))));
   }
 
   private void assertTold(String address) {

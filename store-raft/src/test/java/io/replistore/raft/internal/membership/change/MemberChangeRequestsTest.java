@@ -6,10 +6,10 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.MemberRemovedException;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.Members;
@@ -52,7 +52,8 @@ class MemberChangeRequestsTest {
             new MemberEntry(A, "h:1", true),
             new MemberEntry(B, "h:2", true),
             new MemberEntry(C, "h:3", true));
-    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 0))));
+    members.follow(
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 0))));
   }
 
   private CompletableFuture<List<Member>> remove(MemberId id) {

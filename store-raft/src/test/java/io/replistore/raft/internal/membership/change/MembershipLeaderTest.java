@@ -8,10 +8,10 @@ import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.core.command.Command;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
@@ -87,8 +87,8 @@ class MembershipLeaderTest {
     }
   }
 
-  private final MemberBook book =
-      new MemberBook(
+  private final MemberTableHolder book =
+      new MemberTableHolder(
           MemberTable.EMPTY
               .begin(1, new MemberChange.Found(List.of(new MemberEntry(A, "h:1", true))))
               .begin(2, new MemberChange.AddLearner(B, "h:2"))

@@ -3,10 +3,10 @@ package io.replistore.raft.internal.membership.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.wire.HealthCodec;
@@ -38,7 +38,8 @@ class MemberReportsTest {
             new MemberEntry(B, "h:2", true),
             new MemberEntry(C, "h:3", true),
             new MemberEntry(D, "h:4", false));
-    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders))));
+    members.follow(
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders))));
   }
 
   private void answer(MemberId id) {

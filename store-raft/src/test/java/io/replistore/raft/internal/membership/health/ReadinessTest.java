@@ -21,10 +21,10 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.health.MemberState;
-import io.replistore.core.members.MemberBook;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.wire.HealthCodec;
@@ -102,7 +102,8 @@ class ReadinessTest {
                 Stream.of(new MemberEntry(B, "h:2", selfVotes)),
                 Stream.of(otherVoters).map(id -> new MemberEntry(id, id + ":1", true)))
             .toList();
-    members.follow(new MemberBook(MemberTable.EMPTY.begin(1, new MemberChange.Found(entries, 7))));
+    members.follow(
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(entries, 7))));
   }
 
   private void leaderCanLose(int voters, MemberId... heldBy) {
@@ -310,17 +311,18 @@ class ReadinessTest {
             1,
             new MemberChange.Found(
                 Stream.of(A, B, C).map(id -> new MemberEntry(id, id + ":1", true)).toList(), 7));
-    members.follow(new MemberBook(before));
+    members.follow(new MemberTableHolder(before));
     leaderCanLose(0);
     follow();
     assertState(JOINING);
 
     MemberTable back = before.begin(2, new MemberChange.Renew(B, 77)).settle(2, true);
-    members.follow(new MemberBook(back));
+    members.follow(new MemberTableHolder(back));
     assertState(AWAITING_VOTE);
     assertThat(new Readiness(context.get(), reports, own).state()).isEqualTo(AWAITING_VOTE);
 
-    members.follow(new MemberBook(back.begin(3, new MemberChange.Promote(B)).settle(3, true)));
+    members.follow(
+        new MemberTableHolder(back.begin(3, new MemberChange.Promote(B)).settle(3, true)));
     assertState(SERVING);
   }
 

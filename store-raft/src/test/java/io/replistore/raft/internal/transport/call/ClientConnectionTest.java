@@ -175,7 +175,7 @@ class ClientConnectionTest {
       throws CallFailedException {
     byte[] body = new byte[1 << 20];
     connection.call(
-        new Frame(Frame.Kind.REQUEST, 1, 1, body), new PendingCall(nanos, new IgnoredAnswer()));
+        new Frame(Frame.Kind.REQUEST, 1, 1, body), new PendingCall(nanos, new IgnoredResponse()));
     return new WeakReference<>(body);
   }
 }

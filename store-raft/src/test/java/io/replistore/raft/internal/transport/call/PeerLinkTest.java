@@ -31,7 +31,7 @@ class PeerLinkTest {
   private void call() throws CallFailedException {
     Frame frame = new Frame(Frame.Kind.REQUEST, 1, 1, new byte[0]);
     long deadline = ticker.nanos() + Duration.ofSeconds(1).toNanos();
-    link.call(frame, new PendingCall(deadline, new IgnoredAnswer()));
+    link.call(frame, new PendingCall(deadline, new IgnoredResponse()));
   }
 
   @Test

@@ -91,7 +91,7 @@ class MutatedFramesTest {
   private EmbeddedChannel newChannel() {
     EmbeddedChannel channel = new EmbeddedChannel();
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));
-    Pipelines.plain(channel, LIMITS, new CalledGreeting(port));
+    Pipelines.plain(channel, LIMITS, new ServerHandshake(port));
     return channel;
   }
 

@@ -1,0 +1,105 @@
+package io.replistore.core.apply;
+
+import io.replistore.api.Header;
+import io.replistore.api.Result;
+import io.replistore.api.Revision;
+import io.replistore.api.Term;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.KeyNotFoundException;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.kv.CompactResult;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseRevoked;
+import io.replistore.core.codec.RememberedOutcome;
+import io.replistore.core.codec.RememberedOutcome.Kind;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.mvcc.DryRun;
+import io.replistore.core.mvcc.MvccStore;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds the response for a duplicate command. Responses are not stored, because the command is
+ * available and so is the history, unless it was compacted. If the response contains keys, the
+ * command is replayed on the state that preceded it and its changes are discarded. Apply thread
+ * only; all earlier changes must be committed.
+ */
+final class ResponseReplayer {
+  private final MemberId self;
+  private final MvccStore store;
+
+  ResponseReplayer(MemberId self, MvccStore store) {
+    this.self = self;
+    this.store = store;
+  }
+
+  /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
+  Outcome tell(LogEntry copy, RememberedOutcome then) {
+    Command command = copy.command().unconditional();
+    Header header = header(then.revision(), then);
+    if (then.kind() == Kind.KEY_NOT_FOUND && copy.awaited()) {
+      return rehearse(command, then, new Outcome.Refused(RejectionCodec.reason(then)));
+    }
+    if (!then.kind().isDone()) {
+      return new Outcome.Refused(RejectionCodec.reason(then));
+    }
+    if (!copy.awaited()) {
+      return new Outcome.Done(new Outcome.Acknowledged(header));
+    }
+    Result known = knownResult(command, header);
+    return known != null
+        ? new Outcome.Done(known)
+        : rehearse(command, then, new Outcome.AnswerLost(header));
+  }
+
+  private Header header(long revision, RememberedOutcome then) {
+    return new Header(self, Revision.of(revision), new Term(then.term()));
+  }
+
+  /** The result of a command whose response contains no keys; null for other commands. */
+  private static @Nullable Result knownResult(Command command, Header header) {
+    if (command instanceof Command.Put put && !put.op().options().previous()) {
+      return new PutResult(header, null);
+    }
+    if (command instanceof Command.Compact) {
+      return new CompactResult(header);
+    }
+    if (command instanceof Command.LeaseGrant grant) {
+      return new Lease(header, grant.id(), Duration.ofMillis(grant.ttlMillis()));
+    }
+    if (command instanceof Command.LeaseRevoke revoke) {
+      return new LeaseRevoked(header, revoke.id());
+    }
+    return null;
+  }
+
+  /** Replays {@code command} on the preceding state; {@code otherwise} if that is compacted. */
+  private Outcome rehearse(Command command, RememberedOutcome then, Outcome otherwise) {
+    long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
+    try (DryRun past = store.rehearse(before)) {
+      // The leases at that time are unknown but irrelevant: the original passed that check.
+      RequestApplier requests =
+          new RequestApplier(past, lease -> true, revision -> header(revision, then), true);
+      return new Outcome.Done(carryOut(command, requests));
+    } catch (KeyNotFoundException e) {
+      return new Outcome.Refused(e);
+    } catch (RequestException e) {
+      return otherwise;
+    }
+  }
+
+  private static Result carryOut(Command command, RequestApplier requests) {
+    if (command instanceof Command.Put put) {
+      return requests.put(put.op());
+    }
+    if (command instanceof Command.Delete delete) {
+      return requests.delete(delete.op(), delete.answerBytesMax());
+    }
+    if (command instanceof Command.Txn txn) {
+      return requests.txn(txn.request(), txn.answerBytesMax());
+    }
+    throw new IllegalStateException("unexpected duplicate of " + command);
+  }
+}

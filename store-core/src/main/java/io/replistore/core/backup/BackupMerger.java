@@ -1,0 +1,103 @@
+package io.replistore.core.backup;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupHeader;
+import io.replistore.api.backup.BackupSummary;
+import io.replistore.core.backup.format.BackedUpLease;
+import io.replistore.core.backup.format.BackupContent;
+import io.replistore.core.backup.format.BackupHeaders;
+import io.replistore.core.backup.format.BackupReader;
+import io.replistore.core.backup.format.BackupWriter;
+import io.replistore.core.backup.format.BlockBuilder;
+import io.replistore.core.backup.format.FileHeader;
+import io.replistore.core.backup.format.KeyVersion;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Merges a full backup and the incremental backups that follow it into one full backup.
+ *
+ * @param leases sorted by ID
+ * @param parts the full backup, then the incremental backups in order
+ * @param revision the last revision to include; later changes are dropped
+ */
+public record BackupMerger(
+    Collection<BackedUpLease> leases, List<BackupReader> parts, long revision)
+    implements BackupContent {
+  private static final Comparator<Head> ORDER =
+      Comparator.comparing((Head head) -> head.version().key())
+          .thenComparing(Comparator.comparingLong((Head head) -> head.version().mod()).reversed());
+
+  /**
+   * Writes the content of {@code files} up to {@code revision} to {@code out} as one backup.
+   *
+   * @param around the files that hold the leases of that revision
+   */
+  public static BackupSummary write(
+      List<ArchiveFile> files, List<ArchiveFile> around, Revision revision, OutputStream out)
+      throws IOException {
+    BackupHeader first = files.get(0).header();
+    BackupHeader last = files.get(files.size() - 1).header();
+    BackupHeader header = BackupHeaders.spanning(first.compactRevision(), revision, last);
+    List<BackupReader> parts = new ArrayList<>();
+    try {
+      files.forEach(file -> parts.add(BackupReader.openAny(file.source())));
+      BackupMerger content = new BackupMerger(leases(around), parts, revision.value());
+      return BackupWriter.write(FileHeader.of(header), content, () -> {}, out, true);
+    } finally {
+      parts.forEach(BackupReader::close);
+    }
+  }
+
+  /** The leases that any of {@code files} holds. */
+  private static Collection<BackedUpLease> leases(List<ArchiveFile> files) {
+    SortedMap<Long, BackedUpLease> leases = new TreeMap<>(Long::compareUnsigned);
+    for (ArchiveFile file : files) {
+      try (BackupReader reader = BackupReader.openAny(file.source())) {
+        for (BackedUpLease next = reader.nextLease(); next != null; next = reader.nextLease()) {
+          leases.put(next.id(), next);
+        }
+      }
+    }
+    return leases.values();
+  }
+
+  /** The next version of a part. */
+  private record Head(KeyVersion version, BackupReader part) {}
+
+  @Override
+  public void addTo(BlockBuilder blocks) {
+    leases.forEach(blocks::add);
+    PriorityQueue<Head> heads = new PriorityQueue<>(ORDER);
+    parts.forEach(part -> advance(part, heads));
+    Bytes key = Bytes.empty();
+    long mod = 0;
+    for (Head head = heads.poll(); head != null; head = heads.poll()) {
+      KeyVersion version = head.version();
+      // Two leaders may have backed up the same change.
+      boolean isAgain = version.mod() == mod && version.key().equals(key);
+      if (version.mod() <= revision && !isAgain) {
+        blocks.add(version);
+      }
+      key = version.key();
+      mod = version.mod();
+      advance(head.part(), heads);
+    }
+    parts.forEach(BackupReader::finish);
+  }
+
+  private static void advance(BackupReader part, PriorityQueue<Head> heads) {
+    KeyVersion next = part.nextVersion();
+    if (next != null) {
+      heads.add(new Head(next, part));
+    }
+  }
+}

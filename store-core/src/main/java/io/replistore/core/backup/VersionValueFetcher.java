@@ -1,0 +1,87 @@
+package io.replistore.core.backup;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.core.codec.RecordCodec;
+import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.storage.StorageIterator;
+import io.replistore.core.storage.StorageSnapshot;
+import io.replistore.core.storage.Table;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+
+/**
+ * Fetches the values of old versions in batches. Callers need them in key order, but they are
+ * stored in revision order, so each lookup could read and decompress a disk block. Fetching many in
+ * one scan is much cheaper. Not thread-safe.
+ */
+final class VersionValueFetcher {
+  /** The batch size: 1/16 of the heap, at least 2 MiB and at most 32 MiB. */
+  static final long BYTES_MAX =
+      Math.max(2L << 20, Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 16));
+
+  /** The approximate heap overhead per value. */
+  static final int OVERHEAD_BYTES = 100;
+
+  private final StorageSnapshot snapshot;
+  private final Runnable check;
+  private final List<Wanted> wanted = new ArrayList<>();
+  private final Queue<Bytes> found = new ArrayDeque<>();
+  private long bytes;
+
+  private record Wanted(long mod, int sub, int place) {}
+
+  /**
+   * Reads values from {@code snapshot}.
+   *
+   * @param check called for every value; throws to abort reading
+   */
+  VersionValueFetcher(StorageSnapshot snapshot, Runnable check) {
+    this.snapshot = snapshot;
+    this.check = check;
+  }
+
+  /** Adds a version with a value of {@code valueLength} bytes to the next batch. */
+  void want(long mod, int sub, int valueLength) {
+    wanted.add(new Wanted(mod, sub, wanted.size()));
+    bytes += valueLength + OVERHEAD_BYTES;
+  }
+
+  /** Whether the batch has reached its size limit. */
+  boolean isFull() {
+    return bytes >= BYTES_MAX;
+  }
+
+  /** Fetches the values of the batch. */
+  void fetch() {
+    Bytes[] values = new Bytes[wanted.size()];
+    wanted.sort(Comparator.comparingLong(Wanted::mod).thenComparingInt(Wanted::sub));
+    try (StorageIterator records =
+        snapshot.iterator(Table.REVISIONS, RevisionCodec.lowest(0), null)) {
+      wanted.forEach(one -> values[one.place()] = read(records, one));
+    }
+    found.addAll(Arrays.asList(values));
+    wanted.clear();
+    bytes = 0;
+  }
+
+  private Bytes read(StorageIterator records, Wanted one) {
+    check.run();
+    byte[] key = RevisionCodec.encode(one.mod(), one.sub());
+    records.seek(key);
+    if (!records.isValid() || !Arrays.equals(records.key(), key)) {
+      throw new CorruptionException(
+          "the record of revision " + one.mod() + "." + one.sub() + " is missing");
+    }
+    return RecordCodec.value(records.value());
+  }
+
+  /** The next value, in the order of the calls to {@link #want}. */
+  Bytes next() {
+    return found.remove();
+  }
+}

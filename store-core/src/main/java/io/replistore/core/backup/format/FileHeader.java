@@ -1,0 +1,18 @@
+package io.replistore.core.backup.format;
+
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupHeader;
+import java.util.Optional;
+
+/**
+ * The header of a full or incremental backup.
+ *
+ * @param header the public header fields
+ * @param after for an incremental backup, the revision after which its changes start
+ */
+public record FileHeader(BackupHeader header, Optional<Revision> after) {
+  /** The heading of a full backup. */
+  public static FileHeader of(BackupHeader header) {
+    return new FileHeader(header, Optional.empty());
+  }
+}

@@ -1,0 +1,136 @@
+package io.replistore.core.engine.backup;
+
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupHeader;
+import io.replistore.api.backup.BackupOptions;
+import io.replistore.api.backup.BackupResult;
+import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.error.BackupFailedException;
+import io.replistore.api.kv.ReadConsistency;
+import io.replistore.core.backup.BackupFile;
+import io.replistore.core.backup.StoredChanges;
+import io.replistore.core.backup.StoredState;
+import io.replistore.core.backup.ThrottledOutput;
+import io.replistore.core.backup.format.BackupContent;
+import io.replistore.core.backup.format.BackupHeaders;
+import io.replistore.core.backup.format.BackupWriter;
+import io.replistore.core.backup.format.FileHeader;
+import io.replistore.core.engine.request.BlockingCalls;
+import io.replistore.core.engine.request.LocalReader;
+import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.health.DataCheck;
+import io.replistore.core.mvcc.StateCopy;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Takes backups of this member's copy of the store. */
+public final class BackupCreator {
+  private final LocalState state;
+  private final LocalReader reader;
+  private final ClusterState cluster;
+  private final Duration defaultTimeout;
+
+  public BackupCreator(
+      LocalState state, LocalReader reader, ClusterState cluster, Duration defaultTimeout) {
+    this.state = state;
+    this.reader = reader;
+    this.cluster = cluster;
+    this.defaultTimeout = defaultTimeout;
+  }
+
+  public BackupResult write(Path file, BackupOptions options) {
+    awaitReady(options);
+    try {
+      return BackupFile.write(file, out -> copy(out, options));
+    } catch (IOException e) {
+      throw new BackupFailedException(file.toString(), e);
+    }
+  }
+
+  public BackupResult write(OutputStream out, BackupOptions options) {
+    awaitReady(options);
+    try {
+      return copy(out, options);
+    } catch (IOException e) {
+      throw new BackupFailedException("the given stream", e);
+    }
+  }
+
+  /** Waits until this member has applied every previously acknowledged write. */
+  private void awaitReady(BackupOptions options) {
+    Duration timeout = options.timeout().orElse(defaultTimeout);
+    BlockingCalls.forRead(reader.whenReady(ReadConsistency.LINEARIZABLE, timeout), timeout);
+  }
+
+  private BackupResult copy(OutputStream out, BackupOptions options) throws IOException {
+    try (StateCopy copy = state.store().copy()) {
+      BackupHeader header = header(copy, options.withHistory());
+      long readableFrom = header.compactRevision().map(Revision::value).orElse(-1L);
+      BackupSummary summary =
+          write(FileHeader.of(header), copy, new StoredState(copy, readableFrom), out, options);
+      return new BackupResult(reader.header(copy.meta().revision()), summary);
+    }
+  }
+
+  /**
+   * Writes one incremental backup with the changes after {@code after}, up to the size limit of a
+   * file.
+   *
+   * @throws io.replistore.api.error.CompactedException if some of the changes were compacted
+   */
+  BackupSummary writeChanges(OutputStream out, Revision after, BackupOptions options)
+      throws IOException {
+    awaitReady(options);
+    try (StateCopy copy = state.store().copy()) {
+      StoredChanges changes = StoredChanges.read(copy, after.value());
+      BackupHeader header = BackupHeaders.endingAt(changes.revision(), header(copy, true));
+      return write(new FileHeader(header, Optional.of(after)), copy, changes, out, options);
+    }
+  }
+
+  /** The comparison of this member's data with that of the others. */
+  DataCheck dataCheck() {
+    return state.dataCheck();
+  }
+
+  /** The newest revision of this member. */
+  Revision revision() {
+    return Revision.of(state.store().revision());
+  }
+
+  /** The cluster ID in the format of backup headers. */
+  Optional<String> founding() {
+    return BackupHeaders.founding(state.members().table().founding());
+  }
+
+  private BackupHeader header(StateCopy copy, boolean withHistory) {
+    return BackupHeaders.of(copy, cluster.name(), state.self(), withHistory, now());
+  }
+
+  private BackupSummary write(
+      FileHeader heading,
+      StateCopy copy,
+      BackupContent content,
+      OutputStream out,
+      BackupOptions options)
+      throws IOException {
+    OutputStream paced = new ThrottledOutput(out, options.bytesPerSecondMax());
+    boolean hasThreads = state.threads().dispatcher().hasThreads();
+    try {
+      return BackupWriter.write(
+          heading, content, () -> state.checkReadable(copy), paced, hasThreads);
+    } catch (RuntimeException e) {
+      state.store().onFailure(e);
+      throw e;
+    }
+  }
+
+  private Instant now() {
+    return Instant.ofEpochMilli(state.ticker().epochMillis());
+  }
+}

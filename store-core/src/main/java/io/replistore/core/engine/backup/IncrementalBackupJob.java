@@ -1,0 +1,116 @@
+package io.replistore.core.engine.backup;
+
+import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupSchedule;
+import io.replistore.api.backup.BackupTarget;
+import io.replistore.api.error.CompactedException;
+import io.replistore.core.backup.ArchiveFile;
+import io.replistore.core.backup.BackupName;
+import io.replistore.core.backup.CheckedFiles;
+import io.replistore.core.backup.StoredChanges;
+import io.replistore.core.time.Ticker;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the incremental backups between the full backups of a {@link BackupJob}. Each file starts
+ * where the previous one ends. Not thread-safe.
+ */
+final class IncrementalBackupJob {
+  private static final Logger log = LoggerFactory.getLogger(IncrementalBackupJob.class);
+
+  /** After this many files a full backup is taken, because merging opens all of them at once. */
+  private static final int FILES_MAX = 500;
+
+  private final BackupCreator maker;
+  private final Ticker ticker;
+  private final BackupTarget target;
+  private final BackupSchedule schedule;
+  private final Supplier<BackupName> names;
+
+  /** The revision up to which everything is backed up; empty if the next backup must be full. */
+  private Optional<Revision> kept = Optional.empty();
+
+  private int files;
+  private long dueNanos;
+
+  /**
+   * Creates a job.
+   *
+   * @param names generates the names of new files
+   */
+  IncrementalBackupJob(
+      BackupCreator maker,
+      Ticker ticker,
+      BackupTarget target,
+      BackupSchedule schedule,
+      Supplier<BackupName> names) {
+    this.maker = maker;
+    this.ticker = ticker;
+    this.target = target;
+    this.schedule = schedule;
+    this.names = names;
+  }
+
+  /** Resumes after {@code found}, sorted newest first, which another member may have written. */
+  void goOnAfter(List<ArchiveFile> found) {
+    kept = found.stream().findFirst().map(ArchiveFile::revision);
+    files = (int) found.stream().takeWhile(file -> !file.isFull()).count();
+    dueNanos = ticker.nanos();
+  }
+
+  private boolean isWanted() {
+    return schedule.changesEvery().isPresent();
+  }
+
+  /** A full backup was taken at {@code revision}. */
+  void onBackup(Revision revision) {
+    files = 0;
+    if (kept.isEmpty()) {
+      kept = Optional.of(revision);
+      dueNanos = ticker.nanos() + schedule.changesEvery().orElse(Duration.ZERO).toNanos();
+    }
+  }
+
+  /** Whether the next call of {@link #run} does something. */
+  boolean isDue() {
+    return isWanted() && ticker.nanos() - dueNanos >= 0;
+  }
+
+  /**
+   * Writes the new changes if an incremental backup is due.
+   *
+   * @return whether a full backup is needed instead
+   */
+  boolean run() throws IOException {
+    if (!isDue()) {
+      return false;
+    }
+    dueNanos = ticker.nanos() + schedule.changesEvery().orElseThrow().toNanos();
+    Revision newest = maker.revision();
+    try {
+      while (kept.isPresent() && kept.get().isBefore(newest) && files < FILES_MAX) {
+        kept = Optional.of(writeAfter(kept.get()));
+        files++;
+      }
+    } catch (CompactedException e) {
+      log.warn("changes were compacted before the incremental backup; taking a full backup", e);
+      kept = Optional.empty();
+    } catch (StoredChanges.TooLargeException e) {
+      log.info("taking a full backup instead of an incremental one: {}", e.getMessage());
+      kept = Optional.empty();
+    }
+    return kept.isEmpty() || files >= FILES_MAX;
+  }
+
+  private Revision writeAfter(Revision after) throws IOException {
+    return CheckedFiles.write(
+            target, names.get().text(), out -> maker.writeChanges(out, after, schedule.options()))
+        .revision();
+  }
+}

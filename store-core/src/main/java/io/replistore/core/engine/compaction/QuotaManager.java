@@ -1,0 +1,69 @@
+package io.replistore.core.engine.compaction;
+
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.engine.request.Proposer;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.util.Closer;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps a store within its quota: runs the compactors that a rule calls for, and the warning. */
+public final class QuotaManager implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(QuotaManager.class);
+
+  private final Closer closer = new Closer();
+  private final Proposer writes;
+
+  /**
+   * Starts to apply {@code rule}.
+   *
+   * @param isLeader whether this member runs the scheduled compactions
+   * @param timeout the timeout of a compaction
+   */
+  public QuotaManager(
+      AutoCompaction rule,
+      LocalState state,
+      Proposer proposer,
+      ReadBarrier barrier,
+      BooleanSupplier isLeader,
+      Duration timeout) {
+    AutoCompaction scheduled = rule;
+    if (rule instanceof AutoCompaction.NearQuota nearQuota) {
+      scheduled = nearQuota.scheduled();
+      QuotaCompactor compactor = new QuotaCompactor(state, proposer, barrier, isLeader, timeout);
+      closer.add(compactor::close);
+      state.observe(compactor::pollIfNear);
+      writes = compactor;
+    } else {
+      writes = proposer;
+    }
+    closer.add(AutoCompactor.start(scheduled, state, proposer, isLeader, timeout)::close);
+    QuotaWarning warning =
+        new QuotaWarning(
+            state.quota(),
+            rule instanceof AutoCompaction.NearQuota,
+            state.ticker(),
+            text -> warn(state, text));
+    state.observe(() -> warning.check(state.store().meta().size()));
+  }
+
+  /** Not on the apply thread, which a blocked log appender would stall. */
+  private static void warn(LocalState state, String text) {
+    Tasks.executeOrRun(
+        state.threads().background(), () -> log.warn("{} member={}", text, state.self()));
+  }
+
+  /** The proposer for the application's writes. */
+  public Proposer writes() {
+    return writes;
+  }
+
+  @Override
+  public void close() {
+    closer.run();
+  }
+}

@@ -1,0 +1,150 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.cluster.TimingListener;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.threads.ListenerCall;
+import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures request latencies and reports them to all listeners. Without listeners, the cost is one
+ * check of an empty list.
+ */
+public final class LatencyRecorder implements TimingListener {
+  private static final Logger log = LoggerFactory.getLogger(LatencyRecorder.class);
+
+  private final Ticker ticker;
+  private final List<TimingListener> listeners = new CopyOnWriteArrayList<>();
+
+  public LatencyRecorder(Ticker ticker) {
+    this.ticker = ticker;
+  }
+
+  public Subscription add(TimingListener listener) {
+    // Wrapped, so that a listener that was added twice can be removed once.
+    TimingListener added = new Added(listener);
+    listeners.add(added);
+    return () -> listeners.remove(added);
+  }
+
+  /** Measures a blocking request. */
+  public <T> T measure(Operation operation, Supplier<T> request) {
+    if (listeners.isEmpty()) {
+      return request.get();
+    }
+    Measurement measurement = new Measurement(operation);
+    try {
+      T answer = request.get();
+      measurement.end(null);
+      return answer;
+    } catch (RuntimeException e) {
+      measurement.end(e);
+      throw e;
+    }
+  }
+
+  /** Measures an asynchronous request. */
+  public <T> CompletableFuture<T> measureLater(
+      Operation operation, Supplier<CompletableFuture<T>> request) {
+    if (listeners.isEmpty()) {
+      return request.get();
+    }
+    Measurement measurement = new Measurement(operation);
+    CompletableFuture<T> answer;
+    try {
+      answer = request.get();
+    } catch (RuntimeException e) {
+      measurement.end(e);
+      throw e;
+    }
+    var unused = answer.whenComplete((value, failure) -> measurement.end(reasonOf(value, failure)));
+    return answer;
+  }
+
+  /** The failure of a request, including a rejection by the state machine. */
+  private static @Nullable Throwable reasonOf(Object value, @Nullable Throwable failure) {
+    if (value instanceof Outcome.Refused refused) {
+      return refused.reason();
+    }
+    return failure == null ? null : Futures.cause(failure);
+  }
+
+  @Override
+  public void onLogStep(LogStep step, long nanos) {
+    listeners.forEach(listener -> listener.onLogStep(step, nanos));
+  }
+
+  @Override
+  public void onRoundTrip(MemberId other, boolean answered, long nanos) {
+    listeners.forEach(listener -> listener.onRoundTrip(other, answered, nanos));
+  }
+
+  /** One request and the listeners to notify when it ends. */
+  private final class Measurement {
+    private final Operation operation;
+    private final List<TimingListener> told = new ArrayList<>(listeners);
+    private final long began;
+
+    Measurement(Operation operation) {
+      this.operation = operation;
+      told.replaceAll(listener -> listener.onRequestBegun(operation));
+      began = ticker.nanos();
+    }
+
+    void end(@Nullable Throwable failure) {
+      long nanos = ticker.nanos() - began;
+      told.forEach(listener -> listener.onRequest(operation, failure, nanos));
+    }
+  }
+
+  /**
+   * Wraps an application listener and contains its exceptions. It is also called on the apply
+   * thread, where an exception would stop every member at the same entry.
+   */
+  private static final class Added implements TimingListener {
+    private static final String NAME = "a timing listener";
+
+    private final TimingListener listener;
+
+    Added(TimingListener listener) {
+      this.listener = Objects.requireNonNull(listener, "listener");
+    }
+
+    @Override
+    public TimingListener onRequestBegun(Operation operation) {
+      try {
+        TimingListener told = listener.onRequestBegun(operation);
+        return told == listener ? this : new Added(told);
+      } catch (Throwable e) { // errors too, as for every listener call
+        log.warn("{} failed", NAME, e);
+        return this;
+      }
+    }
+
+    @Override
+    public void onRequest(Operation operation, @Nullable Throwable failure, long nanos) {
+      ListenerCall.run(NAME, () -> listener.onRequest(operation, failure, nanos));
+    }
+
+    @Override
+    public void onLogStep(LogStep step, long nanos) {
+      ListenerCall.run(NAME, () -> listener.onLogStep(step, nanos));
+    }
+
+    @Override
+    public void onRoundTrip(MemberId other, boolean answered, long nanos) {
+      ListenerCall.run(NAME, () -> listener.onRoundTrip(other, answered, nanos));
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.error.OverloadedException;
+import io.replistore.core.mvcc.read.ResponseSize;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A memory budget for read responses under construction, per response and in total. It keeps reads
+ * from exhausting a member's heap, however small that is.
+ */
+public final class ResponseBudget {
+  /**
+   * Budget is reserved in steps of this size. Smaller responses reserve nothing: they cannot fill
+   * the heap, and large ones cannot starve them.
+   */
+  static final int STEP = 16 << 10;
+
+  private final long answerBytesMax;
+  private final long bytesMax;
+  private final AtomicLong taken = new AtomicLong();
+
+  /**
+   * Creates a budget.
+   *
+   * @param answerBytesMax the limit per response, capped at {@code bytesMax}
+   * @param bytesMax the limit for all responses together
+   */
+  ResponseBudget(long answerBytesMax, long bytesMax) {
+    this.answerBytesMax = Math.min(answerBytesMax, bytesMax);
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * The size limit of a write's response, which exists in up to four copies until the caller has
+   * it. The same limit applies to the total for writes that are applied together.
+   */
+  public long changeBytesMax() {
+    return Math.min(answerBytesMax, bytesMax / 2);
+  }
+
+  /**
+   * Runs {@code read}, which meters its response as it grows.
+   *
+   * @throws OverloadedException if other responses hold the budget that it needs
+   */
+  public <T> T give(Function<ResponseSize, T> read) {
+    return give(read, answer -> {});
+  }
+
+  /** Runs {@code read} and passes its response to {@code use} before releasing the budget. */
+  public <T> T give(Function<ResponseSize, T> read, Consumer<? super T> use) {
+    Share share = new Share();
+    try {
+      T answer = read.apply(new ResponseSize(answerBytesMax, share::grow));
+      use.accept(answer);
+      return answer;
+    } finally {
+      taken.addAndGet(-share.bytes);
+    }
+  }
+
+  /** The reservation of one response. Not thread-safe. */
+  private final class Share {
+    private long bytes;
+
+    /** A sole response always fits, because it may be a single entry of any size. */
+    void grow(long size) {
+      long more = size - bytes;
+      if (more <= STEP) {
+        return;
+      }
+      long before = taken.getAndAdd(more);
+      if (before > bytes && before + more > bytesMax) {
+        taken.addAndGet(-more);
+        throw new OverloadedException(
+            "the memory limit for responses being built, 1/8 of the heap (-Xmx),", bytesMax);
+      }
+      bytes += more;
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.ReadView;
+import io.replistore.core.threads.Rethrown;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a member serves requests. Once it has stopped, it never does again. During a repair,
+ * requests are rejected as unavailable:
+ *
+ * <pre>
+ * serving -- suspend --&gt; damaged -- restart --&gt; catching up -- resume --&gt; serving
+ * </pre>
+ */
+public final class ServingState {
+  // All written under this object's lock.
+  private volatile @Nullable StoreException failure;
+  private volatile @Nullable UnavailableException repair;
+  private volatile boolean isRepairOverdue;
+
+  /** Older revisions were only passed through while a repair replayed the log. */
+  private volatile long readableFrom;
+
+  private volatile long repairs;
+  private volatile Runnable gate = () -> {};
+
+  ServingState() {}
+
+  /**
+   * Sets a gate that every request calls first, on the thread of its caller. Tests use a gate that
+   * blocks to pause the member.
+   */
+  public void admitThrough(Runnable changed) {
+    gate = changed;
+  }
+
+  /** Calls the gate. */
+  public void admit() {
+    gate.run();
+  }
+
+  /** A copy, for the caller, of the failure that stopped replication; null if it is running. */
+  public @Nullable StoreException failure() {
+    StoreException cause = failure;
+    return cause == null ? null : Rethrown.here(cause);
+  }
+
+  /** As {@link #failure}, but null while a repair is expected to end it. */
+  public @Nullable StoreException reportedFailure() {
+    StoreException cause = failure();
+    return repair == null || isRepairOverdue ? cause : null;
+  }
+
+  /** Rejects all later requests with {@code cause}. Returns false if already stopped or damaged. */
+  public synchronized boolean stop(StoreException cause) {
+    if (failure != null) {
+      return false;
+    }
+    abort(cause);
+    return true;
+  }
+
+  /** Like {@link #stop}, but also ends a repair that has not begun. */
+  synchronized void abort(StoreException cause) {
+    if (failure == null || repair != null) {
+      failure = cause;
+      repair = null;
+    }
+  }
+
+  /** Rejects requests until {@link #resume}. Returns false if already stopped or damaged. */
+  synchronized boolean suspend(CorruptionException damage) {
+    if (failure != null) {
+      return false;
+    }
+    readableFrom = Long.MAX_VALUE;
+    repair =
+        new UnavailableException(
+            "this member is replacing its damaged data; retry, or use another member", damage);
+    failure = damage;
+    return true;
+  }
+
+  /** Reports the damage as a failure, because its repair cannot begin. */
+  public synchronized void onRepairOverdue() {
+    isRepairOverdue = true;
+  }
+
+  /** Lets replication start again on empty storage. */
+  synchronized void restart() {
+    if (repair != null) {
+      failure = null;
+      isRepairOverdue = false;
+    }
+  }
+
+  /** Ends the repair at {@code revision}. Returns false if the member has failed again. */
+  synchronized boolean resume(long revision) {
+    if (failure != null || repair == null) {
+      return false;
+    }
+    repairs = repairs + 1;
+    readableFrom = revision;
+    repair = null;
+    return true;
+  }
+
+  /** Whether a repair is pending or in progress. */
+  public boolean isRepairing() {
+    return repair != null;
+  }
+
+  /** The number of completed repairs. */
+  public long repairs() {
+    return repairs;
+  }
+
+  /** Why requests are rejected; null if they are served. */
+  public @Nullable StoreException reason() {
+    StoreException cause = failure;
+    StoreException temporary = repair;
+    StoreException reason = temporary == null ? cause : temporary;
+    return reason == null ? null : Rethrown.here(reason);
+  }
+
+  /** As {@link #reason}, for a new request. */
+  public @Nullable StoreException refusal() {
+    admit();
+    return reason();
+  }
+
+  /** Throws if this member does not serve. */
+  public void check() {
+    StoreException refusal = refusal();
+    if (refusal != null) {
+      throw refusal;
+    }
+  }
+
+  /** Reads the newest state for a client, who may retry if it hits damage that is repaired. */
+  <T> T read(MvccStore store, Function<ReadView, T> reader) {
+    try {
+      return store.read(
+          view -> {
+            checkReadable(view.revision());
+            return reader.apply(view);
+          });
+    } catch (CorruptionException e) {
+      throw Objects.requireNonNullElse(reason(), e);
+    }
+  }
+
+  /**
+   * Throws if a repair may have produced the state at {@code revision}. A read that was admitted
+   * before the repair would otherwise see an empty or partial store.
+   */
+  public void checkReadable(long revision) {
+    if (revision < readableFrom) {
+      StoreException reason = reason();
+      throw reason != null
+          ? reason
+          : new UnavailableException("the read was aborted by a repair of this member; retry");
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.replistore.core.mvcc;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.mvcc.read.EntryCursor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A writer that starts with the state at a past revision and whose changes are never committed.
+ * Repeating a request with it gives the original response.
+ */
+public final class DryRun extends MvccWriter {
+  private final ReadView view;
+  private final long at;
+
+  DryRun(MvccStore store, ReadView view, long at) {
+    super(store, view, at, new WriterBatch(store, false), new ChangeCounts());
+    this.view = view;
+    this.at = at;
+  }
+
+  @Override
+  @Nullable IndexEntry committed(Bytes key) {
+    return view.entryAt(key, at);
+  }
+
+  @Override
+  EntryCursor committed(KeyRange range) {
+    return view.cursorAt(range, at);
+  }
+
+  @Override
+  void forget(Bytes key) {}
+
+  @Override
+  public void commit(long index, long term) {
+    throw new IllegalStateException("a rehearsal cannot be committed");
+  }
+}

@@ -1,0 +1,104 @@
+package io.replistore.core.mvcc.read;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.Revision;
+import io.replistore.api.error.AnswerTooLargeException;
+import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.RangeOptions.Projection;
+import io.replistore.core.codec.IndexEntry;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Sums the size of the entries in one response and throws as soon as it exceeds the limit. A
+ * response with a single entry is always allowed, so that every key that can be put can also be
+ * read. Not thread-safe.
+ *
+ * <p>Only the value lengths are needed, and those are in the index. A response can therefore be
+ * measured before any value is read, and every member gets the same result whether or not it builds
+ * the response.
+ */
+public final class ResponseSize {
+  /** The approximate size of an entry on the heap, in addition to its key and its value. */
+  public static final int ENTRY_OVERHEAD_BYTES = 128;
+
+  private final long bytesMax;
+  private final LongConsumer room;
+  private long bytes;
+  private boolean hasEntry;
+
+  /** A meter for a response of at most {@code bytesMax}. */
+  public ResponseSize(long bytesMax) {
+    this(bytesMax, size -> {});
+  }
+
+  /**
+   * A meter for a response that shares a memory budget with others.
+   *
+   * @param room called with the new size before the response grows; may throw to reject it
+   */
+  public ResponseSize(long bytesMax, LongConsumer room) {
+    this.bytesMax = bytesMax;
+    this.room = room;
+  }
+
+  /** A meter for a response that was already measured. */
+  public static ResponseSize unlimited() {
+    return new ResponseSize(Long.MAX_VALUE);
+  }
+
+  /**
+   * Adds an entry.
+   *
+   * @throws AnswerTooLargeException if the response is now too large and this is not its first
+   *     entry
+   */
+  public void add(int keyBytes, int valueBytes) {
+    bytes += (long) ENTRY_OVERHEAD_BYTES + keyBytes + valueBytes;
+    if (bytes > bytesMax && hasEntry) {
+      throw new AnswerTooLargeException(bytesMax, bytes);
+    }
+    room.accept(bytes);
+    hasEntry = true;
+  }
+
+  /**
+   * Adds the entries that a read of {@code range} would have to hold in memory, without reading any
+   * value.
+   *
+   * @param counts selects the keys to add; the others are ignored, also for the limit of the read
+   */
+  public void addRange(
+      KeyReader reader, KeyRange range, RangeOptions options, Predicate<Bytes> counts) {
+    if (range.isEmpty() || options.projection() == Projection.COUNT_ONLY) {
+      return;
+    }
+    long at = options.read().atRevision().map(Revision::value).orElse(reader.revision());
+    if (range.isSingle()) {
+      IndexEntry entry = reader.entryAt(range.start(), at);
+      if (entry != null
+          && counts.test(range.start())
+          && RangeReader.matches(entry, options.filter())) {
+        add(range.start().length(), valueBytes(entry, options.projection()));
+      }
+      return;
+    }
+    Projection held = RangeReader.held(options);
+    long left = RangeReader.isCutWhileWalking(options) ? options.limit() : Long.MAX_VALUE;
+    try (EntryCursor cursor = reader.cursorAt(range, at)) {
+      for (; left > 0 && cursor.isValid(); cursor.next()) {
+        IndexEntry entry = cursor.entry();
+        Bytes key = cursor.key();
+        if (counts.test(key) && RangeReader.matches(entry, options.filter())) {
+          add(key.length(), valueBytes(entry, held));
+          left--;
+        }
+      }
+    }
+  }
+
+  static int valueBytes(IndexEntry entry, Projection held) {
+    return held == Projection.FULL ? entry.valueLength() : 0;
+  }
+}

@@ -1,0 +1,136 @@
+package io.replistore.core.recipes.lock;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.coordination.Fenced;
+import io.replistore.api.coordination.FencingToken;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.HeldPermits;
+import io.replistore.api.coordination.LossListener;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.DeleteResult;
+import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.recipes.session.PendingDeletion;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** The application's handle on a successful acquisition. */
+public abstract class LockHandle implements Fenced {
+  private final String name;
+  private final Acquisition acquisition;
+
+  /**
+   * Watches for the key's deletion; null until the application first checks or listens for loss.
+   */
+  private final AtomicReference<@Nullable KeyWatch> watch = new AtomicReference<>();
+
+  public LockHandle(String name, Acquisition acquisition) {
+    this.name = name;
+    this.acquisition = acquisition;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public Acquisition acquisition() {
+    return acquisition;
+  }
+
+  @Override
+  public FencingToken token() {
+    return new FencingToken(acquisition.token().value());
+  }
+
+  @Override
+  public Compare guard() {
+    return Compare.createRevision(acquisition.key()).isEqualTo(acquisition.token());
+  }
+
+  @Override
+  public String toString() {
+    return name + " with token " + token();
+  }
+
+  @Override
+  public boolean isHeld() {
+    watchKey();
+    return acquisition.isHeld();
+  }
+
+  /**
+   * Starts watching for the key's deletion, if it is held. This is lazy because most locks are
+   * released before anything checks them, and a watcher would add much to their latency.
+   */
+  private void watchKey() {
+    if (watch.get() == null && acquisition.isHeld()) {
+      KeyWatch next =
+          new KeyWatch(
+              acquisition.session(), acquisition.key(), acquisition.token(), acquisition::lose);
+      if (watch.compareAndSet(null, next)) {
+        next.start();
+      }
+    }
+  }
+
+  @Override
+  public Subscription onLost(LossListener listener) {
+    Subscription added = acquisition.loss().add(listener);
+    watchKey();
+    return added;
+  }
+
+  /**
+   * Releases it if it is held, on the caller's thread, which may be one that the store's futures
+   * depend on.
+   */
+  public void close() {
+    if (!acquisition.release()) {
+      return;
+    }
+    BoundSession session = acquisition.session();
+    try {
+      DeleteResult unused =
+          session
+              .part()
+              .kv()
+              .delete(
+                  KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
+      acquisition.giveTicketBack();
+    } catch (StoreException e) {
+      session.gracePeriod().onNoAnswer();
+      // The delete failed or its outcome is unknown; keep retrying in the background.
+      PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.OTHER);
+    }
+  }
+
+  /** Releases it if it is held, without blocking. */
+  public final void giveUp() {
+    if (acquisition.release()) {
+      PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.NONE);
+    }
+  }
+
+  /** A lock. */
+  static final class Lock extends LockHandle implements HeldLock {
+    Lock(String name, Acquisition acquisition) {
+      super(name, acquisition);
+    }
+  }
+
+  /** Some permits of a semaphore. */
+  static final class Permits extends LockHandle implements HeldPermits {
+    private final int permits;
+
+    Permits(String name, Acquisition acquisition, int permits) {
+      super(name, acquisition);
+      this.permits = permits;
+    }
+
+    @Override
+    public int permits() {
+      return permits;
+    }
+  }
+}

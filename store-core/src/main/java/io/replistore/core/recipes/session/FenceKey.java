@@ -1,0 +1,73 @@
+package io.replistore.core.recipes.session;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.api.lease.LeaseId;
+import java.util.Map;
+
+/**
+ * A per-session fencing key that is normally never written. It allows a request with an unknown
+ * outcome to be undone reliably, even if that request is still in flight.
+ *
+ * <p>Every request that creates a key of the session compares the gate's revision. To undo the
+ * request, one transaction deletes the key and writes the gate. If the request arrives later, its
+ * compare fails and it creates nothing; if it arrived earlier, its key was deleted.
+ */
+public final class FenceKey {
+  private final LeaseId lease;
+  private final Bytes key;
+  private final ReplicatedStore part;
+
+  /**
+   * The last known revision of each written gate of this lease, by scope. A stale one costs one
+   * failed attempt. Scopes with the same keys are equal.
+   */
+  private final Map<ReplicatedStore, Revision> revisions;
+
+  FenceKey(SessionLease lease, ReplicatedStore part) {
+    this.lease = lease.id();
+    this.key = RecipeKeys.ofSession(lease.id());
+    this.part = part;
+    this.revisions = lease.gates();
+  }
+
+  /** The gate's last known revision; zero if it was never written. */
+  public Revision revision() {
+    return revisions.getOrDefault(part, Revision.ZERO);
+  }
+
+  /** Records that the gate was found at {@code found}. */
+  public void isAt(Revision found) {
+    if (found.equals(Revision.ZERO)) {
+      revisions.remove(part);
+    } else {
+      revisions.put(part, found);
+    }
+  }
+
+  /** The compare for a request: the gate has not been written since {@code known}. */
+  public Compare unmoved(Revision known) {
+    return Compare.modRevision(key).isEqualTo(known);
+  }
+
+  /** Reads the gate. Must be the first operation of the failure branch; see {@link #of}. */
+  public Op look() {
+    return Op.get(key);
+  }
+
+  /** The gate's revision, from the result of a request whose compares failed. */
+  public static Revision of(TxnResult refused) {
+    KeyValue gate = refused.range(0).first();
+    return gate == null ? Revision.ZERO : gate.modRevision();
+  }
+
+  /** Writes the gate, so that all requests in flight fail their compare. */
+  public Op move() {
+    return Op.put(key, Bytes.empty(), o -> o.lease(lease));
+  }
+}

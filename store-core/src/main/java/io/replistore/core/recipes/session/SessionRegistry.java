@@ -1,0 +1,233 @@
+package io.replistore.core.recipes.session;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.lease.AsyncLeases;
+import io.replistore.api.lease.Lease;
+import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.recipes.request.ReserveAccess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The sessions of one store: those opened explicitly, and the default one that recipes share. */
+public final class SessionRegistry implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(SessionRegistry.class);
+
+  /**
+   * How many leases of lost sessions are being revoked at a time. When thousands are lost together,
+   * the rest expire instead, which costs one log entry per batch rather than one per lease.
+   */
+  static final int REVOCATIONS_MAX = 256;
+
+  private final ReplicatedStore store;
+  private final RecipeContext context;
+  private final SessionGrants grants = new SessionGrants();
+  private final Semaphore revocations = new Semaphore(REVOCATIONS_MAX);
+  private final GracePeriod gracePeriod;
+  private final Set<SessionLease> kept = ConcurrentHashMap.newKeySet();
+  private final Map<Class<?>, Object> common = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  /** The shared session, possibly still being opened; null before the first use. */
+  private final AtomicReference<@Nullable CompletableFuture<SessionLease>> shared =
+      new AtomicReference<>();
+
+  /** The sessions of {@code store}, which is not accessed until one is needed. */
+  public SessionRegistry(ReplicatedStore store, RecipeContext context) {
+    this.store = store;
+    this.context = context;
+    this.gracePeriod = new GracePeriod(store);
+  }
+
+  public RecipeContext context() {
+    return context;
+  }
+
+  GracePeriod gracePeriod() {
+    return gracePeriod;
+  }
+
+  /**
+   * State that all recipes of a kind share in this process, such as shared watchers.
+   *
+   * @param kind identifies the state
+   * @param first creates it on first use
+   */
+  public <T> T common(Class<T> kind, Supplier<T> first) {
+    return kind.cast(common.computeIfAbsent(kind, absent -> first.get()));
+  }
+
+  public void checkOpen() {
+    if (closed) {
+      throw new StoreClosedException();
+    }
+  }
+
+  /** The shared session. A new one is opened if the last was lost or failed to open. */
+  public CompletableFuture<SessionLease> shared() {
+    while (true) {
+      CompletableFuture<SessionLease> current = shared.get();
+      if (current != null && !isUseless(current)) {
+        return current;
+      }
+      CompletableFuture<SessionLease> next = new CompletableFuture<>();
+      if (shared.compareAndSet(current, next)) {
+        openShared(next);
+        return next;
+      }
+    }
+  }
+
+  private static boolean isUseless(CompletableFuture<SessionLease> opened) {
+    return opened.isCompletedExceptionally() || (opened.isDone() && !opened.join().isAlive());
+  }
+
+  private void openShared(CompletableFuture<SessionLease> promise) {
+    try {
+      grantShared(promise);
+    } catch (RuntimeException | Error e) {
+      promise.completeExceptionally(e); // Otherwise all callers would wait forever.
+      throw e;
+    }
+  }
+
+  private void grantShared(CompletableFuture<SessionLease> promise) {
+    // Queue consumers need a session to drain a full store.
+    AsyncLeases leases = ReserveAccess.of(store).async().leases();
+    long sentNanos = context.ticker().nanos();
+    Duration longest = context.limits().leaseTtlMax();
+    Duration usual = SessionOptions.DEFAULT.ttl();
+    CompletableFuture<?> unused =
+        grants
+            .grant(leases, usual.compareTo(longest) < 0 ? usual : longest)
+            .thenApply(lease -> keep(leases, lease, sentNanos))
+            .whenComplete(
+                (lease, failure) -> {
+                  if (failure == null) {
+                    promise.complete(lease);
+                  } else {
+                    promise.completeExceptionally(notOpened(failure));
+                  }
+                });
+  }
+
+  /** Opens a dedicated session for {@code part}, on the caller's thread. */
+  public BoundSession open(ReplicatedStore part, SessionOptions options) {
+    long sentNanos = context.ticker().nanos();
+    try {
+      Lease granted = grants.grant(ReserveAccess.of(part).leases(), options.ttl()).join();
+      return new BoundSession(keep(part.async().leases(), granted, sentNanos), part, this);
+    } catch (CompletionException e) {
+      throw notOpened(e);
+    }
+  }
+
+  /** Opens a dedicated session for {@code part} without blocking. */
+  public CompletableFuture<BoundSession> openLater(ReplicatedStore part, SessionOptions options) {
+    AsyncLeases leases = part.async().leases();
+    long sentNanos = context.ticker().nanos();
+    return grants
+        .grant(leases, options.ttl())
+        .handle(
+            (lease, failure) -> {
+              if (failure != null) {
+                throw notOpened(failure);
+              }
+              return new BoundSession(keep(leases, lease, sentNanos), part, this);
+            });
+  }
+
+  /** After an unknown outcome there may be a lease, but it has no keys: retrying is safe. */
+  private static StoreException notOpened(Throwable failure) {
+    StoreException cause = RequestFailures.asStoreException(failure);
+    return cause instanceof IndeterminateException
+        ? new UnavailableException("failed to open a session; safe to retry", cause)
+        : cause;
+  }
+
+  private SessionLease keep(AsyncLeases leases, Lease granted, long sentNanos) {
+    SessionLease lease =
+        new SessionLease(leases, context, granted, sentNanos, revocations, kept::remove);
+    kept.add(lease);
+    lease.start();
+    if (closed) {
+      lease.end(LossReason.STORE_CLOSED);
+      throw new StoreClosedException();
+    }
+    return lease;
+  }
+
+  /** Ends all sessions and revokes their leases, as far as the grace period allows. */
+  @Override
+  public void close() {
+    closed = true;
+    List<CompletableFuture<Void>> revoked =
+        kept.stream()
+            .filter(lease -> lease.end(LossReason.STORE_CLOSED))
+            .map(SessionLease::revoke)
+            .toList();
+    if (!revoked.isEmpty()) {
+      await(CompletableFuture.allOf(revoked.toArray(CompletableFuture<?>[]::new)));
+    }
+  }
+
+  private void await(CompletableFuture<Void> revoked) {
+    try {
+      revoked.get(gracePeriod.next().toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      log.info("closed sessions without revoking their leases; the leases will expire");
+    }
+  }
+
+  /**
+   * How long a close waits for the store. Anything not released by then is released later or ends
+   * with its lease. After one close has timed out with no leader, later ones do not wait until
+   * there is a leader again. Otherwise the last members of a cluster that is shutting down would
+   * wait once for everything they have open.
+   */
+  public static final class GracePeriod {
+    private static final Duration LONGEST = Duration.ofSeconds(2);
+
+    /** Long enough to send the request. */
+    private static final Duration SHORTEST = Duration.ofMillis(1);
+
+    private final ReplicatedStore store;
+    private volatile boolean isInVain;
+
+    GracePeriod(ReplicatedStore store) {
+      this.store = store;
+    }
+
+    /** The timeout for a release request. */
+    public Duration next() {
+      isInVain = isInVain && store.cluster().leader().isEmpty();
+      return isInVain ? SHORTEST : LONGEST;
+    }
+
+    /** A request timed out. */
+    public void onNoAnswer() {
+      isInVain = true;
+    }
+  }
+}

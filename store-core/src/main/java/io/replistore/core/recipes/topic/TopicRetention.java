@@ -1,0 +1,216 @@
+package io.replistore.core.recipes.topic;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.codec.Codec;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.kv.Compare;
+import io.replistore.api.kv.GetResult;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.api.topic.TopicOptions;
+import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.time.Nanos;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.core.time.Ticker;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the oldest messages of a topic. The same transaction records up to which revision
+ * messages were removed, so that subscribers can always detect that they have missed some.
+ */
+final class TopicRetention {
+  private static final Logger log = LoggerFactory.getLogger(TopicRetention.class);
+
+  private static final Comparator<KeyValue> BY_AGE = Comparator.comparing(KeyValue::createRevision);
+
+  /** The number of messages from this publisher between checks, for a topic of ordinary size. */
+  private static final int LOOK_EVERY = 32;
+
+  /** The number of checks per full turnover of a large topic. */
+  private static final int LOOKS_PER_TOPIC = 100;
+
+  /**
+   * How many messages one transaction removes. It has one more operation, which records the
+   * revision.
+   */
+  private static final int STEP_MESSAGES_MAX = 100;
+
+  /** How many transactions one check may make, unless more messages come before the next one. */
+  private static final int STEPS_MAX = 4;
+
+  private final ReplicatedStore store;
+  private final TopicKeys keys;
+  private final TopicOptions options;
+  private final int stepMax;
+  private final Ticker ticker;
+  private final RevisionAges ages;
+
+  /** Held during a check. Other publishers do not wait for it, but skip the check. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  // Guarded by lock, down to "nextByAgeNanos".
+
+  private int unseen;
+
+  /**
+   * Whether to check after the first message. One instance in {@link #lookEvery} does, because an
+   * application may create a new one for each message.
+   */
+  private boolean looksAtFirst;
+
+  private Revision removedByAge = Revision.ZERO;
+  private long nextByAgeNanos;
+
+  TopicRetention(
+      ReplicatedStore store, TopicKeys keys, TopicOptions options, RecipeContext context) {
+    this.store = store;
+    this.keys = keys;
+    this.options = options;
+    this.ticker = context.ticker();
+    this.ages = context.ages();
+    this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, context.limits().txnOpsMax() - 1));
+    this.looksAtFirst = ThreadLocalRandom.current().nextInt(lookEvery()) == 0;
+    this.nextByAgeNanos = ticker.nanos();
+  }
+
+  /** How many messages may be published together, so that they can be removed together. */
+  int togetherMax() {
+    return stepMax;
+  }
+
+  /**
+   * After how many messages to check. Each check reads all keys, so it is rare if they are many.
+   */
+  private int lookEvery() {
+    int messages = options.messagesMax();
+    return Math.min(messages, Math.max(LOOK_EVERY, messages / LOOKS_PER_TOPIC));
+  }
+
+  /** Messages were published in {@code revision}: removes old ones, if it is time. */
+  void onPublished(int messages, Revision revision) {
+    ages.record(revision.value());
+    check(messages);
+  }
+
+  /** A publish was rejected. Expired messages may be what fills the store, so they still go. */
+  void onStoreFull() {
+    check(0);
+  }
+
+  private void check(int messages) {
+    if (!lock.tryLock()) {
+      return;
+    }
+    try {
+      unseen += messages;
+      long nanos = ticker.nanos();
+      Revision outdated = Revision.of(options.keepFor().map(ages::newestOlderThan).orElse(0L));
+      boolean isDue =
+          unseen >= lookEvery() || (outdated.isAfter(removedByAge) && nanos - nextByAgeNanos >= 0);
+      boolean isFirst = looksAtFirst;
+      looksAtFirst = false;
+      if (isDue || isFirst) {
+        unseen = isFirst ? unseen : 0;
+        if (trim(outdated)) {
+          removedByAge = outdated;
+          nextByAgeNanos =
+              nanos + options.keepFor().map(Nanos::of).orElse(0L) / RevisionAges.RESOLUTION;
+        }
+      }
+    } catch (StoreException e) {
+      log.debug("failed to remove old topic messages; will retry", e); // the next publish retries
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Returns false if messages that are too old may be left for the next check. */
+  private boolean trim(Revision outdated) {
+    // The mark is read before the messages. If others remove some meanwhile, it changes, and the
+    // condition of the transaction fails.
+    GetResult trimmed = store.kv().get(keys.trimmed(), o -> o.serializable());
+    Revision mark = trimmed.find().map(KeyValue::modRevision).orElse(Revision.ZERO);
+    List<KeyValue> left = doomed(outdated);
+    boolean isLast = left.isEmpty() || left.size() + stepMax <= doomedMax();
+    for (int end = whole(left, stepMax); end > 0; end = whole(left, stepMax)) {
+      TxnResult result = remove(left.subList(0, end), mark);
+      if (!result.succeeded()) {
+        return false;
+      }
+      mark = result.revision();
+      left = left.subList(end, left.size());
+    }
+    return isLast;
+  }
+
+  private TxnResult remove(List<KeyValue> messages, Revision mark) {
+    List<Op> ops = new ArrayList<>();
+    messages.forEach(message -> ops.add(Op.delete(message.key())));
+    Revision last = messages.get(messages.size() - 1).createRevision();
+    ops.add(Op.put(keys.trimmed(), encode(last)));
+    return ReserveAccess.of(store)
+        .txn()
+        .when(Compare.modRevision(keys.trimmed()).isEqualTo(mark))
+        .then(ops.toArray(Op[]::new))
+        .commit();
+  }
+
+  private int doomedMax() {
+    return Math.max(STEPS_MAX * stepMax, 2 * lookEvery());
+  }
+
+  /** The oldest messages that must be removed, up to the limit of one check. */
+  private List<KeyValue> doomed(Revision outdated) {
+    int doomedMax = doomedMax();
+    // A max-heap: the newest is evicted when an older one is found. One extra entry shows whether
+    // the last revision is complete.
+    Queue<KeyValue> oldest = new PriorityQueue<>(BY_AGE.reversed());
+    long count = 0;
+    Iterator<KeyValue> messages =
+        store.kv().stream(keys.messages(), o -> o.serializable().keysOnly()).iterator();
+    for (; messages.hasNext(); count++) {
+      oldest.add(messages.next());
+      if (oldest.size() > doomedMax + 1) {
+        oldest.remove();
+      }
+    }
+    List<KeyValue> found = oldest.stream().sorted(BY_AGE).toList();
+    long excess = count - options.messagesMax();
+    int end = 0;
+    while (end < Math.min(doomedMax, found.size())
+        && (end < excess || !found.get(end).createRevision().isAfter(outdated))) {
+      end++;
+    }
+    return found.subList(0, whole(found, end));
+  }
+
+  /**
+   * How many of the first {@code max} messages can be removed together: all of a revision or none.
+   */
+  private static int whole(List<KeyValue> messages, int max) {
+    int end = Math.min(max, messages.size());
+    while (end > 0
+        && end < messages.size()
+        && messages.get(end - 1).createRevision().equals(messages.get(end).createRevision())) {
+      end--;
+    }
+    return end;
+  }
+
+  private static Bytes encode(Revision revision) {
+    return Codec.int64().encode(revision.value());
+  }
+}

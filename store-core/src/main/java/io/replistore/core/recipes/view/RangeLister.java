@@ -1,0 +1,121 @@
+package io.replistore.core.recipes.view;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.error.LimitExceededException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.view.ViewOptions;
+import io.replistore.core.threads.Tasks;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Reads a whole range: first finds out the newest revision without blocking a thread, and then
+ * streams the range at that revision from the data of this member.
+ */
+final class RangeLister {
+  /** The key for a read that is only used to obtain the current revision. */
+  static final Bytes ANY_KEY = Bytes.of((byte) 0);
+
+  /** The heap overhead per entry, beyond its key and value. */
+  private static final long ENTRY_OVERHEAD_BYTES = 250;
+
+  /** A larger view would leave the member too little heap and force it to stop. */
+  private static final long HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
+
+  private final ViewContext context;
+  private final KeyRange range;
+  private final ViewOptions options;
+  private final Supplier<TreeSnapshot> known;
+
+  /**
+   * A reader of {@code range}.
+   *
+   * @param known the view's current snapshot. Unchanged entries are reused from it, so relisting
+   *     does not double the view's heap usage.
+   */
+  RangeLister(
+      ViewContext context, KeyRange range, ViewOptions options, Supplier<TreeSnapshot> known) {
+    this.context = context;
+    this.range = range;
+    this.options = options;
+    this.known = known;
+  }
+
+  /**
+   * The range at a revision that was the newest after this call began; fails as a read does, and
+   * with {@link LimitExceededException} if it is too large.
+   */
+  CompletableFuture<TreeSnapshot> read() {
+    CompletableFuture<TreeSnapshot> listed = new CompletableFuture<>();
+    CompletableFuture<?> unused =
+        context
+            .fresh()
+            .get(ANY_KEY, o -> o)
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure != null) {
+                    listed.completeExceptionally(failure);
+                  } else {
+                    readInBackground(answer.revision(), listed);
+                  }
+                });
+    return listed;
+  }
+
+  private void readInBackground(Revision revision, CompletableFuture<TreeSnapshot> listed) {
+    Tasks.executeOrRetry(
+        context.background(),
+        context.ticker(),
+        () -> complete(revision, listed),
+        () -> listed.completeExceptionally(new StoreClosedException()));
+  }
+
+  private void complete(Revision revision, CompletableFuture<TreeSnapshot> listed) {
+    TreeSnapshot snapshot;
+    try {
+      snapshot = readAt(revision);
+    } catch (RuntimeException | Error e) {
+      listed.completeExceptionally(e);
+      return;
+    }
+    listed.complete(snapshot);
+  }
+
+  private TreeSnapshot readAt(Revision revision) {
+    EntryTree before = known.get().tree();
+    List<KeyValue> entries = new ArrayList<>();
+    long bytes = 0;
+    Iterator<KeyValue> stream =
+        context.reads().stream(range, o -> o.serializable().atRevision(revision)).iterator();
+    while (stream.hasNext()) {
+      KeyValue entry = stream.next();
+      KeyValue old = EntryTree.get(before, entry.key());
+      entries.add(old != null && old.equals(entry) ? old : entry);
+      bytes += EntryTree.bytes(entry);
+      check(entries.size(), bytes, options);
+    }
+    return new TreeSnapshot(EntryTree.of(entries), revision);
+  }
+
+  /** Rejects a view that exceeds {@code options}, or the heap limit unless bytesMax was changed. */
+  static void check(long entries, long bytes, ViewOptions options) {
+    if (entries > options.entriesMax()) {
+      throw new LimitExceededException("entriesMax", entries, options.entriesMax());
+    }
+    if (bytes > options.bytesMax()) {
+      throw new LimitExceededException("bytesMax", bytes, options.bytesMax());
+    }
+    long onHeap = bytes + entries * ENTRY_OVERHEAD_BYTES;
+    boolean isChosen = options.bytesMax() != ViewOptions.DEFAULT.bytesMax();
+    if (onHeap > HEAP_BYTES_MAX && !isChosen) {
+      throw new LimitExceededException(
+          "half of the heap (or the bytesMax of the view)", onHeap, HEAP_BYTES_MAX);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.replistore.core.engine.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.error.OverloadedException;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class InFlightLimitTest {
+  private final InFlightLimit admission = new InFlightLimit("limit", 1);
+
+  @Test
+  void admit_tooMany_isRefusedUntilOneIsAnswered() {
+    CompletableFuture<String> first = new CompletableFuture<>();
+    assertThat(admission.admit(() -> first)).isNotDone();
+
+    assertThatThrownBy(admission.admit(() -> first)::join)
+        .cause()
+        .isInstanceOf(OverloadedException.class);
+    first.complete("answer");
+    assertThat(admission.admit(() -> first)).isCompletedWithValue("answer");
+  }
+
+  @Test
+  void admit_requestThrows_makesRoom() {
+    for (int i = 0; i < 2; i++) {
+      assertThatThrownBy(
+              () ->
+                  admission.admit(
+                      () -> {
+                        throw new IllegalStateException("broken");
+                      }))
+          .isInstanceOf(IllegalStateException.class);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.replistore.core.engine.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.error.AnswerTooLargeException;
+import io.replistore.api.error.OverloadedException;
+import org.junit.jupiter.api.Test;
+
+class ResponseBudgetTest {
+  private static final int STEP = ResponseBudget.STEP;
+
+  private final ResponseBudget room = new ResponseBudget(100L * STEP, 10L * STEP);
+
+  /** Reads entries of one step, and calls {@code meanwhile} before it returns. */
+  private int read(int entries, Runnable meanwhile) {
+    return room.give(
+        meter -> {
+          for (int i = 0; i < entries; i++) {
+            meter.add(0, STEP);
+          }
+          meanwhile.run();
+          return entries;
+        });
+  }
+
+  private int read(int entries) {
+    return read(entries, () -> {});
+  }
+
+  @Test
+  void give_othersTakeTheRoom_isRefusedUntilTheyHaveTheirAnswers() {
+    read(
+        8,
+        () -> {
+          assertThat(read(1)).isEqualTo(1);
+          assertThatThrownBy(() -> read(4))
+              .isInstanceOfSatisfying(
+                  OverloadedException.class, e -> assertThat(e.maximum()).isEqualTo(10L * STEP));
+          assertThat(read(1)).isEqualTo(1);
+        });
+    assertThat(read(9)).isEqualTo(9);
+  }
+
+  @Test
+  void give_answerIsUsed_keepsItsRoom() {
+    room.give(
+        meter -> {
+          meter.add(0, 8 * STEP);
+          return true;
+        },
+        answer -> assertThatThrownBy(() -> read(4)).isInstanceOf(OverloadedException.class));
+    assertThat(read(9)).isEqualTo(9);
+  }
+
+  @Test
+  void give_moreThanAllTheRoom_isTooLarge() {
+    assertThatThrownBy(() -> read(11)).isInstanceOf(AnswerTooLargeException.class);
+  }
+
+  @Test
+  void give_oneEntry_isAllowedHoweverLarge() {
+    int bytes = 50 * STEP;
+    room.give(
+        meter -> {
+          meter.add(0, bytes);
+          return bytes;
+        });
+    assertThat(read(9)).isEqualTo(9);
+  }
+}

@@ -1,0 +1,141 @@
+package io.replistore.gateway.auth;
+
+import io.replistore.gateway.translate.EtcdStatus;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds requests back until initialization completes, then releases them in arrival order: a client
+ * that creates a watch and immediately writes must see its own write.
+ */
+final class StartupGate {
+  private final Supplier<? extends CompletableFuture<?>> known;
+  private final Duration timeout;
+  private final ScheduledExecutorService timer;
+
+  // Both guarded by waiting.
+  private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
+  private boolean isAsked;
+
+  private volatile boolean isReached;
+
+  /**
+   * Creates a barrier.
+   *
+   * @param known returns a future of the initialization; called again only after that has failed,
+   *     because each call may be retained until there is a leader
+   * @param timeout how long each request waits
+   * @param timer enforces the timeout
+   */
+  StartupGate(
+      Supplier<? extends CompletableFuture<?>> known,
+      Duration timeout,
+      ScheduledExecutorService timer) {
+    this.known = known;
+    this.timeout = timeout;
+    this.timer = timer;
+  }
+
+  /** Whether requests no longer have to wait. */
+  boolean isReached() {
+    return isReached;
+  }
+
+  /** Completes on the caller's turn, or fails if there is no leader before the timeout. */
+  CompletableFuture<Boolean> await() {
+    CompletableFuture<Boolean> turn = new CompletableFuture<>();
+    boolean isFirst;
+    synchronized (waiting) {
+      waiting.add(turn);
+      isFirst = !isAsked;
+      isAsked = true;
+    }
+    if (isFirst) {
+      ask();
+    }
+    if (!turn.isDone()) {
+      limit(turn, () -> giveUp(turn), timeout, timer);
+    }
+    return turn;
+  }
+
+  private void ask() {
+    try {
+      CompletableFuture<?> unused = known.get().whenComplete((done, failure) -> end(failure));
+    } catch (RuntimeException | Error e) {
+      refuse(e); // otherwise it would never be retried
+    }
+  }
+
+  /** Runs {@code giveUp} unless {@code future} completes within {@code timeout}. */
+  static void limit(
+      CompletableFuture<?> future,
+      Runnable giveUp,
+      Duration timeout,
+      ScheduledExecutorService timer) {
+    // CompletableFuture's own timeout thread never exits, and pins the classes of the first
+    // application that used it.
+    try {
+      Future<?> end = timer.schedule(giveUp, timeout.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture<?> unused = future.whenComplete((done, failure) -> end.cancel(false));
+    } catch (RejectedExecutionException e) {
+      // The gateway is being closed, which ends all calls.
+    }
+  }
+
+  private void giveUp(CompletableFuture<Boolean> turn) {
+    turn.completeExceptionally(EtcdStatus.NO_LEADER.exception());
+    synchronized (waiting) {
+      // Waiters are released in order.
+      for (var first = waiting.peek(); first != null && first.isDone(); first = waiting.peek()) {
+        waiting.remove();
+      }
+    }
+  }
+
+  private void end(@Nullable Throwable failure) {
+    if (failure == null) {
+      letPass();
+    } else {
+      refuse(failure);
+    }
+  }
+
+  private void letPass() {
+    for (CompletableFuture<Boolean> turn = next(); turn != null; turn = next()) {
+      turn.complete(true);
+    }
+  }
+
+  /** The next waiter; if there is none, later requests need not wait. */
+  private @Nullable CompletableFuture<Boolean> next() {
+    synchronized (waiting) {
+      CompletableFuture<Boolean> next = waiting.poll();
+      if (next == null) {
+        isAsked = false;
+        isReached = true;
+      }
+      return next;
+    }
+  }
+
+  /** Fails all waiters. One that retries from its failure callback starts a new attempt instead. */
+  private void refuse(Throwable failure) {
+    List<CompletableFuture<Boolean>> refused;
+    synchronized (waiting) {
+      refused = List.copyOf(waiting);
+      waiting.clear();
+      isAsked = false;
+    }
+    refused.forEach(turn -> turn.completeExceptionally(failure));
+  }
+}

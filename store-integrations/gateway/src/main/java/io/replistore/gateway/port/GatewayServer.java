@@ -1,0 +1,294 @@
+package io.replistore.gateway.port;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Subscription;
+import io.replistore.api.error.AddressInUseException;
+import io.replistore.gateway.GatewayConfig;
+import io.replistore.gateway.GatewayLimits;
+import io.replistore.gateway.auth.Authenticator;
+import io.replistore.gateway.console.ClusterOverview;
+import io.replistore.gateway.console.RequestMetrics;
+import io.replistore.gateway.http.ConsolePages;
+import io.replistore.gateway.http.HealthPages;
+import io.replistore.gateway.http.HttpCalls;
+import io.replistore.gateway.http.JsonCalls;
+import io.replistore.gateway.http.MetricsPage;
+import io.replistore.gateway.http.OriginCheck;
+import io.replistore.gateway.http.Pages;
+import io.replistore.gateway.http.StoreLatencies;
+import io.replistore.gateway.rpc.GrpcCallers;
+import io.replistore.gateway.rpc.GrpcServices;
+import io.replistore.gateway.rpc.GrpcUploads;
+import io.replistore.gateway.service.Authorizer;
+import io.replistore.gateway.service.Call;
+import io.replistore.gateway.service.CallCounts;
+import io.replistore.gateway.service.CallLimiter;
+import io.replistore.gateway.service.CallerFactory;
+import io.replistore.gateway.service.GatewayContext;
+import io.replistore.gateway.service.LeaderAbsence;
+import io.replistore.gateway.service.flow.ConnectionResources;
+import io.replistore.gateway.service.flow.DelayedExecutor;
+import io.replistore.gateway.service.flow.SendBudget;
+import io.replistore.gateway.service.flow.UploadLimits;
+import io.replistore.gateway.service.members.MemberMetadata;
+import io.replistore.gateway.service.members.MemberUrls;
+import io.replistore.gateway.service.members.PendingMembers;
+import io.replistore.gateway.shaded.grpc.Server;
+import io.replistore.gateway.shaded.grpc.netty.NettyServerBuilder;
+import io.replistore.gateway.shaded.netty.channel.socket.nio.NioServerSocketChannel;
+import io.replistore.gateway.shaded.netty.util.internal.PlatformDependent;
+import io.replistore.gateway.translate.EtcdIds;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An open gateway: wires its components together, and closes them. */
+public final class GatewayServer implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(GatewayServer.class);
+  private static final Duration ABSENCE_MAX = Duration.ofSeconds(3);
+  private static final long CLOSE_SECONDS = 2;
+
+  /** If clients read nothing for this long, streams waiting for send budget are rejected. */
+  private static final long UNREAD_SECONDS = 30;
+
+  private static final int HANDSHAKE_DAYS = 365;
+
+  /** A request may take this many request timeouts to arrive. */
+  private static final int UPLOAD_TIMEOUTS = 10;
+
+  /** With its copies, the largest request needs a budget of this many times its size. */
+  private static final long LARGEST_REQUESTS = 8;
+
+  private final GatewayThreads threads;
+  private final CallLimiter gate;
+  private final Parts parts;
+  private final Server server;
+  private final GatewayConfig config;
+
+  /** Resources to close, in reverse order. */
+  private static final class Parts {
+    private final Deque<Subscription> open = new ArrayDeque<>();
+
+    void add(Subscription part) {
+      open.push(part);
+    }
+
+    /** Closes them all, even if some fail. */
+    void close() {
+      open.forEach(Parts::close);
+    }
+
+    private static void close(Subscription part) {
+      try {
+        part.close();
+      } catch (RuntimeException | Error e) {
+        log.error("cannot close a gateway component", e);
+      }
+    }
+  }
+
+  /** Opens the gateway. The caller closes {@code parts} if this fails. */
+  private GatewayServer(
+      ReplicatedStore store,
+      GatewayConfig config,
+      List<ListenEndpoint> listeners,
+      OriginCheck browsers,
+      Parts parts)
+      throws IOException {
+    this.config = config;
+    this.parts = parts;
+    this.threads = new GatewayThreads();
+    parts.add(threads::close);
+    GatewayLimits limits = config.limits();
+    Authenticator guard =
+        new Authenticator(
+            store,
+            config.auth(),
+            config.certificatesNameUsers(),
+            limits.requestTimeout(),
+            threads.timer(),
+            threads.answers(),
+            threads.passwords());
+    parts.add(guard::close);
+    LeaderAbsence absence = new LeaderAbsence(store.cluster(), threads.timer(), ABSENCE_MAX);
+    parts.add(absence::close);
+    EtcdIds identity = new EtcdIds(store.cluster().name(), store.cluster().self());
+    MemberMetadata notes = new MemberMetadata(store, identity, MemberMetadata.CALM);
+    DelayedExecutor later = new DelayedExecutor(threads.timer(), threads.blocking());
+    GatewayContext home =
+        new GatewayContext(
+            identity,
+            threads.blocking(),
+            threads.backups(),
+            config.progressInterval(),
+            urls(),
+            notes,
+            new PendingMembers(notes, later),
+            guard,
+            new AtomicReference<>());
+    CallerFactory callers =
+        new CallerFactory(
+            shown -> config.views().apply(store, shown),
+            threads.answers(),
+            limits.requestTimeout());
+    List<Call<?, ?>> calls = EtcdServices.all(home);
+    CallCounts counts = new CallCounts(calls);
+    this.gate = new CallLimiter(limits.callsMax(), absence, counts, new Authorizer(home));
+    config
+        .tls()
+        .ifPresent(
+            tls -> parts.add(store.monitoring().monitorCertificates("gateway", tls.contexts())));
+    ConnectionCount connections = new ConnectionCount(limits.connectionsMax());
+    ClientTraffic traffic = new ClientTraffic();
+    StoreLatencies times = new StoreLatencies(identity);
+    parts.add(store.monitoring().addTimingListener(times));
+    SendBudget budget = new SendBudget(limits.answerBytesMax(), threads.answers());
+    Future<?> unused =
+        threads
+            .timer()
+            .scheduleWithFixedDelay(
+                budget::giveUpInVain, UNREAD_SECONDS, UNREAD_SECONDS, TimeUnit.SECONDS);
+    UploadLimits uploads =
+        new UploadLimits(
+            limits.requestBytesMax(), limits.requestTimeout().multipliedBy(UPLOAD_TIMEOUTS));
+    HttpCalls http =
+        new HttpCalls(
+            new JsonCalls(calls, gate, budget, limits.connectionCallsMax()),
+            new Pages(
+                new HealthPages(guard::failure),
+                new MetricsPage(
+                    counts,
+                    new MetricsPage.Clients(
+                        connections::get, traffic::receivedBytes, traffic::sentBytes),
+                    times,
+                    threads.blocking()),
+                config.hasConsole() ? Optional.of(console(store, home)) : Optional.empty()),
+            browsers,
+            callers,
+            uploads);
+    NettyServerBuilder builder = builder(listeners, limits);
+    builder.addStreamTracerFactory(traffic);
+    builder.protocolNegotiator(
+        new PortNegotiator(
+            new Protocols(http, GrpcUploads.installer(calls, uploads), accounts(limits)),
+            config
+                .tls()
+                .map(tls -> new ServerTls(tls, config.certificatesNameUsers(), threads.answers())),
+            listeners,
+            connections));
+    new GrpcServices(gate, new GrpcCallers(callers), budget).of(calls).forEach(builder::addService);
+    this.server = builder.build();
+    server.start();
+    parts.add(server::shutdownNow);
+    home.urls().publish(store.cluster());
+    parts.add(notes.follow(this::clientUrls, later));
+    home.invitations().resume(store.cluster());
+  }
+
+  /** Opens a gateway. */
+  public static GatewayServer open(ReplicatedStore store, GatewayConfig config) {
+    // Validate the configuration before anything is opened.
+    List<ListenEndpoint> listeners = ListenAddresses.of(config);
+    OriginCheck browsers = new OriginCheck(config.clientUrls(), config.hosts(), config.origins());
+    config.tls().ifPresent(tls -> Objects.requireNonNull(tls.contexts().get(), "context"));
+    Parts parts = new Parts();
+    try {
+      return new GatewayServer(store, config, listeners, browsers, parts);
+    } catch (IOException e) {
+      parts.close();
+      throw new AddressInUseException(String.join(", ", config.addresses()));
+    } catch (RuntimeException | Error e) {
+      parts.close();
+      throw e;
+    }
+  }
+
+  private static Supplier<ConnectionResources> accounts(GatewayLimits limits) {
+    // gRPC uploads are in direct memory, whose limit may be below the heap size.
+    long pending = Math.min(limits.pendingBytesMax(), PlatformDependent.maxDirectMemory() / 2);
+    return ConnectionResources.sharing(
+        Math.max(pending, LARGEST_REQUESTS * limits.requestBytesMax()), limits.watchBytesMax());
+  }
+
+  private NettyServerBuilder builder(List<ListenEndpoint> listeners, GatewayLimits limits) {
+    GrpcLog.leaveOutClosedStreams();
+    NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.get(0).address());
+    listeners.stream().skip(1).map(ListenEndpoint::address).forEach(builder::addListenAddress);
+    return builder
+        .channelType(NioServerSocketChannel.class)
+        .bossEventLoopGroup(threads.accepting())
+        .workerEventLoopGroup(threads.connections())
+        .directExecutor()
+        // HTTP/1 clients never complete gRPC's handshake; ProtocolDetector has its own timeout.
+        .handshakeTimeout(HANDSHAKE_DAYS, TimeUnit.DAYS)
+        .maxInboundMessageSize(limits.requestBytesMax())
+        .maxConcurrentCallsPerConnection(limits.connectionCallsMax())
+        .permitKeepAliveTime(5, TimeUnit.SECONDS)
+        .permitKeepAliveWithoutCalls(true);
+  }
+
+  private ConsolePages console(ReplicatedStore store, GatewayContext home) {
+    RequestMetrics figures = new RequestMetrics();
+    parts.add(store.monitoring().addTimingListener(figures));
+    long millis = RequestMetrics.INTERVAL.toMillis();
+    Future<?> unused =
+        threads
+            .timer()
+            .scheduleWithFixedDelay(
+                () -> figures.sample(store), millis, millis, TimeUnit.MILLISECONDS);
+    return new ConsolePages(
+        gate,
+        caller -> ClusterOverview.of(caller.store(), figures, home.lastSnapshot().get()),
+        threads.blocking());
+  }
+
+  private MemberUrls urls() {
+    return new MemberUrls(
+        this::clientUrls, config.clientUrlsOfOthers(), config.peersUseTls() ? "https" : "http");
+  }
+
+  public List<InetSocketAddress> addresses() {
+    return server.getListenSockets().stream()
+        .map(InetSocketAddress.class::cast)
+        .collect(Collectors.toList());
+  }
+
+  public List<String> clientUrls() {
+    String scheme = config.tls().isPresent() ? "https://" : "http://";
+    return config.clientUrls().isEmpty()
+        ? addresses().stream().map(address -> scheme + ListenAddresses.text(address)).toList()
+        : config.clientUrls();
+  }
+
+  @Override
+  public void close() {
+    server.shutdown();
+    gate.close();
+    boolean isInterrupted = false;
+    try {
+      if (!server.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+        server.shutdownNow();
+        server.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+      }
+    } catch (InterruptedException e) {
+      server.shutdownNow();
+      isInterrupted = true;
+    }
+    parts.close();
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package io.replistore.gateway.port;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.replistore.gateway.rpc.GrpcCallers;
+import io.replistore.gateway.service.flow.ConnectionResources;
+import io.replistore.gateway.shaded.grpc.Attributes;
+import io.replistore.gateway.shaded.grpc.Grpc;
+import io.replistore.gateway.shaded.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.replistore.gateway.shaded.grpc.netty.InternalProtocolNegotiationEvent;
+import io.replistore.gateway.shaded.grpc.netty.InternalProtocolNegotiators;
+import io.replistore.gateway.shaded.grpc.netty.ProtocolNegotiationEvent;
+import io.replistore.gateway.shaded.netty.buffer.ByteBuf;
+import io.replistore.gateway.shaded.netty.buffer.ByteBufUtil;
+import io.replistore.gateway.shaded.netty.buffer.Unpooled;
+import io.replistore.gateway.shaded.netty.channel.ChannelHandler;
+import io.replistore.gateway.shaded.netty.channel.ChannelHandlerContext;
+import io.replistore.gateway.shaded.netty.channel.ChannelInboundHandlerAdapter;
+import io.replistore.gateway.shaded.netty.channel.ChannelPipeline;
+import io.replistore.gateway.shaded.netty.handler.ssl.SslHandler;
+import io.replistore.gateway.shaded.netty.util.concurrent.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Detects a connection's protocol from its first bytes, and installs the matching handlers. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
+final class ProtocolDetector extends ChannelInboundHandlerAdapter {
+  private static final Logger log = LoggerFactory.getLogger(ProtocolDetector.class);
+
+  /** The start of the HTTP/2 preface; no HTTP/1 method starts with it. */
+  private static final byte[] PREFACE = "PRI * HTTP/2.0".getBytes(US_ASCII);
+
+  private static final int PATIENCE_SECONDS = 30;
+
+  private final GrpcHttp2ConnectionHandler grpc;
+  private final Protocols protocols;
+  private final Optional<ServerTls> tls;
+  private final List<ListenEndpoint> listeners;
+  private final ConnectionCount count;
+  private final ConnectionResources connection;
+
+  // Confined to the connection's thread.
+  private ByteBuf read = Unpooled.EMPTY_BUFFER;
+  private ProtocolNegotiationEvent event = InternalProtocolNegotiationEvent.getDefault();
+  private @Nullable Future<?> tooLate;
+
+  ProtocolDetector(
+      GrpcHttp2ConnectionHandler grpc,
+      Protocols protocols,
+      Optional<ServerTls> tls,
+      List<ListenEndpoint> listeners,
+      ConnectionCount count) {
+    this.grpc = grpc;
+    this.protocols = protocols;
+    this.tls = tls;
+    this.listeners = listeners;
+    this.count = count;
+    this.connection = protocols.connections().get();
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    count.add(context.channel());
+    tooLate =
+        context.executor().schedule(() -> context.close(), PATIENCE_SECONDS, TimeUnit.SECONDS);
+    ListenEndpoint listener = ListenEndpoint.of(listeners, context.channel().localAddress());
+    try {
+      tls.filter(used -> listener.takesTls())
+          .map(
+              used ->
+                  listener.takesPlaintext()
+                      ? used.optionalHandler()
+                      : used.handler(context.channel()))
+          .ifPresent(handler -> context.pipeline().addBefore(context.name(), "tls", handler));
+    } catch (RuntimeException e) {
+      log.warn("rejecting a connection: no server certificate is available", e);
+      context.close();
+    }
+  }
+
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    read.release();
+    if (tooLate != null) {
+      tooLate.cancel(false);
+    }
+  }
+
+  /**
+   * gRPC passes the connection's attributes in this event. It is held until the first bytes arrive.
+   */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object happened) {
+    if (happened instanceof ProtocolNegotiationEvent known) {
+      event = known;
+    } else {
+      context.fireUserEventTriggered(happened);
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    read = Unpooled.wrappedBuffer(read, (ByteBuf) message);
+    int length = Math.min(read.readableBytes(), PREFACE.length);
+    boolean isPreface =
+        ByteBufUtil.equals(read, read.readerIndex(), Unpooled.wrappedBuffer(PREFACE), 0, length);
+    boolean takesCalls =
+        ListenEndpoint.of(listeners, context.channel().localAddress()).takesCalls();
+    if (!isPreface) {
+      handOver(context, protocols.http().handlers(session(context), takesCalls, connection));
+    } else if (!takesCalls) {
+      context.close();
+    } else if (length == PREFACE.length) {
+      protocols.grpcLimits().accept(grpc, connection);
+      handOver(context, InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
+      // The handler that was just added has taken its place now.
+    }
+  }
+
+  private static @Nullable SSLSession session(ChannelHandlerContext context) {
+    SslHandler encryption = context.pipeline().get(SslHandler.class);
+    return encryption == null ? null : encryption.engine().getSession();
+  }
+
+  private void handOver(ChannelHandlerContext context, ChannelHandler... next) {
+    ChannelPipeline pipeline = context.pipeline();
+    String after = context.name();
+    for (ChannelHandler handler : next) {
+      String name = handler.getClass().getSimpleName();
+      pipeline.addAfter(after, name, handler);
+      after = name;
+    }
+    context.fireUserEventTriggered(described(session(context)));
+    ByteBuf all = read;
+    read = Unpooled.EMPTY_BUFFER;
+    context.fireChannelRead(all);
+    context.fireChannelReadComplete();
+    pipeline.remove(this);
+  }
+
+  private ProtocolNegotiationEvent described(@Nullable SSLSession session) {
+    Attributes.Builder attributes =
+        InternalProtocolNegotiationEvent.getAttributes(event).toBuilder()
+            .set(GrpcCallers.CONNECTION, connection);
+    if (session != null) {
+      attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
+    }
+    return InternalProtocolNegotiationEvent.withAttributes(event, attributes.build());
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+    log.debug("connection failed before its first request", failure);
+    context.close();
+  }
+}

@@ -1,0 +1,275 @@
+package io.replistore.gateway.service;
+
+import io.replistore.api.cluster.Subscription;
+import io.replistore.gateway.service.flow.CancellableFuture;
+import io.replistore.gateway.service.flow.ClientMemory;
+import io.replistore.gateway.service.flow.ResponseQueue;
+import io.replistore.gateway.shaded.etcd.ElectionGrpc;
+import io.replistore.gateway.shaded.etcd.ElectionPb.CampaignRequest;
+import io.replistore.gateway.shaded.etcd.LockGrpc;
+import io.replistore.gateway.shaded.etcd.LockPb.LockRequest;
+import io.replistore.gateway.shaded.google.protobuf.Message;
+import io.replistore.gateway.shaded.grpc.Status;
+import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdStatus;
+import io.replistore.gateway.translate.Outcomes;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admission control for all calls on all transports: rejects those that exceed a limit or need a
+ * missing leader.
+ */
+public final class CallLimiter implements AutoCloseable {
+  /** Services that etcd implements with internal client requests. */
+  private static final Set<String> WITHOUT_CODES =
+      Set.of(LockGrpc.SERVICE_NAME, ElectionGrpc.SERVICE_NAME);
+
+  // The heap that each takes without its request, rounded up.
+  private static final int CALL_BYTES = 2 << 10;
+  private static final int STREAM_BYTES = 4 << 10;
+  private static final int WAITER_BYTES = 6 << 10;
+
+  private final int callsMax;
+  private final LeaderAbsence absence;
+  private final CallCounts counts;
+  private final Authorizer admission;
+  private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger streams = new AtomicInteger();
+  private final AtomicInteger waiters = new AtomicInteger();
+  private final Set<ResponseQueue<?>> open = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
+
+  /**
+   * Creates a gate.
+   *
+   * @param callsMax the limit on concurrent streams, and separately on lock waiters and on other
+   *     calls
+   * @param absence ends the calls that need a leader
+   * @param counts counts the calls
+   * @param admission rejects unauthorized calls
+   */
+  public CallLimiter(int callsMax, LeaderAbsence absence, CallCounts counts, Authorizer admission) {
+    this.callsMax = callsMax;
+    this.absence = absence;
+    this.counts = counts;
+    this.admission = admission;
+  }
+
+  /** Executes a call. Cancel the returned future if the client disconnects. */
+  public <Q extends Message, A extends Message> CompletableFuture<A> answer(
+      Call.Single<Q, A> call, Q request, Caller caller) {
+    CallCounts.Running running = counts.begin(call);
+    boolean hasCodes = !WITHOUT_CODES.contains(call.method().getServiceName());
+    CompletableFuture<A> answer =
+        answerLike(
+            request,
+            caller,
+            admitted -> call.action().answer(request, admitted),
+            failure ->
+                running.end(
+                    failure == null
+                        ? Status.OK
+                        : ErrorMapping.known(
+                            hasCodes ? failure : ErrorMapping.withoutCode(failure))));
+    return hasCodes ? answer : CancellableFuture.of(answer).mapFailure(ErrorMapping::withoutCode);
+  }
+
+  /**
+   * Runs {@code action}, which has its own response format, if the client may make {@code request}.
+   */
+  public <A> CompletableFuture<A> answerLike(
+      Message request, Caller caller, Supplier<CompletableFuture<A>> action) {
+    return answerLike(request, caller, admitted -> action.get(), failure -> {});
+  }
+
+  private <A> CompletableFuture<A> answerLike(
+      Message request,
+      Caller caller,
+      Function<Caller, CompletableFuture<A>> action,
+      Consumer<@Nullable Throwable> onOver) {
+    Subscription place;
+    try {
+      place = enter(caller, request);
+    } catch (RuntimeException e) {
+      onOver.accept(e);
+      return CompletableFuture.failedFuture(e);
+    }
+    // Once it has the response, the client may send its next request, which needs the slot.
+    return Outcomes.after(
+        admission.pass(request, caller, action),
+        (result, failure) -> {
+          place.close();
+          onOver.accept(failure);
+        });
+  }
+
+  /** Opens a stream. */
+  public <Q extends Message, A extends Message> Call.Requests<Q> open(
+      Call.Streamed<Q, A> call, ResponseQueue<A> answers, Caller caller) {
+    CallCounts.Running running = counts.begin(call);
+    Subscription place;
+    try {
+      place = enterForLong(caller, streams, STREAM_BYTES);
+    } catch (RuntimeException e) {
+      running.end(ErrorMapping.known(e));
+      throw e;
+    }
+    Subscription need =
+        caller.needsLeader() ? absence.onAbsence(() -> answers.fail(noLeader())) : () -> {};
+    Call.Requests<Q> requests = call.opener().open(answers, caller);
+    open.add(answers);
+    return new Counted<>(
+        new Admitted<>(requests, answers, caller), answers, List.of(place, need), running);
+  }
+
+  /**
+   * Ends all streams with etcd's shutdown error. Clients then fail over, or reconnect here once a
+   * gateway is back; they would treat an aborted stream as final. Queued calls get the same error.
+   */
+  @Override
+  public void close() {
+    closed = true;
+    open.forEach(answers -> answers.fail(EtcdStatus.STOPPED.exception()));
+  }
+
+  /** Takes a slot for a unary call; closing the result frees it. */
+  private Subscription enter(Caller caller, Message request) {
+    // The request, and the store's copy of its keys and values.
+    long bytes = 2L * request.getSerializedSize();
+    return request instanceof LockRequest || request instanceof CampaignRequest
+        ? enterForLong(caller, waiters, WAITER_BYTES + bytes)
+        : enter(caller, requests, caller.connection().requests(), CALL_BYTES + bytes);
+  }
+
+  /** One connection gets at most half of the slots, so that a leak does not lock out others. */
+  private Subscription enterForLong(Caller caller, AtomicInteger open, long bytes) {
+    AtomicInteger own = caller.connection().streams();
+    count(own, Math.max(1, callsMax / 2));
+    try {
+      Subscription place = enter(caller, open, caller.connection().watches(), bytes);
+      return () -> {
+        place.close();
+        own.decrementAndGet();
+      };
+    } catch (RuntimeException e) {
+      own.decrementAndGet();
+      throw e;
+    }
+  }
+
+  private Subscription enter(
+      Caller caller, AtomicInteger open, ClientMemory.Account account, long bytes) {
+    if (closed) {
+      throw EtcdStatus.STOPPED.exception();
+    }
+    if (caller.needsLeader() && caller.store().cluster().leader().isEmpty()) {
+      throw noLeader();
+    }
+    count(open, callsMax);
+    try {
+      Subscription memory = account.reserve(bytes);
+      return () -> {
+        memory.close();
+        open.decrementAndGet();
+      };
+    } catch (RuntimeException e) {
+      open.decrementAndGet();
+      throw e;
+    }
+  }
+
+  private static void count(AtomicInteger open, int max) {
+    if (open.incrementAndGet() > max) {
+      open.decrementAndGet();
+      throw EtcdStatus.TOO_MANY_REQUESTS.exception();
+    }
+  }
+
+  /** Checks each request of a stream. */
+  private final class Admitted<Q extends Message> implements Call.Requests<Q> {
+    private final Call.Requests<Q> requests;
+    private final ResponseQueue<?> answers;
+    private final Caller caller;
+
+    Admitted(Call.Requests<Q> requests, ResponseQueue<?> answers, Caller caller) {
+      this.requests = requests;
+      this.answers = answers;
+      this.caller = caller;
+    }
+
+    @Override
+    public CompletableFuture<?> next(Q request) {
+      return admission
+          .passInStream(request, caller, () -> requests.next(request).thenApply(done -> true))
+          .exceptionally(
+              failure -> {
+                answers.fail(failure);
+                return false;
+              })
+          // A client that sends without reading would fill the heap with responses.
+          .thenCompose(done -> answers.whenRead());
+    }
+
+    @Override
+    public void onLast() {
+      requests.onLast();
+    }
+
+    @Override
+    public void onClosed() {
+      requests.onClosed();
+    }
+  }
+
+  private static RuntimeException noLeader() {
+    return EtcdStatus.NO_LEADER.exception();
+  }
+
+  private final class Counted<Q> implements Call.Requests<Q> {
+    private final Call.Requests<Q> requests;
+    private final ResponseQueue<?> answers;
+    private final List<Subscription> held;
+    private final CallCounts.Running running;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    Counted(
+        Call.Requests<Q> requests,
+        ResponseQueue<?> answers,
+        List<Subscription> held,
+        CallCounts.Running running) {
+      this.requests = requests;
+      this.answers = answers;
+      this.held = held;
+      this.running = running;
+    }
+
+    @Override
+    public CompletableFuture<?> next(Q request) {
+      return requests.next(request);
+    }
+
+    @Override
+    public void onLast() {
+      requests.onLast();
+    }
+
+    @Override
+    public void onClosed() {
+      if (isClosed.compareAndSet(false, true)) {
+        held.forEach(Subscription::close);
+        open.remove(answers);
+        running.end(answers.ending());
+        requests.onClosed();
+      }
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.replistore.gateway.service;
+
+import io.replistore.api.AsyncStore;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.gateway.service.flow.ConnectionResources;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each client its view of the store. */
+public final class CallerFactory {
+  private static final Pattern BEARER = Pattern.compile("^bearer +", Pattern.CASE_INSENSITIVE);
+  private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
+
+  /** The longest timeout that a store accepts. */
+  private static final Duration PATIENCE_MAX = Duration.ofDays(1);
+
+  private final Function<List<X509Certificate>, ReplicatedStore> stores;
+  private final Executor executor;
+  private final Duration timeoutMax;
+  private volatile @Nullable Known last;
+
+  /** A store and its async API on our threads; most clients share one. */
+  private record Known(ReplicatedStore store, AsyncStore async, AsyncStore direct) {}
+
+  /**
+   * Creates the factory.
+   *
+   * @param stores selects the store for a certificate chain
+   * @param executor builds responses
+   * @param timeoutMax the request timeout; clients may only shorten it
+   */
+  public CallerFactory(
+      Function<List<X509Certificate>, ReplicatedStore> stores,
+      Executor executor,
+      Duration timeoutMax) {
+    this.stores = stores;
+    this.executor = executor;
+    this.timeoutMax = timeoutMax;
+  }
+
+  /** The client's certificate chain, its own first; empty without TLS. */
+  public static List<X509Certificate> certificates(@Nullable SSLSession session) {
+    if (session == null) {
+      return List.of();
+    }
+    try {
+      return Arrays.stream(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
+    } catch (SSLPeerUnverifiedException e) {
+      return List.of();
+    }
+  }
+
+  /** A caller with this metadata; {@code timeout} is its deadline, if it sent one. */
+  public Caller of(
+      Optional<Duration> timeout,
+      boolean needsLeader,
+      Optional<String> token,
+      List<X509Certificate> certificates,
+      ConnectionResources connection) {
+    Known store = known(stores.apply(certificates));
+    Duration patience = limited(timeout.orElse(PATIENCE_MAX), PATIENCE_MAX);
+    return new Caller(
+        store.store(),
+        store.async(),
+        store.direct(),
+        limited(patience, timeoutMax),
+        patience,
+        needsLeader,
+        token.map(shown -> BEARER.matcher(shown).replaceFirst("")),
+        certificates,
+        connection,
+        null);
+  }
+
+  private Known known(ReplicatedStore store) {
+    Known known = last;
+    if (known == null || !known.store().equals(store)) {
+      known = new Known(store, store.async(executor), store.async(Runnable::run));
+      last = known;
+    }
+    return known;
+  }
+
+  private static Duration limited(Duration wanted, Duration max) {
+    if (wanted.compareTo(TIMEOUT_MIN) < 0) {
+      // The deadline has passed: the client is gone, and the response does not matter.
+      return TIMEOUT_MIN;
+    }
+    return wanted.compareTo(max) < 0 ? wanted : max;
+  }
+}

@@ -1,0 +1,116 @@
+package io.replistore.gateway.service.flow;
+
+import io.replistore.gateway.translate.Outcomes;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A future that propagates cancellation to the future it waits for, unlike those of the JDK. */
+public final class CancellableFuture<T> extends CompletableFuture<T> {
+  private CancellableFuture() {}
+
+  public static <T> CancellableFuture<T> of(CompletableFuture<T> source) {
+    CancellableFuture<T> steps = new CancellableFuture<>();
+    steps.follow(source);
+    return steps;
+  }
+
+  /** Applies {@code action} sequentially, as there may be many items. Cancelling stops it. */
+  public static <T> CancellableFuture<Boolean> each(
+      Iterable<T> all, Function<? super T, CompletableFuture<Boolean>> action) {
+    CancellableFuture<Boolean> whole = new CancellableFuture<>();
+    CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
+    for (T one : all) {
+      last =
+          last.thenCompose(
+              done ->
+                  whole.isDone() ? CompletableFuture.completedFuture(false) : action.apply(one));
+    }
+    whole.follow(last);
+    return whole;
+  }
+
+  /**
+   * The result of {@code next}, which is called when {@code source} has completed: with its result,
+   * or with null if it has failed. Cancelling this does not cancel {@code source}.
+   */
+  public static <T, R> CancellableFuture<R> always(
+      CompletableFuture<T> source, Function<@Nullable T, CompletableFuture<R>> next) {
+    CancellableFuture<R> whole = new CancellableFuture<>();
+    Outcomes.of(source, (answer, failure) -> whole.followResultOf(() -> next.apply(answer)));
+    return whole;
+  }
+
+  /** Maps the result. */
+  public <R> CancellableFuture<R> map(Function<? super T, R> function) {
+    CancellableFuture<R> mapped = new CancellableFuture<>();
+    mapped.cancelWith(this);
+    mapped.take(thenApply(function));
+    return mapped;
+  }
+
+  /**
+   * Chains {@code next} after this. If the chain was cancelled earlier, it is still called and then
+   * cancelled immediately, so that it can undo this step.
+   */
+  public <R> CancellableFuture<R> then(Function<T, CompletableFuture<R>> next) {
+    CancellableFuture<R> whole = new CancellableFuture<>();
+    Outcomes.of(
+        this,
+        (answer, failure) -> {
+          if (failure != null) {
+            whole.completeExceptionally(failure);
+          } else {
+            whole.followResultOf(() -> next.apply(answer));
+          }
+        });
+    return whole;
+  }
+
+  /** Maps a failure with {@code function}; a result passes through. */
+  public CancellableFuture<T> mapFailure(UnaryOperator<Throwable> function) {
+    CancellableFuture<T> mapped = new CancellableFuture<>();
+    mapped.cancelWith(this);
+    mapped.take(
+        exceptionallyCompose(failure -> CompletableFuture.failedFuture(function.apply(failure))));
+    return mapped;
+  }
+
+  private void followResultOf(Supplier<CompletableFuture<T>> step) {
+    try {
+      follow(step.get());
+    } catch (RuntimeException e) {
+      completeExceptionally(e);
+    }
+  }
+
+  private void follow(CompletableFuture<T> source) {
+    cancelWith(source);
+    take(source);
+  }
+
+  private void take(CompletableFuture<T> source) {
+    Outcomes.of(
+        source,
+        (answer, failure) -> {
+          if (failure != null) {
+            completeExceptionally(failure);
+          } else {
+            complete(answer);
+          }
+        });
+  }
+
+  /** Cancels {@code source}, too, when this is cancelled. */
+  public void cancelWith(CompletableFuture<?> source) {
+    Outcomes.of(
+        this,
+        (answer, failure) -> {
+          if (isCancelled()) {
+            source.cancel(false);
+          }
+        });
+  }
+}

@@ -1,0 +1,75 @@
+package io.replistore.gateway.translate;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyValue;
+import io.replistore.api.kv.DeleteOptions;
+import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.PutResult;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.gateway.shaded.etcd.HeaderPb.ResponseHeader;
+import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.DeleteRangeResponse;
+import io.replistore.gateway.shaded.etcd.KvPb.PutRequest;
+import io.replistore.gateway.shaded.etcd.KvPb.PutResponse;
+
+/** Puts and deletes. */
+public final class Writes {
+  private Writes() {}
+
+  /** Throws if the request is invalid regardless of the store's contents. */
+  static void check(PutRequest request) {
+    if (request.getKey().isEmpty()) {
+      throw EtcdStatus.KEY_EMPTY.exception();
+    }
+    if (request.getIgnoreValue() && !request.getValue().isEmpty()) {
+      throw EtcdStatus.VALUE_GIVEN.exception();
+    }
+    if (request.getIgnoreLease() && request.getLease() != 0) {
+      throw EtcdStatus.LEASE_GIVEN.exception();
+    }
+  }
+
+  /** The put that is requested. */
+  public static Op.Put op(PutRequest request) {
+    check(request);
+    Bytes key = Wire.key(request.getKey());
+    Bytes value = request.getIgnoreValue() ? null : Wire.bytes(request.getValue());
+    return new Op.Put(key, value, options(request, PutOptions.DEFAULT));
+  }
+
+  /** The delete that is requested. */
+  public static Op.Delete op(DeleteRangeRequest request) {
+    return new Op.Delete(
+        Wire.range(request.getKey(), request.getRangeEnd()),
+        request.getPrevKv() ? DeleteOptions.DEFAULT.withPrevious() : DeleteOptions.DEFAULT);
+  }
+
+  /** A put's lease handling, and whether it returns the previous entry. */
+  private static PutOptions options(PutRequest request, PutOptions defaults) {
+    PutOptions options =
+        request.getIgnoreLease()
+            ? defaults.keepLease()
+            : defaults.lease(LeaseId.of(request.getLease()));
+    return request.getPrevKv() ? options.withPrevious() : options;
+  }
+
+  /** The response to a put. */
+  public static PutResponse answer(PutResult result, ResponseHeader header) {
+    PutResponse.Builder answer = PutResponse.newBuilder().setHeader(header);
+    KeyValue previous = result.previous();
+    if (previous != null) {
+      answer.setPrevKv(Wire.keyValue(previous));
+    }
+    return answer.build();
+  }
+
+  /** The response to a delete. */
+  public static DeleteRangeResponse answer(DeleteResult result, ResponseHeader header) {
+    DeleteRangeResponse.Builder answer =
+        DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deleted());
+    result.previous().forEach(entry -> answer.addPrevKvs(Wire.keyValue(entry)));
+    return answer.build();
+  }
+}

@@ -1,0 +1,27 @@
+package io.replistore.gateway.service.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** What happens to the steps behind a future that is cancelled. */
+class CancellableFutureTest {
+  @Test
+  void each_cancelled_doesNothingMore() {
+    List<Integer> begun = new ArrayList<>();
+    CompletableFuture<Boolean> second = new CompletableFuture<>();
+    CancellableFuture<Boolean> whole =
+        CancellableFuture.each(
+            List.of(1, 2, 3),
+            one -> {
+              begun.add(one);
+              return one == 2 ? second : CompletableFuture.completedFuture(true);
+            });
+    whole.cancel(false);
+    second.complete(true);
+    assertThat(begun).containsExactly(1, 2);
+  }
+}

@@ -1,0 +1,192 @@
+package io.replistore.gateway.service.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.Subscription;
+import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
+import io.replistore.gateway.shaded.google.protobuf.ByteString;
+import io.replistore.gateway.shaded.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** When streams are full whose client reads nothing. */
+public class ResponseQueueTest {
+  public static final ResponseQueue.Sink<WatchResponse> STUCK =
+      new ResponseQueue.Sink<>() {
+        @Override
+        public boolean isReady() {
+          return false;
+        }
+
+        @Override
+        public void send(WatchResponse answer) {
+          throw new AssertionError("not ready");
+        }
+
+        @Override
+        public void end(Status status) {}
+      };
+
+  private final SendBudget budget = new SendBudget(4L * SendBudget.STREAM_MAX, Runnable::run);
+
+  private ResponseQueue<WatchResponse> stream(List<Boolean> told) {
+    ResponseQueue<WatchResponse> answers = new ResponseQueue<>(STUCK, budget);
+    answers.onFlow(told::add);
+    return answers;
+  }
+
+  public static void send(ResponseQueue<WatchResponse> answers, int bytes) {
+    answers.send(answer(bytes));
+  }
+
+  private static WatchResponse answer(int bytes) {
+    return WatchResponse.newBuilder()
+        .setCancelReasonBytes(ByteString.copyFrom(new byte[bytes]))
+        .build();
+  }
+
+  @Test
+  void oneStream_fullAfterItsShare() {
+    List<Boolean> told = new ArrayList<>();
+    ResponseQueue<WatchResponse> answers = stream(told);
+    send(answers, SendBudget.STREAM_MAX / 2);
+    assertThat(told).isEmpty();
+    send(answers, SendBudget.STREAM_MAX / 2);
+    assertThat(told).containsExactly(true);
+  }
+
+  @Test
+  void manyStreams_fullWithLittle_untilTheOthersAreGone() {
+    List<ResponseQueue<WatchResponse>> others = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      others.add(stream(new ArrayList<>()));
+      send(others.get(i), SendBudget.STREAM_MAX);
+    }
+    List<Boolean> told = new ArrayList<>();
+    send(stream(told), SendBudget.SMALL);
+    assertThat(told).containsExactly(true);
+
+    others.forEach(ResponseQueue::close);
+    List<Boolean> toldLater = new ArrayList<>();
+    send(stream(toldLater), SendBudget.SMALL);
+    assertThat(toldLater).isEmpty();
+  }
+
+  @Test
+  void whatASinkHasTaken_counts_untilItIsReadyAgain() {
+    AtomicBoolean isReady = new AtomicBoolean(true);
+    ResponseQueue<WatchResponse> others = new ResponseQueue<>(takingOne(isReady), budget);
+    send(others, 3 * SendBudget.STREAM_MAX);
+    assertThat(isReady).isFalse();
+    assertThat(budget.isScarce()).isTrue();
+
+    isReady.set(true);
+    others.drain();
+    assertThat(budget.isScarce()).isFalse();
+  }
+
+  @Test
+  void manyUnreadResponses_holdBackTheNextRequest_untilHalfAreRead() {
+    AtomicBoolean isReady = new AtomicBoolean();
+    ResponseQueue<WatchResponse> answers = new ResponseQueue<>(takingOne(isReady), budget);
+    for (int i = 0; i <= 2 * ResponseQueue.WAITING_MAX; i++) {
+      assertThat(answers.whenRead()).isDone();
+      send(answers, 1);
+    }
+
+    CompletableFuture<Boolean> read = answers.whenRead();
+    for (int i = 0; i <= ResponseQueue.WAITING_MAX; i++) {
+      assertThat(read).isNotDone();
+      isReady.set(true);
+      answers.drain();
+    }
+    assertThat(read).isDone();
+  }
+
+  private static ResponseQueue.Sink<WatchResponse> takingOne(AtomicBoolean isReady) {
+    return new ResponseQueue.Sink<>() {
+      @Override
+      public boolean isReady() {
+        return isReady.get();
+      }
+
+      @Override
+      public void send(WatchResponse answer) {
+        isReady.set(false);
+      }
+
+      @Override
+      public void end(Status status) {}
+    };
+  }
+
+  @Test
+  void othersUseUpAll_largeEventsAreNotTaken_smallOnesAre() {
+    ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
+    send(others, 5 * SendBudget.STREAM_MAX);
+    ResponseQueue<WatchResponse> answers = stream(new ArrayList<>());
+    assertThat(answers.sendAll(List.of(answer(100)))).isTrue();
+    assertThat(answers.sendAll(List.of(answer(SendBudget.STREAM_MAX)))).isFalse();
+
+    others.close();
+    assertThat(answers.sendAll(List.of(answer(SendBudget.STREAM_MAX)))).isTrue();
+  }
+
+  @Test
+  void manyWaitForRoom_asManyGetItAsThereIs() {
+    ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
+    send(others, 5 * SendBudget.STREAM_MAX);
+    List<Subscription> rooms = new ArrayList<>();
+    for (int i = 0; i < 10; i++) {
+      stream(new ArrayList<>()).awaitRoom(rooms::add);
+    }
+    assertThat(rooms).isEmpty();
+
+    others.close();
+    assertThat(rooms).hasSize(4);
+    rooms.get(0).close();
+    rooms.get(0).close();
+    assertThat(rooms).hasSize(5);
+  }
+
+  @Test
+  void largeOneIsBeingMade_othersWait() {
+    ResponseQueue<WatchResponse> answers = stream(new ArrayList<>());
+    List<Subscription> rooms = new ArrayList<>();
+    boolean isMade =
+        stream(new ArrayList<>())
+            .makeLarge(
+                bytesMax -> {
+                  assertThat(answers.makeLarge(any -> true)).isFalse();
+                  answers.awaitRoom(rooms::add);
+                  return rooms.isEmpty();
+                });
+    assertThat(isMade).isTrue();
+    assertThat(rooms).hasSize(1);
+    assertThat(answers.makeLarge(any -> true)).isTrue();
+  }
+
+  @Test
+  void nobodyReads_thoseWhoWaitAreRefused_butNotWhileSomeGetRoom() {
+    ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
+    send(others, 5 * SendBudget.STREAM_MAX);
+    List<ResponseQueue<WatchResponse>> waiting = new ArrayList<>();
+    List<Subscription> rooms = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      waiting.add(stream(new ArrayList<>()));
+      waiting.get(i).awaitRoom(rooms::add);
+    }
+    budget.giveUpInVain();
+    others.close();
+    assertThat(rooms).hasSize(4);
+    budget.giveUpInVain();
+    assertThat(waiting).allMatch(one -> one.ending().equals(Status.CANCELLED));
+
+    budget.giveUpInVain();
+    assertThat(waiting.get(3).ending()).isEqualTo(Status.CANCELLED);
+    assertThat(waiting.get(4).ending().getDescription()).contains("too many requests");
+  }
+}

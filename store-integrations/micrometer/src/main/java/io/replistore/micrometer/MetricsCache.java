@@ -1,0 +1,93 @@
+package io.replistore.micrometer;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.backup.BackupStatus;
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.CertificateStatus;
+import io.replistore.api.cluster.LocalHealth;
+import io.replistore.api.cluster.PeerTraffic;
+import io.replistore.api.cluster.StoreMetrics;
+import io.replistore.api.cluster.StoreStatus;
+import io.replistore.api.error.StoreException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A briefly cached snapshot of a store's statistics. A registry reads dozens of meters in a row,
+ * and each would otherwise access the log's files.
+ */
+final class MetricsCache {
+  private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final ReplicatedStore store;
+  // @GuardedBy("this")
+  private @Nullable Reading last;
+
+  /** One snapshot. */
+  record Reading(
+      StoreStatus status,
+      StoreMetrics metrics,
+      int leases,
+      long puts,
+      long deletes,
+      long repairs,
+      int watchersBehind,
+      long watcherLagMax,
+      PeerTraffic traffic,
+      LocalHealth health,
+      List<CertificateStatus> certificates,
+      Optional<Arrangement> arrangement,
+      List<BackupStatus> backups,
+      long readNanos) {}
+
+  MetricsCache(ReplicatedStore store) {
+    this.store = store;
+  }
+
+  /** For a gauge: the current value; NaN if the store is closed or cannot report it. */
+  double now(ToDoubleFunction<Reading> figure) {
+    return of(read(), figure);
+  }
+
+  /** For a counter: the total, which is kept after the store is closed. */
+  synchronized double total(ToDoubleFunction<Reading> figure) {
+    Reading present = read();
+    return of(present == null ? last : present, figure);
+  }
+
+  private static double of(@Nullable Reading reading, ToDoubleFunction<Reading> figure) {
+    return reading == null ? Double.NaN : figure.applyAsDouble(reading);
+  }
+
+  private synchronized @Nullable Reading read() {
+    Reading present = last;
+    long now = System.nanoTime();
+    if (present != null && now - present.readNanos < VALID_NANOS) {
+      return present;
+    }
+    try {
+      last =
+          new Reading(
+              store.status(),
+              store.metrics(),
+              store.monitoring().leases(),
+              store.monitoring().puts(),
+              store.monitoring().deletes(),
+              store.monitoring().repairs(),
+              store.monitoring().watchersBehind(),
+              store.monitoring().watcherLagMax(),
+              store.monitoring().peerTraffic(),
+              store.cluster().localHealth(),
+              store.monitoring().certificates(),
+              store.monitoring().arrangement(),
+              store.monitoring().scheduledBackups(),
+              now);
+    } catch (StoreException e) {
+      return null; // It is closed, or has failed badly.
+    }
+    return last;
+  }
+}

@@ -1,0 +1,440 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.MemberRemovedException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.threads.Tasks;
+import io.replistore.core.util.Closer;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.apply.RaftStateMachine;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.PeerIdentities;
+import io.replistore.raft.internal.bootstrap.RestoredMembers;
+import io.replistore.raft.internal.clones.CloneCheck;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
+import io.replistore.raft.internal.jraft.AppliedEntry;
+import io.replistore.raft.internal.jraft.Divergence;
+import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.internal.jraft.HistoryGuard;
+import io.replistore.raft.internal.jraft.JRaftNode;
+import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.jraft.NodeProgress;
+import io.replistore.raft.internal.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.membership.ClusterView;
+import io.replistore.raft.internal.repair.PeerReportCollector;
+import io.replistore.raft.internal.repair.PeerReports;
+import io.replistore.raft.internal.rpc.RaftRpcClient;
+import io.replistore.raft.internal.rpc.RpcCalls;
+import io.replistore.raft.internal.snapshot.MemberSnapshots;
+import io.replistore.raft.internal.snapshot.RejectedSnapshots;
+import io.replistore.raft.internal.snapshot.SnapshotCounts;
+import io.replistore.raft.internal.snapshot.SnapshotReads;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates and wires the components of one incarnation of a member, and closes them in reverse
+ * order. {@link MemberStore} owns what outlasts them.
+ */
+final class MemberAssembly implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(MemberAssembly.class);
+
+  private final RaftStoreConfig config;
+  private final Closer closer = new Closer();
+  private final PauseGate gate;
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final MemberDisk disk;
+  private final MemberThreads threads;
+  private final LocalState state;
+  private final ClusterIdGuard founding;
+  private final PeerIdentities others;
+  private final MemberContext context;
+  private final MemberNode node;
+  private final MemberSnapshots snapshots;
+  private final SnapshotReads snapshotReads;
+  private final RaftStateMachine machine;
+  private final RequestServices requests;
+  private final ClusterServices clusterParts;
+  private final ClusterView cluster;
+  private final BootstrapAssembly bootstrap;
+  private final MemberMetrics metrics;
+  private final PeerReportCollector surveyor;
+
+  /**
+   * What the components are built on. The caller closes it after them.
+   *
+   * @param threads run this incarnation's tasks
+   * @param events runs application code
+   * @param leases receives the listener for applied lease changes
+   * @param damage what kept the disk or the state from opening; the Raft node then does not start
+   */
+  record Base(
+      Members members,
+      MemberDisk disk,
+      LocalState state,
+      MemberThreads threads,
+      Executor events,
+      Consumer<LeaseListener> leases,
+      @Nullable CorruptionException damage) {}
+
+  /**
+   * Creates and starts the components. On failure, closes everything that was already opened.
+   *
+   * @param counts creates the snapshot counter from the index of the newest snapshot
+   */
+  MemberAssembly(
+      RaftStoreConfig config,
+      MemberEnvironment environment,
+      LongFunction<SnapshotCounts> counts,
+      Base base) {
+    this.config = config;
+    gate = environment.gate();
+    members = base.members();
+    disk = base.disk();
+    state = base.state();
+    threads = base.threads();
+    leadership = new LeaderTracker(config.self());
+    try {
+      LeaseClockSwitch leaseClock = new LeaseClockSwitch(threads.ticker(), config);
+      base.leases().accept(leaseClock.listener());
+      closer.add(leaseClock::close);
+      founding = new ClusterIdGuard(disk);
+      joinTable();
+      others = new PeerIdentities(members, founding, threads.ticker());
+      RpcCalls calls = new RpcCalls(members, others, threads.calls(), threads.urgent());
+      MemberClock timing = MemberClock.of(threads.ticker(), threads.calls());
+      context = new MemberContext(config, members, leadership, timing, calls);
+      bootstrap = new BootstrapAssembly(context, disk, others, calls, threads);
+      closer.add(bootstrap::close);
+      leadership.explainBy(this::reasonWithoutLeader);
+      node = new MemberNode(context, state);
+      snapshots =
+          new MemberSnapshots(
+              config, disk, counts.apply(disk.newestSnapshotIndex()), node, threads.snapshots());
+      snapshotReads = new SnapshotReads(threads.snapshots());
+      machine = newStateMachine();
+      requests =
+          new RequestServices(context, state, leaseClock, threads.completer(), threads.raft());
+      metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
+      countApplied(metrics);
+      clusterParts =
+          new ClusterServices(context, state, requests, node, others, calls, base.events());
+      PeerRequestHandler handler =
+          new PeerRequestHandler(context, state, requests, clusterParts, node);
+      cluster =
+          new ClusterView(
+              context,
+              handler,
+              clusterParts.membership(),
+              clusterParts.health(),
+              clusterParts.attributes(),
+              base.events());
+      surveyor = new PeerReportCollector(context, others);
+      state.whenFailed(this::onFailure);
+      CloneCheck clones = new CloneCheck(context, disk::recordClone);
+      MemberConnections connections =
+          new MemberConnections(context, others, handler, threads, environment.network());
+      closer.add(connections::close);
+      calls.connect(connections.peers());
+      if (base.damage() != null) {
+        state.fail(base.damage());
+      }
+      start(connections, environment.listens());
+      closer.add(clones::close);
+      clones.start(
+          failure -> {
+            state.fail(failure);
+            connections.onClone();
+          });
+      closer.add(LeaderAges.start(context, state.ages())::close);
+    } catch (RuntimeException | Error e) {
+      closer.run();
+      throw e;
+    }
+  }
+
+  /** Follows the replicated member table; throws if this member was removed from it. */
+  private void joinTable() {
+    closer.add(members.follow(state.members()));
+    Runnable record =
+        () -> {
+          founding.onCommitted(members.table().founding());
+          disk.recordVersion(members.table().version());
+        };
+    record.run();
+    Runnable unused = members.addListener(record);
+    if (members.isRemoved()) {
+      throw new MemberRemovedException(config.self());
+    }
+    members.otherAddress().ifPresent(known -> OperatorEvents.tellMove(log, config, known));
+  }
+
+  private RaftStateMachine newStateMachine() {
+    return new RaftStateMachine(
+        state.machine(),
+        leadership,
+        new RaftStateMachine.Executors(threads.completer(), snapshotReads),
+        snapshots.counts(),
+        this::stop);
+  }
+
+  /** Stops this member. A divergence is recorded first, so that a restart cannot forget it. */
+  private void stop(StoreException cause) {
+    try {
+      if (Divergence.isCauseOf(cause)) {
+        disk.recordDivergence(String.valueOf(cause.getMessage()));
+      }
+    } catch (StoreException e) {
+      cause.addSuppressed(e);
+    }
+    state.fail(cause);
+  }
+
+  private void countApplied(MemberMetrics metrics) {
+    machine.tellTimes(state.timings());
+    machine.whenApplied(
+        (entries, passedOver, bytes) -> {
+          metrics.onApplied(entries);
+          snapshots.count(entries + passedOver, bytes);
+          requests.onApplied();
+        });
+  }
+
+  private void start(MemberConnections connections, boolean listens) {
+    // Nothing that can fail may come between starting the node and registering its shutdown.
+    NodeStart nodeStart =
+        new NodeStart(
+            () -> startNode(connections),
+            started -> connect(connections, started),
+            started -> end(connections, started));
+    closer.add(nodeStart::close);
+    closer.add(this::leave);
+    closer.add(this::refuse);
+    Runnable unused = clusterParts.health().addListener(snapshots::look);
+    Runnable unusedToo = clusterParts.health().addListener(this::checkSuperseded);
+    int incarnation = incarnationOnDisk();
+    if (state.serving().failure() != null) {
+      standBy(incarnation);
+    } else {
+      startOrDecide(incarnation, nodeStart, listens);
+    }
+    closer.add(
+        new MemberObserver(context, state, clusterParts.health(), snapshots.counts())
+            .begin(threads.calls(), gate::isEnded));
+    clusterParts.start();
+    StoreException failure = state.serving().reportedFailure();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Exchanges reports without a Raft node. The member table may be among the damaged data. */
+  private void standBy(int incarnation) {
+    members.begin(Math.max(incarnation, Incarnation.FIRST));
+    members.join();
+  }
+
+  private void checkSuperseded() {
+    if (!members.isVoter() && state.serving().failure() == null && !cluster.isReady()) {
+      surveyor.checkSuperseded(state::fail);
+    }
+  }
+
+  private void startOrDecide(int onDisk, NodeStart nodeStart, boolean listens) {
+    int incarnation = onDisk;
+    if (incarnation == 0 && disk.base() != 0 && !members.table().isEmpty()) {
+      RestoredMembers.check(members.table(), config.peers().keySet());
+    }
+    if (incarnation == 0 && bootstrap.beginsAtOnce()) {
+      incarnation = Incarnation.FIRST;
+    }
+    if (incarnation == 0) {
+      bootstrap.decide(
+          listens,
+          () -> Tasks.executeOrRun(threads.calls(), () -> nodeStart.runLater(state::fail)),
+          state::fail);
+    } else {
+      members.begin(incarnation);
+      try {
+        nodeStart.run();
+      } catch (CorruptionException e) {
+        state.fail(e);
+      }
+    }
+  }
+
+  private Optional<String> reasonWithoutLeader() {
+    return others
+        .strangers()
+        .or(context.calls()::rejection)
+        .or(bootstrap::reason)
+        .or(others::lostMajority);
+  }
+
+  private int incarnationOnDisk() {
+    long base = disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
+    boolean hasData = state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
+    return hasData ? Math.max(disk.incarnation(), Incarnation.FIRST) : disk.incarnation();
+  }
+
+  /** See {@link LeaderTracker#needLeaderWithin}. */
+  void needLeaderWithin(Duration timeout) {
+    leadership.needLeaderWithin(timeout);
+  }
+
+  /** Starts the node without querying peers, if it is still waiting for them. */
+  void beginAlone() {
+    bootstrap.beginAlone();
+  }
+
+  private void connect(MemberConnections connections, JRaftNode started) {
+    connections.connect(started);
+    snapshots.counts().onStarted();
+    requests.connect(started);
+    // A snapshot covers the node's applied index, which the node updates after each batch.
+    started.parts().whenApplied(snapshots::look);
+    RejectedSnapshots.follow(started, snapshotReads, clusterParts::handOver);
+    node.onStarted(started);
+  }
+
+  private JRaftNode startNode(MemberConnections connections) {
+    AdaptiveElectionTimeout electionTimeout =
+        new AdaptiveElectionTimeout(threads.ticker(), config.electionTimeout());
+    RaftRpcClient client = connections.client(electionTimeout);
+    client.tellTimes(state.timings());
+    GuardedNode created = requests.newNode(electionTimeout);
+    try {
+      return JRaftNode.start(
+          context,
+          machine,
+          state.machine().appliedIndex(),
+          created,
+          new JRaftNode.Environment(
+              disk, gate, client, loaded -> onLoaded(loaded, created, client), node.logListener()));
+    } catch (CorruptionException e) {
+      // The state may have the root cause. The node only reports that it did not start.
+      StoreException cause = state.serving().failure();
+      throw cause == null ? e : cause;
+    }
+  }
+
+  /** Rejects peers first, because a request fails in a node that is partly shut down. */
+  private void end(MemberConnections connections, JRaftNode started) {
+    connections.disconnect();
+    // The node waits for a snapshot that is being saved or loaded.
+    snapshotReads.close();
+    started.close();
+    snapshots.record(started.parts().durableIndex());
+  }
+
+  RequestServices requests() {
+    return requests;
+  }
+
+  ClusterView cluster() {
+    return cluster;
+  }
+
+  MemberMetrics metrics() {
+    return metrics;
+  }
+
+  boolean isLeading() {
+    return leadership.view().isLeading();
+  }
+
+  CompletableFuture<PeerReports> survey() {
+    return surveyor.survey();
+  }
+
+  /** This member's cluster ID; 0 if there is none. */
+  long foundingId() {
+    return founding.own().id();
+  }
+
+  MemberNode node() {
+    return node;
+  }
+
+  @Override
+  public void close() {
+    closer.run();
+  }
+
+  /** Prepares a graceful shutdown, while this member still takes part in the cluster. */
+  void handOverVote() {
+    if (!gate.isEnded() && state.serving().failure() == null) {
+      clusterParts.handOverVote();
+    }
+  }
+
+  /** Rejects new requests and fails pending ones. */
+  void refuse() {
+    clusterParts.close();
+    requests.close(state.serving().isRepairing() ? refusal() : new StoreClosedException());
+  }
+
+  /**
+   * Prepares a leader's shutdown. Its Raft node will ask another member to start an election, which
+   * that member can only win once the leader lease promises have been released.
+   */
+  private void leave() {
+    if (!gate.isEnded()) {
+      requests.transfer().prepareAndWait();
+    }
+  }
+
+  /** Makes a starting node resume from this member's applied index. */
+  private void onLoaded(NodeProgress loaded, GuardedNode created, RaftRpcClient client) {
+    HistoryGuard history =
+        new HistoryGuard(
+            () -> AppliedEntry.of(state.store().meta()), loaded, created::currentTerm, this::stop);
+    created.guardHistory(history);
+    client.guardHistory(history);
+    founding.onLoaded(
+        loaded.foundingLog(created::currentTerm, disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX),
+        !members.founders().isEmpty());
+    long skipped =
+        loaded.skipApplied(state.machine().appliedIndex(), state.machine().appliedTerm());
+    loaded.awaitCommits();
+    snapshots.onLoaded(loaded, skipped);
+  }
+
+  private StoreException refusal() {
+    return Objects.requireNonNullElseGet(state.serving().reason(), StoreClosedException::new);
+  }
+
+  /** Stops the rest of this member after its state has failed. Any thread; called once. */
+  private void onFailure(StoreException cause) {
+    requests.fail(refusal());
+    clusterParts.fail(refusal());
+    if (!node.isRemoved()) {
+      log.error(
+          state.serving().isRepairing()
+              ? "store suspended until it is repaired store={} member={}"
+              : "store stopped store={} member={}",
+          members.cluster(),
+          members.self(),
+          cause);
+      Tasks.executeOrRun(threads.calls(), node::fail);
+    }
+  }
+}

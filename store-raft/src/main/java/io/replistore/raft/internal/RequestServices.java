@@ -1,0 +1,201 @@
+package io.replistore.raft.internal;
+
+import io.replistore.api.error.LearnerException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.lease.Lease;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.api.lease.LeaseStatus;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.request.LeaseAuthority;
+import io.replistore.core.engine.request.Proposer;
+import io.replistore.core.engine.request.ReadBarrier;
+import io.replistore.core.engine.request.ReadYourWrites;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.jraft.AdaptiveElectionTimeout;
+import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.internal.jraft.JRaftNode;
+import io.replistore.raft.internal.jraft.JRaftOptions;
+import io.replistore.raft.internal.jraft.JRaftPort;
+import io.replistore.raft.internal.jraft.PeerIds;
+import io.replistore.raft.internal.leader.LeaderRequests;
+import io.replistore.raft.internal.leader.LeaseClockSwitch;
+import io.replistore.raft.internal.leader.LeaseLeader;
+import io.replistore.raft.internal.propose.RaftProposer;
+import io.replistore.raft.internal.read.CommitAnnouncer;
+import io.replistore.raft.internal.read.LeaderLease;
+import io.replistore.raft.internal.read.LeadershipTransfer;
+import io.replistore.raft.internal.read.RaftReadBarrier;
+import io.replistore.raft.internal.read.VoteGuard;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * The components that execute application requests: writes, linearizable reads and lease requests.
+ * They all need the Raft node, which is connected once it has started.
+ *
+ * <p>The engine's requests are rejected until this member has been added to the cluster.
+ */
+final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final JRaftPort port;
+  private final RaftProposer proposer;
+  private final LeaderLease readLease;
+  private final RaftReadBarrier barrier;
+  private final RaftReadBarrier confirmations;
+  private final LeaderRequests leaderRequests;
+  private final LeaseLeader leases;
+  private final Optional<VoteGuard> guard;
+  private final LeadershipTransfer transfer;
+  private final CommitAnnouncer announcer;
+
+  /**
+   * Creates the components.
+   *
+   * @param completer completes the futures of requests
+   * @param patient may block on the Raft node's lock
+   */
+  RequestServices(
+      MemberContext context,
+      LocalState state,
+      LeaseClockSwitch leaseClock,
+      Executor completer,
+      Executor patient) {
+    RaftStoreConfig config = context.config();
+    leadership = context.leadership();
+    MemberClock timing = context.timing();
+    members = context.members();
+    port = new JRaftPort(completer, patient, JRaftOptions.WAITING_BYTES_MAX);
+    proposer =
+        new RaftProposer(
+            context,
+            port,
+            state.machine()::appliedIndex,
+            new ReadYourWrites(state.self(), state.gate(), timing.ticker()));
+    leaseClock.connect(state, leadership, proposer);
+    readLease =
+        new LeaderLease(
+            leadership, port, timing.ticker(), config.electionTimeout(), config.leaderLeaseReads());
+    barrier =
+        new RaftReadBarrier(leadership, readLease, port, timing, config.limits().waitingReadsMax());
+    confirmations =
+        new RaftReadBarrier(
+            leadership,
+            readLease,
+            (view, listener) -> port.confirmLeader(view.term(), listener),
+            timing,
+            config.limits().waitingReadsMax());
+    leaderRequests = new LeaderRequests(context);
+    leases =
+        new LeaseLeader(
+            leadership,
+            leaseClock.authority(state, leadership),
+            barrier,
+            confirmations,
+            leaderRequests,
+            timing.retries()::soon);
+    guard =
+        config.leaderLeaseReads()
+            ? Optional.of(new VoteGuard(timing.ticker(), config.electionTimeout()))
+            : Optional.empty();
+    transfer = new LeadershipTransfer(context, readLease, guard);
+    announcer = new CommitAnnouncer(leadership, port, members, timing.ticker(), completer);
+  }
+
+  RaftProposer proposer() {
+    return proposer;
+  }
+
+  RaftReadBarrier barrier() {
+    return barrier;
+  }
+
+  LeaderRequests leaderRequests() {
+    return leaderRequests;
+  }
+
+  LeaseLeader leases() {
+    return leases;
+  }
+
+  LeadershipTransfer transfer() {
+    return transfer;
+  }
+
+  CommitAnnouncer announcer() {
+    return announcer;
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
+    return accepts(timeout) ? proposer.propose(command, timeout) : refused();
+  }
+
+  @Override
+  public CompletableFuture<Void> await(Duration timeout) {
+    return accepts(timeout) ? barrier.await(timeout) : refused();
+  }
+
+  @Override
+  public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
+    return accepts(timeout) ? leases.keepAlive(id, timeout) : refused();
+  }
+
+  @Override
+  public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
+    return accepts(timeout) ? leases.timeToLive(id, timeout) : refused();
+  }
+
+  private boolean accepts(Duration timeout) {
+    leadership.needLeaderWithin(timeout);
+    return members.isServing();
+  }
+
+  private <T> CompletableFuture<T> refused() {
+    return CompletableFuture.failedFuture(new LearnerException(members.self()));
+  }
+
+  /**
+   * Creates the Raft node to pass to {@link #connect}.
+   *
+   * @param electionTimeout determines how long the node waits for other members
+   */
+  GuardedNode newNode(AdaptiveElectionTimeout electionTimeout) {
+    return new GuardedNode(
+        members.cluster(), PeerIds.of(members, members.self()), guard, readLease, electionTimeout);
+  }
+
+  /** Routes requests to {@code node} from now on. */
+  void connect(JRaftNode node) {
+    port.connect(node);
+  }
+
+  /** Entries were applied. Apply thread only. */
+  void onApplied() {
+    if (!members.isAlone()) {
+      announcer.onApplied();
+    }
+  }
+
+  /** Fails all pending and future requests with {@code cause}. */
+  void fail(StoreException cause) {
+    proposer.close(cause);
+    barrier.close(cause);
+    confirmations.close(cause);
+    leaderRequests.close(cause);
+  }
+
+  /** Like {@link #fail}, and also disconnects the Raft node. */
+  void close(StoreException cause) {
+    fail(cause);
+    port.connect(null);
+  }
+}

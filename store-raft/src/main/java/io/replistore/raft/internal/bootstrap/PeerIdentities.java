@@ -1,0 +1,393 @@
+package io.replistore.raft.internal.bootstrap;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.context.Members;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the last header received from each peer, and derives from them which peers have a
+ * different cluster ID, whether this member may bootstrap, and when a cluster created by an older
+ * release can be assigned an ID.
+ */
+public final class PeerIdentities {
+  private static final Logger log = LoggerFactory.getLogger(PeerIdentities.class);
+  private static final Duration REPORT_EVERY = Duration.ofMinutes(1);
+  private static final Duration CANDIDACY_TTL = Duration.ofSeconds(10);
+
+  private final Members members;
+  private final ClusterIdGuard guard;
+  private final Ticker ticker;
+  private final Map<MemberId, Answer> answers = new ConcurrentHashMap<>();
+
+  /** When members on 0.1.0 last asked for a vote with an empty log. */
+  private final Map<MemberId, Long> emptyCandidates = new ConcurrentHashMap<>();
+
+  private final AtomicLong reportedNanos;
+  private volatile long leadingSinceNanos;
+
+  /** Receives the peers' headers; null once the bootstrap decision is made. */
+  private volatile @Nullable Bootstrap bootstrap;
+
+  /**
+   * The result of the last request to a member.
+   *
+   * @param kind the kind of response
+   * @param header its header, if it runs this release
+   * @param nanos when the request ended
+   */
+  private record Answer(Kind kind, MessageHeader header, long nanos) {}
+
+  private enum Kind {
+    HEADER,
+    OLDER_RELEASE,
+    NONE
+  }
+
+  private static final MessageHeader NO_HEADER = new MessageHeader(ClusterId.NONE, false, 0, 0);
+
+  public PeerIdentities(Members members, ClusterIdGuard guard, Ticker ticker) {
+    this.members = members;
+    this.guard = guard;
+    this.ticker = ticker;
+    reportedNanos = new AtomicLong(ticker.nanos() - REPORT_EVERY.toNanos());
+    leadingSinceNanos = ticker.nanos();
+  }
+
+  /** Forwards the peers' headers to {@code undecided}; null stops that. */
+  public void tell(@Nullable Bootstrap undecided) {
+    bootstrap = undecided;
+  }
+
+  /** Rejects Raft messages with a different cluster ID. */
+  public ClusterIdGuard guard() {
+    return guard;
+  }
+
+  /** This member's header. */
+  public MessageHeader own() {
+    Bootstrap undecided = bootstrap;
+    int incarnation = members.incarnation(members.self()).number();
+    // The port opens a moment before this member knows whether it has data.
+    Bootstrap.Status status =
+        undecided == null
+            ? new Bootstrap.Status(guard.base(), false, incarnation == 0)
+            : undecided.status();
+    return new MessageHeader(
+        guard.own(),
+        guard.hasEntries(),
+        incarnation,
+        status.base(),
+        true,
+        members.isConfiguredAsPeer(),
+        status.needsLeader(),
+        status.isPreparing());
+  }
+
+  /** This member's cluster ID; 0 if there is none. */
+  public long foundingId() {
+    return guard.own().id();
+  }
+
+  /**
+   * Called with a header received from a member.
+   *
+   * @return why the two members must not communicate; empty if they may
+   */
+  public Optional<String> onHeader(MemberId id, MessageHeader header) {
+    remember(id, Kind.HEADER, header);
+    Bootstrap undecided = bootstrap;
+    if (undecided != null) {
+      undecided.onHeader(id, header);
+    }
+    if (!own().isStrangerTo(header)) {
+      return Optional.empty();
+    }
+    report(id.name(), header);
+    return Optional.of(describe(id, header));
+  }
+
+  /**
+   * Called when a member requests this member's status.
+   *
+   * @param header the requester's header; null if it runs an older release
+   */
+  public void onQuestion(MemberId id, @Nullable MessageHeader header) {
+    if (header == null) {
+      onOlderRelease(id);
+    } else {
+      Optional<String> unused = onHeader(id, header);
+    }
+  }
+
+  /** Called with the header of every request, whose sender need not be a member. */
+  public void onRequest(MessageHeader sender) {
+    Bootstrap undecided = bootstrap;
+    if (undecided != null && sender.founding().isCertain()) {
+      undecided.onClusterRequest(sender);
+    }
+  }
+
+  /** Called when a request is rejected because its sender has a different cluster ID. */
+  public void onStranger(MessageHeader sender) {
+    // A member is reported by name when it is polled.
+    if (strangers().isEmpty()) {
+      report("unknown", sender);
+    }
+  }
+
+  /** Called when a member does not understand headers. */
+  public void onOlderRelease(MemberId id) {
+    remember(id, Kind.OLDER_RELEASE, NO_HEADER);
+    Bootstrap undecided = bootstrap;
+    if (undecided != null) {
+      undecided.onOlderRelease(id);
+    }
+  }
+
+  /** Called when a member does not respond. */
+  public void onSilence(MemberId id) {
+    remember(id, Kind.NONE, NO_HEADER);
+    Bootstrap undecided = bootstrap;
+    if (undecided != null) {
+      undecided.onSilence(id);
+    }
+  }
+
+  private void remember(MemberId id, Kind kind, MessageHeader header) {
+    answers.put(id, new Answer(kind, header, ticker.nanos()));
+  }
+
+  /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
+  public void onLeading() {
+    leadingSinceNanos = ticker.nanos();
+  }
+
+  /** A member's header, if it responded to the last request. */
+  public Optional<MessageHeader> header(MemberId id) {
+    return Optional.ofNullable(answers.get(id))
+        .filter(answer -> answer.kind() == Kind.HEADER)
+        .map(Answer::header);
+  }
+
+  /** A member's last reported incarnation; empty if it is unreachable or has not decided yet. */
+  public OptionalInt incarnation(MemberId id) {
+    Answer answer = answers.get(id);
+    int number = answer == null ? 0 : answer.header().incarnation();
+    return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
+  }
+
+  /** Whether an instance last reported that it is configured as one of several initial members. */
+  public boolean isConfiguredAsPeer(MemberId id) {
+    Answer answer = answers.get(id);
+    return answer != null && answer.header().isConfiguredAsPeer();
+  }
+
+  /** Whether such an instance is empty, and has found that a cluster exists. */
+  public boolean awaitsAdmission(MemberId id) {
+    return isConfiguredAsPeer(id)
+        && !mayHaveData(id)
+        && incarnation(id).orElse(0) > Incarnation.FIRST;
+  }
+
+  public boolean runsOlderRelease(MemberId id) {
+    Answer answer = answers.get(id);
+    return answer != null && answer.kind() == Kind.OLDER_RELEASE;
+  }
+
+  private String describe(MemberId id, MessageHeader header) {
+    return "member "
+        + id
+        + " has data with a different cluster ID ("
+        + ClusterId.text(header.founding().id())
+        + ", ours is "
+        + ClusterId.text(guard.own().id())
+        + ")";
+  }
+
+  /** Logs that {@code other} has a different cluster ID; rate-limited. */
+  void report(String other, MessageHeader header) {
+    long now = ticker.nanos();
+    long last = reportedNanos.get();
+    if (now - last >= REPORT_EVERY.toNanos() && reportedNanos.compareAndSet(last, now)) {
+      log.error(
+          "cluster ID mismatch: the cluster was bootstrapped twice, and the two groups do not exchange data; choose which data to keep, stop the members with the other data, move their data directories away, and restart them store={} member={} other={} founding={} otherFounding={}",
+          members.cluster(),
+          members.self(),
+          other,
+          ClusterId.text(guard.own().id()),
+          ClusterId.text(header.founding().id()));
+    }
+  }
+
+  /** The voters that restarted without their data and have not been readmitted yet. */
+  public Set<MemberId> withoutData() {
+    return members.table().members().stream()
+        .filter(member -> member.voter() && !isAsKnown(member))
+        .map(MemberEntry::id)
+        .collect(Collectors.toSet());
+  }
+
+  /** The voters that are reachable and have their data, so they can elect a leader. */
+  public Set<MemberId> withData() {
+    Set<MemberId> able = new HashSet<>();
+    for (MemberId id : members.voters()) {
+      boolean hasData =
+          id.equals(members.self()) ? members.isVoter() && guard.hasEntries() : mayHaveData(id);
+      if (hasData) {
+        able.add(id);
+      }
+    }
+    able.removeAll(withoutData());
+    return able;
+  }
+
+  private boolean isAsKnown(MemberEntry member) {
+    OptionalInt said = incarnation(member.id());
+    return said.isEmpty() || said.getAsInt() == member.incarnation();
+  }
+
+  /** Why there is no leader, if too few members with data are reachable; empty otherwise. */
+  public Optional<String> lostMajority() {
+    if (members.awaitsAdmission()) {
+      // Only a member with the table can distinguish a growing cluster from one that lost its data.
+      List<MemberId> informed = members.others().stream().filter(this::mayHaveData).toList();
+      return Optional.of(
+          "this member has no data and is waiting for a leader to admit it; "
+              + (informed.isEmpty()
+                  ? "start the members that have data, or see RaftRecovery if they are lost"
+                  : "if this persists, check the log of a member that has data: " + informed));
+    }
+    List<MemberId> voters = members.voters();
+    Set<MemberId> lost = withoutData();
+    List<MemberId> silent = voters.stream().filter(this::isSilent).sorted().toList();
+    int missing = lost.size() + silent.size();
+    if (missing == 0 || voters.size() - missing > voters.size() / 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        silent.isEmpty()
+            ? "a majority of the cluster has lost its data: "
+                + lost
+                + " restarted with empty directories. Bring back one of the original directories, or see RaftRecovery"
+                + howToForce()
+            : "no quorum: "
+                + silent
+                + " unreachable"
+                + (lost.isEmpty() ? "" : ", and " + lost + " restarted with empty directories")
+                + ". Start the members that have data, or fix the network");
+  }
+
+  private String howToForce() {
+    return guard.hasEntries()
+        ? ". To continue with this member's data and lose any later writes, restart it with forceNewCluster="
+            + new RecoveryPoint(
+                members.self().name(), ClusterId.text(foundingId()), guard.lastIndex())
+        : "";
+  }
+
+  private boolean isSilent(MemberId id) {
+    Answer answer = answers.get(id);
+    return answer != null && answer.kind() == Kind.NONE;
+  }
+
+  /** Describes a member with a different cluster ID; empty if there is none. */
+  public Optional<String> strangers() {
+    MessageHeader own = own();
+    for (MemberId id : members.others()) {
+      Answer answer = answers.get(id);
+      if (answer != null && answer.kind() == Kind.HEADER && own.isStrangerTo(answer.header())) {
+        return Optional.of(describe(id, answer.header()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Whether this member must not start an election: it has no entries, and another member has, or
+   * may have, the cluster's data.
+   */
+  public boolean mustLeaveItToOthers() {
+    return !guard.hasEntries() && members.others().stream().anyMatch(this::mayHaveData);
+  }
+
+  /**
+   * Whether this member may vote for {@code candidate}, which has no entries. A member on 0.1.0
+   * does not report whether it has data, so its candidacy is the only evidence that it has none.
+   */
+  public boolean mayVoteForEmpty(MemberId candidate) {
+    long now = ticker.nanos();
+    if (runsOlderRelease(candidate)) {
+      emptyCandidates.put(candidate, now);
+    }
+    emptyCandidates.values().removeIf(since -> now - since > CANDIDACY_TTL.toNanos());
+    return guard.hasEntries()
+        || members.others().stream()
+            .noneMatch(
+                id ->
+                    mayHaveData(id) && !(runsOlderRelease(id) && emptyCandidates.containsKey(id)));
+  }
+
+  /**
+   * Whether a member is reachable and has log entries, or runs a release that does not report it.
+   */
+  public boolean mayHaveData(MemberId id) {
+    Answer answer = answers.get(id);
+    return answer != null && (answer.kind() == Kind.OLDER_RELEASE || answer.header().hasEntries());
+  }
+
+  /**
+   * The ID to bootstrap the cluster with, or to assign to one that has none. Empty while any member
+   * might run an older release, which could not read the command that sets it. A member may have
+   * been downgraded since this member last queried it as a follower.
+   */
+  public OptionalLong idFor(MemberTable table) {
+    boolean isNew = table.isEmpty();
+    for (MemberId id : members.others()) {
+      Answer answer = answers.get(id);
+      boolean isReady =
+          answer != null
+              && (isNew || answer.nanos() - leadingSinceNanos >= 0)
+              && (answer.kind() == Kind.HEADER || (isNew && answer.kind() == Kind.NONE))
+              && !own().isStrangerTo(answer.header());
+      if (!isReady) {
+        return OptionalLong.empty();
+      }
+    }
+    return OptionalLong.of(isNew ? guard.own().id() : guard.offer());
+  }
+
+  /**
+   * The newest release that all members are known to run, given that they support cluster IDs. As
+   * in {@link #idFor}, only responses to this leader count for an existing cluster.
+   */
+  public ClusterVersion commonVersion(MemberTable table) {
+    for (MemberId id : members.others()) {
+      Answer answer = answers.get(id);
+      if (answer == null
+          || answer.kind() != Kind.HEADER
+          || !answer.header().readsExtendedHealth()
+          || (!table.isEmpty() && answer.nanos() - leadingSinceNanos < 0)) {
+        return ClusterVersion.V0_2;
+      }
+    }
+    return ClusterVersion.V0_3;
+  }
+}

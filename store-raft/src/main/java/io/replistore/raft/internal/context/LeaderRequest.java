@@ -1,0 +1,112 @@
+package io.replistore.raft.internal.context;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.time.OpenRequests;
+import io.replistore.core.util.Futures;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request to the leader, which may be this member. It is retried, also across leader changes,
+ * until it gets a response or times out.
+ */
+public abstract class LeaderRequest<T> implements OpenRequests.Request {
+  private final LeaderTracker leadership;
+  private final MemberClock timing;
+  private final long deadlineNanos;
+  private final CompletableFuture<T> future = new CompletableFuture<>();
+  private volatile Duration retryDelay = Duration.ZERO;
+
+  protected LeaderRequest(MemberContext context, long deadlineNanos) {
+    this.leadership = context.leadership();
+    this.timing = context.timing();
+    this.deadlineNanos = deadlineNanos;
+  }
+
+  /** Why no further attempt may be made, or null. */
+  protected abstract @Nullable StoreException refusal();
+
+  /** Makes a local attempt while this member is the leader. */
+  protected abstract CompletableFuture<T> here(Duration left);
+
+  /** Sends an attempt to a remote leader. */
+  protected abstract CompletableFuture<T> ask(MemberId leader, Duration left);
+
+  /** Whether a retry may help although a member responded with {@code failure}. */
+  protected abstract boolean isWorthAnotherTry(StoreException failure);
+
+  /** An attempt has failed with {@code cause}, and another one follows. */
+  protected void onRetry(Throwable cause) {}
+
+  /** The exception to report if no attempt got a response in time. */
+  protected abstract StoreException unanswered();
+
+  /** Makes the first attempt. The future fails with a {@link StoreException}. */
+  public final CompletableFuture<T> begin() {
+    attempt();
+    return future;
+  }
+
+  private void attempt() {
+    StoreException refusal = refusal();
+    if (refusal != null) {
+      end(null, refusal);
+    }
+    if (future.isDone()) {
+      return;
+    }
+    LeaderTracker.View view = leadership.view();
+    MemberId leader = view.leader();
+    Duration left = timing.deadlines().left(deadlineNanos);
+    if (view.isLeading()) {
+      awaitAnswer(here(left), view);
+    } else if (leader != null && leadership.isFollowing()) {
+      awaitAnswer(ask(leader, left), view);
+    } else {
+      timing.retries().when(leadership.changeFrom(view), this::attempt);
+    }
+  }
+
+  private void awaitAnswer(CompletableFuture<T> answer, LeaderTracker.View asked) {
+    CompletableFuture<?> unused =
+        answer.whenComplete(
+            (result, failure) -> {
+              if (failure == null) {
+                end(result, null);
+              } else {
+                onFailure(Futures.cause(failure), asked);
+              }
+            });
+  }
+
+  private void onFailure(Throwable cause, LeaderTracker.View asked) {
+    if (cause instanceof StoreException failure && !isWorthAnotherTry(failure)) {
+      end(null, failure);
+      return;
+    }
+    onRetry(cause);
+    retryDelay = Retries.longer(retryDelay);
+    timing.retries().after(retryDelay, leadership.changeFrom(asked), this::attempt);
+  }
+
+  /** Completes the request unless it is already complete. */
+  public final void end(@Nullable T result, @Nullable StoreException failure) {
+    if (failure == null) {
+      future.complete(result);
+    } else {
+      future.completeExceptionally(failure);
+    }
+  }
+
+  @Override
+  public final long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  @Override
+  public final void expire() {
+    end(null, unanswered());
+  }
+}

@@ -1,0 +1,259 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.Arrangement.Action;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.members.MemberChange;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.util.Futures;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.context.Retries;
+import io.replistore.raft.internal.membership.change.MembershipLeader;
+import io.replistore.raft.internal.membership.health.MemberReports;
+import io.replistore.raft.internal.wire.MemberSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the autopilot while this member is the leader: consults the {@link VoterPlanner} after each
+ * polling round, and executes its steps like manual membership changes.
+ */
+public final class Autopilot {
+  private static final Logger log = LoggerFactory.getLogger(Autopilot.class);
+
+  private final RaftStoreConfig config;
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final MembershipLeader leader;
+  private final ClusterObserver survey;
+  private final Duration pause;
+  private volatile Runnable pollNow = () -> {};
+
+  // All guarded by this. Times are those of the survey.
+  private long term;
+  private @Nullable Running running;
+  private String reason = "";
+  private Duration reasonSince = Duration.ZERO;
+  private String loggedReason = "";
+  private @Nullable String failure;
+  private Duration failedAt = Duration.ZERO;
+  private @Nullable Duration endedAt;
+  private long done;
+  private long failed;
+
+  /** A step as a membership change, with the term in which it was decided. */
+  private record Running(Action action, MemberChange change, long term, String reason) {}
+
+  public Autopilot(
+      MemberContext context,
+      MembershipLeader leader,
+      MemberReports reports,
+      ReplicationControl replication,
+      SettingsReporter self) {
+    this.config = context.config();
+    this.members = context.members();
+    this.leadership = context.leadership();
+    this.leader = leader;
+    this.survey = new ClusterObserver(context, reports, replication, self);
+    this.pause = ClusterObservation.pause(config.patience());
+  }
+
+  /** Sets how to start an extra polling round, for a voter that cannot wait for the next one. */
+  public void pollWith(Runnable extraRound) {
+    pollNow = extraRound;
+  }
+
+  /**
+   * Handles an instance's announcement.
+   *
+   * @return whether it is a member; fails with {@link NotLeaderSignal} if this member is not the
+   *     leader
+   */
+  public CompletableFuture<Boolean> onWishes(MemberSettings told) {
+    MemberTable table = members.table();
+    if (!leadership.view().isLeading() || table.isEmpty()) {
+      return CompletableFuture.failedFuture(new NotLeaderSignal());
+    }
+    survey.wishes().put(told, table);
+    if (handsOverVote(told)) {
+      pollNow.run();
+    }
+    return CompletableFuture.completedFuture(table.get(told.member()).isPresent());
+  }
+
+  private boolean handsOverVote(MemberSettings told) {
+    return told.neverVotes()
+        && members.voters().contains(told.member())
+        && new ScaleDown(members.all().stream().map(Member::id).toList(), told.voters())
+            .stops(told.member());
+  }
+
+  /** The address announced by an instance that wants to join; empty if it has not announced one. */
+  public Optional<String> waitingAt(MemberId id) {
+    return survey.wishes().newcomers(members.table()).stream()
+        .filter(one -> one.member().equals(id))
+        .map(MemberSettings::address)
+        .findFirst();
+  }
+
+  /** Called after each polling round. */
+  public void onRound() {
+    Running next = decide();
+    if (next != null) {
+      Retries.begin(() -> make(next), (table, error) -> end(next, error));
+    }
+  }
+
+  private synchronized @Nullable Running decide() {
+    LeaderTracker.View view = leadership.view();
+    if (!view.isLeading()) {
+      term = 0;
+      survey.wishes().clear();
+      return null;
+    }
+    if (view.term() != term) {
+      begin(view.term());
+    }
+    survey.onRound();
+    if (config.voters().isEmpty()) {
+      reason =
+          "autopilot is off because the leader is configured without voters; membership changes are manual";
+    } else if (running == null) {
+      AutopilotAction next =
+          VoterPlanner.next(survey.situation(config.voters().getAsInt(), recentFailure()));
+      explain(survey.excluded().map(more -> next.reason() + "; " + more).orElse(next.reason()));
+      running = begun(next);
+      return running;
+    }
+    return null;
+  }
+
+  private void begin(long newTerm) {
+    term = newTerm;
+    survey.begin();
+    running = null;
+    reason = "";
+    loggedReason = "";
+    failure = null;
+    endedAt = null;
+    done = 0;
+    failed = 0;
+  }
+
+  /** A failed step is retried after a pause, unless a closing voter is waiting. */
+  private Optional<String> recentFailure() {
+    return failure != null
+            && survey.time().minus(failedAt).compareTo(pause) < 0
+            && survey.dependable().stream()
+                .flatMap(id -> survey.wishes().of(id).stream())
+                .noneMatch(this::handsOverVote)
+        ? Optional.of("the last step failed: " + failure)
+        : Optional.empty();
+  }
+
+  /** Logs why no step is taken, once the reason has persisted for a while. */
+  private void explain(String now) {
+    if (!now.equals(reason)) {
+      reason = now;
+      reasonSince = survey.time();
+    } else if (!now.equals(loggedReason)
+        && survey.time().minus(reasonSince).compareTo(pause) >= 0) {
+      loggedReason = now;
+      log.info(
+          "autopilot is idle store={} member={} because={}",
+          members.cluster(),
+          members.self(),
+          now);
+    }
+  }
+
+  private @Nullable Running begun(AutopilotAction step) {
+    if (step instanceof AutopilotAction.Promote promote) {
+      return begun(Action.PROMOTE, new MemberChange.Promote(promote.member()), step);
+    } else if (step instanceof AutopilotAction.Demote demote) {
+      return begun(Action.DEMOTE, new MemberChange.Demote(demote.member()), step);
+    } else if (step instanceof AutopilotAction.Forget forget) {
+      return begun(Action.FORGET, new MemberChange.Forget(forget.member()), step);
+    } else if (step instanceof AutopilotAction.TakeIn in) {
+      return begun(Action.TAKE_IN, new MemberChange.AddLearner(in.member(), in.address()), step);
+    }
+    return null;
+  }
+
+  private Running begun(Action action, MemberChange change, AutopilotAction step) {
+    return new Running(action, change, term, step.reason());
+  }
+
+  private CompletableFuture<MemberTable> make(Running step) {
+    log.info(
+        "autopilot is changing membership store={} member={} step={} other={} because={}",
+        members.cluster(),
+        members.self(),
+        step.action(),
+        step.change().member(),
+        step.reason());
+    return step.change() instanceof MemberChange.AddLearner add
+        ? leader.takeIn(add)
+        : leader.change(step.change());
+  }
+
+  private synchronized void end(Running step, @Nullable Throwable error) {
+    if (step.term() != term) {
+      return;
+    }
+    running = null;
+    endedAt = survey.time();
+    if (error == null) {
+      done++;
+      return;
+    }
+    Throwable cause = Futures.cause(error);
+    if (cause instanceof IndeterminateException || cause instanceof NotLeaderSignal) {
+      return; // the change continues, or the next leader decides again
+    }
+    failed++;
+    failure = StoreException.describe(cause);
+    failedAt = survey.time();
+    if (step.action() == Action.TAKE_IN) {
+      // It will announce itself again, and then be last in the queue.
+      survey.wishes().remove(step.change().member());
+    }
+  }
+
+  /** The autopilot status; empty if this member is not the leader. */
+  public synchronized Optional<Arrangement> arrangement() {
+    if (!leadership.view().isLeading()) {
+      return Optional.empty();
+    }
+    MemberTable table = members.table();
+    List<Member> voters = members.all().stream().filter(Member::voter).toList();
+    Set<MemberId> answering = survey.dependable();
+    int alive = (int) voters.stream().filter(member -> answering.contains(member.id())).count();
+    return Optional.of(
+        new Arrangement(
+            members.all(),
+            config.voters(),
+            Math.max(0, alive - (voters.size() / 2 + 1)),
+            survey.wishes().newcomers(table).stream().map(MemberSettings::member).toList(),
+            table.heldBy(),
+            Optional.ofNullable(running)
+                .map(step -> new Arrangement.Step(step.action(), step.change().member())),
+            reason,
+            new Arrangement.Steps(
+                done, failed, Optional.ofNullable(endedAt).map(survey.time()::minus))));
+  }
+}

@@ -1,0 +1,24 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import io.replistore.api.cluster.MemberId;
+
+/** What the leader does next. */
+public sealed interface AutopilotAction {
+  /** A human-readable reason. */
+  String reason();
+
+  /** Promotes a learner to a voter. */
+  record Promote(MemberId member, String reason) implements AutopilotAction {}
+
+  /** Demotes a voter to a learner. */
+  record Demote(MemberId member, String reason) implements AutopilotAction {}
+
+  /** Removes a member, which may rejoin. */
+  record Forget(MemberId member, String reason) implements AutopilotAction {}
+
+  /** Admits a new member as a learner. */
+  record TakeIn(MemberId member, String address, String reason) implements AutopilotAction {}
+
+  /** Does nothing. */
+  record Rest(String reason) implements AutopilotAction {}
+}

@@ -1,0 +1,176 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.wire.AutopilotCodec;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The application's interface to the autopilot. Calls block. */
+public final class AutopilotView {
+  private static final Logger log = LoggerFactory.getLogger(AutopilotView.class);
+  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+
+  /** How long closing waits for a vote handover; well within a pod's default grace period. */
+  private static final Duration HANDOVER_MAX = Duration.ofSeconds(5);
+
+  private final MemberContext context;
+  private final Autopilot leader;
+  private final SettingsReporter announcer;
+
+  public AutopilotView(MemberContext context, Autopilot leader, SettingsReporter announcer) {
+    this.context = context;
+    this.leader = leader;
+    this.announcer = announcer;
+  }
+
+  /** The leader's autopilot status. */
+  public Arrangement arrangement() {
+    long deadline = context.timing().deadlines().after(context.config().requestTimeout());
+    Optional<Arrangement> told = untilAnswered(this::ask, deadline, () -> false);
+    return told.orElseThrow(
+        () ->
+            context.leadership().view().leader() == null
+                ? context.leadership().noLeader()
+                : new UnavailableException("the leader did not respond in time"));
+  }
+
+  /** One non-blocking attempt to get the status. */
+  public CompletableFuture<Arrangement> ask() {
+    MemberId other = context.leadership().view().leader();
+    Optional<Arrangement> own = leader.arrangement();
+    if (own.isPresent()) {
+      return CompletableFuture.completedFuture(own.get());
+    }
+    return other == null || !context.leadership().isFollowing()
+        ? CompletableFuture.failedFuture(new NotLeaderSignal())
+        : context
+            .calls()
+            .call(other, RpcCodec.Kind.ARRANGEMENT, new byte[0], context.config().electionTimeout())
+            .thenCompose(AutopilotView::read);
+  }
+
+  private static CompletableFuture<Arrangement> read(RpcCodec.Answer answer) {
+    return answer instanceof RpcCodec.Answer.Done done
+        ? CompletableFuture.completedFuture(
+            AutopilotCodec.decodeArrangement(done.payload().bytes()))
+        : CompletableFuture.failedFuture(new NotLeaderSignal());
+  }
+
+  /**
+   * Announces to the leader that this member is leaving, until it has been removed; returns whether
+   * it was.
+   *
+   * @param isOver whether waiting longer is pointless
+   * @throws IndeterminateException if the thread is interrupted; the member stays unless it was
+   *     already removed
+   */
+  public boolean leave(Duration timeout, BooleanSupplier isOver) {
+    announcer.setLeaving(true);
+    long deadline = context.timing().deadlines().after(timeout);
+    try {
+      return untilAnswered(this::beGone, deadline, isOver).isPresent();
+    } catch (UnavailableException e) {
+      stay();
+      throw new IndeterminateException("interrupted while leaving", e);
+    }
+  }
+
+  /** Completes if the leader responds that this member has been removed; fails otherwise. */
+  private CompletableFuture<Boolean> beGone() {
+    return tell()
+        .thenCompose(
+            isMember ->
+                isMember
+                    ? CompletableFuture.failedFuture(new NotLeaderSignal())
+                    : CompletableFuture.completedFuture(true));
+  }
+
+  /**
+   * Before this member closes: if that could be part of a scale-down that costs the quorum, waits
+   * for a limited time until a learner has its vote. It stays a member.
+   */
+  public void handOverVote() {
+    Members members = context.members();
+    OptionalInt wanted = context.config().voters();
+    if (wanted.isEmpty()
+        || !members.isVoter()
+        || members.table().heldBy().isPresent()
+        || !ScaleDown.needsHandover(members.self(), members.replicated(), wanted.getAsInt())) {
+      return;
+    }
+    announcer.yieldVote();
+    long deadline = context.timing().deadlines().after(HANDOVER_MAX);
+    // Applications often close on a thread that has been interrupted.
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      Optional<Boolean> unused = untilAnswered(this::beLearner, deadline, () -> !members.isVoter());
+    } catch (UnavailableException e) {
+      wasInterrupted = true;
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (members.isVoter()) {
+      log.warn(
+          "closing without having handed over the vote; a scale-down may lose the quorum until this member restarts store={} member={} limit={}",
+          members.cluster(),
+          members.self(),
+          HANDOVER_MAX);
+    }
+  }
+
+  /** Completes if this member has no vote; otherwise repeats the request, and fails. */
+  private CompletableFuture<Boolean> beLearner() {
+    return context.members().isVoter()
+        ? tell().thenCompose(isMember -> CompletableFuture.failedFuture(new NotLeaderSignal()))
+        : CompletableFuture.completedFuture(true);
+  }
+
+  private CompletableFuture<Boolean> tell() {
+    return context.leadership().view().isLeading()
+        ? leader.onWishes(announcer.own())
+        : announcer.tell();
+  }
+
+  /** Cancels leaving; the leader must be notified before it acts. */
+  public void stay() {
+    announcer.setLeaving(false);
+    CompletableFuture<?> unused = tell();
+  }
+
+  private <T> Optional<T> untilAnswered(
+      Supplier<CompletableFuture<T>> question, long deadlineNanos, BooleanSupplier isOver) {
+    while (true) {
+      try {
+        long left = context.timing().deadlines().left(deadlineNanos).toMillis();
+        return Optional.of(question.get().get(left + 1, TimeUnit.MILLISECONDS));
+      } catch (ExecutionException | TimeoutException e) {
+        if (context.timing().deadlines().left(deadlineNanos).isZero() || isOver.getAsBoolean()) {
+          return Optional.empty();
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new UnavailableException("interrupted while waiting", e);
+      }
+      Deadlines.pause(LOOK_EVERY);
+    }
+  }
+}

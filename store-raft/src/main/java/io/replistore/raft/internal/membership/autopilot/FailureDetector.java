@@ -1,0 +1,94 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import io.replistore.api.cluster.MemberId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tracks how long each member has been reachable or unreachable for this leader. Time only advances
+ * while the leader polls: each round counts for the time since the previous one, but at most {@link
+ * #stepMax}. So a paused leader or a suspended machine triggers nothing, although by its clock all
+ * other members would have been silent for too long. A new leader starts at zero.
+ *
+ * <p>Not thread-safe.
+ */
+public final class FailureDetector {
+  private final Duration stepMax;
+  private final Map<MemberId, Seen> seen = new HashMap<>();
+  private Duration time = Duration.ZERO;
+  private Duration votersChanged = Duration.ZERO;
+  private Set<MemberId> voters = Set.of();
+
+  /** Since when a member has been reachable, or unreachable. */
+  private record Seen(boolean answers, Duration since) {}
+
+  /**
+   * Creates the tracker.
+   *
+   * @param stepMax the maximum time that one round counts for
+   */
+  public FailureDetector(Duration stepMax) {
+    this.stepMax = stepMax;
+  }
+
+  /** Called when this member becomes the leader. */
+  public void begin() {
+    seen.clear();
+    time = Duration.ZERO;
+    votersChanged = Duration.ZERO;
+    voters = Set.of();
+  }
+
+  /**
+   * Records a polling round.
+   *
+   * @param sinceLast the time since the last round
+   * @param present all members
+   * @param answering the members that responded
+   * @param voting the voters
+   */
+  public void onRound(
+      Duration sinceLast,
+      Collection<MemberId> present,
+      Set<MemberId> answering,
+      Set<MemberId> voting) {
+    time = time.plus(sinceLast.compareTo(stepMax) > 0 ? stepMax : sinceLast);
+    seen.keySet().retainAll(present);
+    for (MemberId id : present) {
+      boolean answers = answering.contains(id);
+      Seen last = seen.get(id);
+      if (last == null || last.answers() != answers) {
+        seen.put(id, new Seen(answers, time));
+      }
+    }
+    if (!voters.equals(voting)) {
+      voters = Set.copyOf(voting);
+      votersChanged = time;
+    }
+  }
+
+  /** How long this member has been the leader. */
+  public Duration leading() {
+    return time;
+  }
+
+  /** For how long the voters have been the same. */
+  public Duration sinceVotersChanged() {
+    return time.minus(votersChanged);
+  }
+
+  /** Whether {@code id} responded to the last poll. */
+  public boolean answers(MemberId id) {
+    Seen last = seen.get(id);
+    return last != null && last.answers();
+  }
+
+  /** How long {@code id} has been reachable, or unreachable. */
+  public Duration lasting(MemberId id) {
+    Seen last = seen.get(id);
+    return last == null ? Duration.ZERO : time.minus(last.since());
+  }
+}

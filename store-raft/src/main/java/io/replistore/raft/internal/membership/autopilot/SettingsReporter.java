@@ -1,0 +1,206 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.context.LeaderCalls;
+import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberContext;
+import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.context.NotLeaderSignal;
+import io.replistore.raft.internal.context.Retries;
+import io.replistore.raft.internal.wire.AutopilotCodec;
+import io.replistore.raft.internal.wire.MemberSettings;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reports this instance's cluster settings to the leader. An instance that knows no leader, because
+ * it is not a member yet or was forgotten while it was down, asks any member to forward them.
+ */
+public final class SettingsReporter {
+  /** As a precaution, the settings are resent to the same leader after this many rounds. */
+  private static final int ROUNDS_BETWEEN = 10;
+
+  /** How many peers are contacted at a time while there is no leader. */
+  private static final int ASKED_AT_ONCE = 3;
+
+  /** Followers learn of a new leader before it accepts announcements, so these are retried. */
+  private static final int NEW_LEADER_ATTEMPTS = 10;
+
+  private static final Duration NEW_LEADER_BACKOFF = Duration.ofMillis(100);
+
+  private final RaftStoreConfig config;
+  private final Retries retries;
+  private final Members members;
+  private final LeaderTracker leadership;
+  private final LeaderCalls calls;
+  private final Duration timeout;
+  private final BooleanSupplier isServing;
+  private final AtomicInteger turn = new AtomicInteger();
+  private volatile LeaderTracker.View told;
+
+  /** Only used by {@link #look}, which one thread calls at a time. */
+  private int roundsSince;
+
+  private volatile boolean isLeaving;
+  private volatile boolean isYielding;
+  private volatile boolean isWaiting;
+
+  /**
+   * Creates the announcer.
+   *
+   * @param isServing whether this member has not failed
+   */
+  public SettingsReporter(MemberContext context, BooleanSupplier isServing) {
+    this.isServing = isServing;
+    config = context.config();
+    retries = context.timing().retries();
+    members = context.members();
+    leadership = context.leadership();
+    calls = context.calls();
+    timeout = context.config().electionTimeout();
+    told = leadership.view();
+  }
+
+  /** This instance's settings. */
+  MemberSettings own() {
+    return new MemberSettings(
+        members.self(),
+        config.selfAddress(),
+        config.zone(),
+        config.voters().orElse(0),
+        config.patience(),
+        config.neverVotes() || isYielding,
+        isLeaving);
+  }
+
+  /** Sets whether this instance wants to leave the cluster. */
+  void setLeaving(boolean leaves) {
+    isLeaving = leaves;
+  }
+
+  /** From now on, this instance asks to be a learner. Leaders of 0.2.0 understand that too. */
+  void yieldVote() {
+    isYielding = true;
+  }
+
+  private boolean announces() {
+    boolean hasWishes = config.voters().isPresent() || config.neverVotes();
+    return hasWishes && !isLeaving && isServing.getAsBoolean() && !leadership.view().isLeading();
+  }
+
+  /**
+   * Announces to a new leader at once. Its autopilot waits for all members, and a closing voter
+   * cannot wait for their next round.
+   */
+  public void onLeadership(LeaderTracker.View view) {
+    if (view.leader() != null && members.isAdded()) {
+      retries.soon(() -> tellNewLeader(view, NEW_LEADER_ATTEMPTS));
+    }
+  }
+
+  private void tellNewLeader(LeaderTracker.View view, int attempts) {
+    if (attempts == 0 || !announces() || !view.equals(leadership.view())) {
+      return;
+    }
+    Retries.begin(
+        this::tell,
+        (isMember, error) -> {
+          if (error != null) {
+            retries.after(
+                NEW_LEADER_BACKOFF,
+                new CompletableFuture<>(),
+                () -> tellNewLeader(view, attempts - 1));
+          }
+        });
+  }
+
+  /** Must be called periodically. */
+  public void look() {
+    if (!announces()) {
+      return;
+    }
+    LeaderTracker.View view = leadership.view();
+    if (view.leader() != null && told.equals(view) && ++roundsSince < ROUNDS_BETWEEN) {
+      return;
+    }
+    roundsSince = 0;
+    CompletableFuture<?> unused =
+        tell()
+            .whenComplete(
+                (isMember, error) -> {
+                  isWaiting = error == null && !isMember;
+                  if (error == null && isMember) {
+                    told = view;
+                  }
+                });
+  }
+
+  /** Whether there is a leader that has not admitted this instance yet. */
+  public boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /** Sends the settings to the leader; completes with whether this instance is a member. */
+  CompletableFuture<Boolean> tell() {
+    byte[] wishes = AutopilotCodec.encode(own());
+    MemberId leader = leadership.view().leader();
+    if (leader != null && leadership.isFollowing() && members.mayContain(leader)) {
+      return calls
+          .call(leader, RpcCodec.Kind.ANNOUNCE, wishes, timeout)
+          .thenCompose(SettingsReporter::read);
+    }
+    CompletableFuture<Boolean> first = new CompletableFuture<>();
+    List<CompletableFuture<?>> asked = new ArrayList<>();
+    for (String address : someAddresses()) {
+      asked.add(
+          calls
+              .callAt(address, members.self(), RpcCodec.Kind.ANNOUNCE, wishes, timeout)
+              .thenCompose(SettingsReporter::read)
+              .thenAccept(first::complete)
+              .exceptionally(error -> null));
+    }
+    CompletableFuture<?> unused =
+        CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+            .thenRun(() -> first.completeExceptionally(new NotLeaderSignal()));
+    return first;
+  }
+
+  private List<String> someAddresses() {
+    List<String> all = new ArrayList<>(members.addresses().discovered());
+    all.addAll(members.addresses().told());
+    members.others().forEach(id -> members.addresses().next(id).ifPresent(all::add));
+    List<String> others =
+        all.stream().distinct().filter(one -> !one.equals(members.selfAddress())).toList();
+    List<String> some = new ArrayList<>();
+    for (int i = 0; i < Math.min(ASKED_AT_ONCE, others.size()); i++) {
+      some.add(others.get(Math.floorMod(turn.getAndIncrement(), others.size())));
+    }
+    return some;
+  }
+
+  /**
+   * Forwards another instance's settings to the leader.
+   *
+   * @return whether it is a member; fails with {@link NotLeaderSignal} if no leader is known
+   */
+  public CompletableFuture<Boolean> passOn(MemberSettings wishes) {
+    MemberId leader = leadership.view().leader();
+    return leader != null && leadership.isFollowing()
+        ? calls
+            .call(leader, RpcCodec.Kind.ANNOUNCE, AutopilotCodec.encode(wishes), timeout)
+            .thenCompose(SettingsReporter::read)
+        : CompletableFuture.failedFuture(new NotLeaderSignal());
+  }
+
+  private static CompletableFuture<Boolean> read(RpcCodec.Answer answer) {
+    return answer instanceof RpcCodec.Answer.Done done
+        ? CompletableFuture.completedFuture(AutopilotCodec.decodeIsMember(done.payload().bytes()))
+        : CompletableFuture.failedFuture(new NotLeaderSignal());
+  }
+}

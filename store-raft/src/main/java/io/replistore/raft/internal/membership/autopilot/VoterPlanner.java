@@ -1,0 +1,311 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The autopilot's rules, which maintain the configured number of voters. It does not plan ahead: it
+ * examines the current state and returns one step, or the reason to do nothing, so a new leader
+ * simply continues. The first matching row applies:
+ *
+ * <pre>
+ * condition                                         action
+ * ------------------------------------------------  -----------------------------------------------
+ * a voter that a {@link ScaleDown} stops gives up   without a pause: demote it if there are too many
+ *   its vote, as it does when it closes               voters; otherwise promote a caught-up learner
+ *                                                     that the scale-down keeps
+ * too many voters                                   forget one that is unreachable for a pause;
+ *                                                   otherwise demote one: a permanent learner, then
+ *                                                   one that responds only intermittently, then the
+ *                                                   last by {@link VoterRanking}
+ * an odd number of voters, one is unreachable for   forget the voter; the learner is promoted next
+ *   the patience, and a learner is ready
+ * a voter is leaving, has become a permanent        promote the learner; the second row then removes
+ *   learner, or is unreachable for the patience;      the other voter
+ *   a learner is ready
+ * a voter is leaving, and no learner will be ready  forget it
+ * too few voters, and enough ready learners to      promote them, one at a time; to an odd number
+ *   make their number odd                             only while all voters are reachable
+ * stable for the patience, but a learner is better  promote that learner
+ *   than a voter by {@link VoterRanking}
+ * ------------------------------------------------  -----------------------------------------------
+ * a learner is leaving, or is unreachable for the   forget it
+ *   patience
+ * a newcomer, no free slot, and a learner that is   forget the learner
+ *   unreachable for a pause
+ * a newcomer and a free slot                        admit it, unless an initial sync is in progress
+ * </pre>
+ *
+ * <p>A <em>pause</em> is 1/15 of the patience. A learner is <em>ready</em> when it has caught up,
+ * has responded for a pause, and may vote. An even number of voters below the target does not wait
+ * for the pause, because one more voter leaves its quorum as it is.
+ *
+ * <p>While a member that has just started waits for an unreachable voter to be replaced, a rolling
+ * update is waiting too. A pause is then at most 10 seconds, and is all the patience that voters
+ * get. An unreachable voter among an even number is then forgotten, which never lowers the fault
+ * tolerance.
+ *
+ * <p>It <b>never</b> acts without a quorum of reachable voters, both before and after the step.
+ * Apart from the case above, an unreachable voter is only removed if its replacement is ready, and
+ * from an even number only once that votes, or harmless failures would add up to a fatal one. From
+ * an odd number it is removed first: a promotion would raise the quorum, which would then depend on
+ * the new voter. The number of live members does not determine the target number of voters.
+ */
+public final class VoterPlanner {
+  private static final Comparator<Known> LONGEST_FIRST =
+      Comparator.comparing(Known::lasting).reversed();
+
+  private final ClusterObservation now;
+  private final List<Known> voters;
+
+  private VoterPlanner(ClusterObservation now) {
+    this.now = now;
+    voters = now.voters();
+  }
+
+  /** What to do next. */
+  public static AutopilotAction next(ClusterObservation now) {
+    return new VoterPlanner(now).next();
+  }
+
+  private AutopilotAction next() {
+    if (now.obstacle().isPresent()) {
+      return rest(now.obstacle().get());
+    }
+    long answering = voters.stream().filter(Known::answers).count();
+    if (answering < quorum(voters.size())) {
+      return rest("only " + answering + " of " + voters.size() + " voters are reachable");
+    }
+    AutopilotAction ofVoters = safely(handOverVote().orElseGet(this::stepOfVoters));
+    return ofVoters instanceof AutopilotAction.Rest ? stepOfLearners().orElse(ofVoters) : ofVoters;
+  }
+
+  private static AutopilotAction rest(String reason) {
+    return new AutopilotAction.Rest(reason);
+  }
+
+  private static int quorum(int voters) {
+    return voters / 2 + 1;
+  }
+
+  /** The step, unless too few of the resulting voters are reachable. */
+  private AutopilotAction safely(AutopilotAction step) {
+    MemberId changed;
+    int more;
+    if (step instanceof AutopilotAction.Promote promote) {
+      changed = promote.member();
+      more = 1;
+    } else if (step instanceof AutopilotAction.Demote demote) {
+      changed = demote.member();
+      more = -1;
+    } else if (step instanceof AutopilotAction.Forget forget) {
+      changed = forget.member();
+      more = -1;
+    } else {
+      return step;
+    }
+    long others =
+        voters.stream().filter(Known::answers).filter(one -> !one.id().equals(changed)).count();
+    long answering = others + (more > 0 ? 1 : 0);
+    int after = voters.size() + more;
+    return after > 0 && answering >= quorum(after)
+        ? step
+        : rest(
+            "only " + answering + " of " + after + " voters would be reachable without " + changed);
+  }
+
+  private boolean isEven() {
+    return voters.size() % 2 == 0;
+  }
+
+  /** The voter waits only for seconds, so this skips every pause. */
+  private Optional<AutopilotAction> handOverVote() {
+    ScaleDown down =
+        new ScaleDown(now.members().stream().map(Known::id).toList(), now.votersWanted());
+    Optional<MemberId> closing =
+        first(voters, one -> one.givesUpVote() && down.stops(one.id())).map(Known::id);
+    if (closing.isEmpty()) {
+      return Optional.empty();
+    }
+    String reason = closing.get() + " hands over its vote";
+    if (voters.size() > now.votersWanted()) {
+      return Optional.of(new AutopilotAction.Demote(closing.get(), reason));
+    }
+    return first(VoterRanking.sort(now.readyLearners(Duration.ZERO)), one -> down.keeps(one.id()))
+        .map(learner -> new AutopilotAction.Promote(learner.id(), reason));
+  }
+
+  private AutopilotAction stepOfVoters() {
+    if (!isEven() && isShorter(now.sinceVotersChanged(), now.pause())) {
+      return rest("the leader or the voters have just changed");
+    }
+    boolean hasUselessVoter =
+        isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::answers);
+    if (voters.size() > now.votersWanted() || hasUselessVoter) {
+      return oneVoterLess();
+    }
+    return replaceVoter()
+        .or(this::addVoter)
+        .or(this::improve)
+        .orElseGet(() -> rest("no change is needed"));
+  }
+
+  private static boolean isShorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0;
+  }
+
+  private AutopilotAction oneVoterLess() {
+    Optional<Known> silent = voters.stream().filter(one -> !one.answers()).min(LONGEST_FIRST);
+    if (silent.isPresent()) {
+      MemberId id = silent.get().id();
+      return silent.get().isSilentFor(now.pause())
+          ? new AutopilotAction.Forget(id, "it is unreachable, and there are enough other voters")
+          : rest("there is one voter too many, and " + id + " may be down");
+    }
+    Optional<Known> leaving = first(voters, one -> one.wish() == Wish.LEAVES);
+    if (leaving.isPresent()) {
+      return new AutopilotAction.Forget(leaving.get().id(), "it is leaving");
+    }
+    List<Known> lastFirst = new ArrayList<>(VoterRanking.sort(voters));
+    Collections.reverse(lastFirst);
+    Known last =
+        first(lastFirst, one -> !one.isEligible())
+            .or(() -> first(lastFirst, one -> !one.isSteadyFor(now.pause())))
+            .orElseGet(() -> lastFirst.get(0));
+    return new AutopilotAction.Demote(last.id(), "there are enough other voters");
+  }
+
+  private static Optional<Known> first(List<Known> members, Predicate<Known> which) {
+    return members.stream().filter(which).findFirst();
+  }
+
+  private Optional<AutopilotAction> replaceVoter() {
+    Optional<Known> silent =
+        voters.stream().filter(one -> one.isSilentFor(now.voterPatience())).min(LONGEST_FIRST);
+    if (silent.isPresent() && !isEven() && bestReady().isPresent()) {
+      String reason = "it is unreachable, and " + bestReady().get().id() + " will replace it";
+      return Optional.of(new AutopilotAction.Forget(silent.get().id(), reason));
+    }
+    Optional<Known> replaced =
+        first(voters, one -> one.wish() == Wish.LEAVES)
+            .or(() -> silent)
+            .or(() -> first(voters, Known::givesUpVote));
+    return replaced.map(this::replace);
+  }
+
+  private AutopilotAction replace(Known voter) {
+    String why =
+        switch (voter.wish()) {
+          case LEAVES -> " is leaving";
+          case NEVER_VOTES -> " is configured with neverVotes or is closing";
+          case MAY_VOTE -> " is unreachable";
+        };
+    Optional<Known> ready = bestReady();
+    if (ready.isPresent()) {
+      return new AutopilotAction.Promote(ready.get().id(), voter.id() + why);
+    }
+    boolean isHopeless =
+        now.learners().stream().noneMatch(one -> one.isEligible() && one.answers());
+    return voter.wish() == Wish.LEAVES && isHopeless
+        ? new AutopilotAction.Forget(voter.id(), "it is leaving, and no learner can replace it")
+        : rest("voter " + voter.id() + why + ", and no learner is ready to replace it");
+  }
+
+  private Optional<Known> bestReady() {
+    return VoterRanking.sort(now.readyLearners()).stream().findFirst();
+  }
+
+  private Optional<AutopilotAction> addVoter() {
+    if (voters.size() >= now.votersWanted()) {
+      return Optional.empty();
+    }
+    int ready = now.readyLearners().size();
+    int needed = isEven() ? 1 : 2;
+    String reason =
+        "the target is " + now.votersWanted() + " voters, but there are only " + voters.size();
+    if (!isEven() && !voters.stream().allMatch(Known::answers)) {
+      return Optional.of(rest(reason + "; a voter is unreachable, so the quorum must not grow"));
+    }
+    return Optional.of(
+        ready >= needed
+            ? new AutopilotAction.Promote(bestReady().orElseThrow().id(), reason)
+            : rest(reason + "; learners needed: " + needed + ", ready: " + ready));
+  }
+
+  private Optional<AutopilotAction> improve() {
+    boolean isCalm =
+        !isShorter(now.sinceVotersChanged(), now.patience())
+            && voters.stream().allMatch(one -> one.isSteadyFor(now.patience()));
+    if (!isCalm) {
+      return Optional.empty();
+    }
+    List<Known> able =
+        now.members().stream()
+            .filter(one -> one.votes() || now.readyLearners().contains(one))
+            .filter(one -> one.isSteadyFor(now.patience()))
+            .toList();
+    return VoterRanking.sort(able).stream()
+        .limit(now.votersWanted())
+        .filter(one -> !one.votes())
+        .findFirst()
+        .map(
+            better ->
+                new AutopilotAction.Promote(better.id(), "this improves the spread of the voters"));
+  }
+
+  /** Learners do not count toward a quorum, so their steps only wait for a free slot. */
+  private Optional<AutopilotAction> stepOfLearners() {
+    List<Known> learners = now.learners();
+    Optional<AutopilotAction> leaving =
+        first(learners, one -> one.wish() == Wish.LEAVES)
+            .map(one -> new AutopilotAction.Forget(one.id(), "it is leaving"));
+    return leaving
+        .or(() -> forgetSilent(learners, now.patience(), "it is unreachable"))
+        .or(() -> takeIn(learners));
+  }
+
+  private static Optional<AutopilotAction> forgetSilent(
+      List<Known> learners, Duration patience, String reason) {
+    return learners.stream()
+        .filter(one -> one.isSilentFor(patience))
+        .min(LONGEST_FIRST)
+        .map(one -> new AutopilotAction.Forget(one.id(), reason));
+  }
+
+  private Optional<AutopilotAction> takeIn(List<Known> learners) {
+    if (now.newcomers().isEmpty()) {
+      return Optional.empty();
+    }
+    Newcomer newcomer = now.newcomers().get(0);
+    if (learners.size() >= now.learnersMax()) {
+      String reason = "it is unreachable, and " + newcomer.id() + " needs its slot";
+      return forgetSilent(learners, now.pause(), reason)
+          .or(() -> Optional.of(rest("learnersMax leaves no slot for " + newcomer.id())));
+    }
+    Optional<Known> copying =
+        first(
+            learners,
+            one ->
+                one.progress() == Progress.COPYING
+                    && one.answers()
+                    && !one.isSteadyFor(now.patience()));
+    return Optional.of(
+        copying.isPresent()
+            ? rest(
+                newcomer.id()
+                    + " waits until "
+                    + copying.get().id()
+                    + " has finished its initial sync")
+            : new AutopilotAction.TakeIn(newcomer.id(), newcomer.address(), "it wants to join"));
+  }
+}

@@ -1,0 +1,296 @@
+package io.replistore.raft.internal.recovery;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Term;
+import io.replistore.api.backup.BackupOptions;
+import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Remains;
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.StorageException;
+import io.replistore.core.backup.RevisionJump;
+import io.replistore.core.backup.StateSaver;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.MemberEnvironment;
+import io.replistore.raft.internal.RaftMember;
+import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.disk.ClosedDirectory;
+import io.replistore.raft.internal.disk.DirectoryDisk;
+import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replays a closed member's entire log and bootstraps a new cluster from the result. The member
+ * runs on a copy of its directory, isolated from the network.
+ */
+public final class ForceNewCluster {
+  private static final Logger log = LoggerFactory.getLogger(ForceNewCluster.class);
+  private static final SecureRandom RANDOM = new SecureRandom();
+  private static final String DAMAGED = "is damaged and may contain data";
+
+  private final ClosedDirectory source;
+  private final DirectoryDisk.Owner owner;
+  private final Path copy;
+  private final Remains remains;
+
+  private ForceNewCluster(
+      ClosedDirectory source, DirectoryDisk.Owner owner, Path copy, Remains remains) {
+    this.source = source;
+    this.owner = owner;
+    this.copy = copy;
+    this.remains = remains;
+  }
+
+  /** See {@code RaftRecovery.inspect}. */
+  public static Remains inspect(Path directory) {
+    return with(directory, () -> beside(directory), last -> last.remains);
+  }
+
+  /** See {@code RaftRecovery.backup}. */
+  public static BackupSummary backup(Path directory, Path file, BackupOptions options) {
+    return with(
+        directory,
+        () -> beside(directory),
+        last -> {
+          try (DirectoryDisk disk = DirectoryDisk.open(configOf(last.owner, last.copy));
+              OrderedStorage state = disk.openState()) {
+            return new StateSaver(last.owner.cluster(), last.owner.member())
+                .save(state, file, options, Instant.now());
+          }
+        });
+  }
+
+  /** See {@code RaftRecovery.foundAnew}. */
+  public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
+    return foundAnew(config, left, assumedLost, Long.MAX_VALUE).orElseThrow();
+  }
+
+  /** Like the above, but does nothing if the log in {@code left} goes beyond {@code indexMax}. */
+  static Optional<Remains> foundAnew(
+      RaftStoreConfig config, Path left, Set<MemberId> assumedLost, long indexMax) {
+    Path target = config.dataDirectory();
+    boolean isInPlace =
+        left.toAbsolutePath().normalize().equals(target.toAbsolutePath().normalize());
+    return with(
+        left,
+        isInPlace ? () -> within(left) : () -> beside(target),
+        last -> {
+          if (last.remains.lastIndex() > indexMax) {
+            return Optional.empty();
+          }
+          List<String> findings = last.askOthers(config, assumedLost);
+          if (isInPlace) {
+            Path next = last.copy.resolveSibling("next");
+            last.found(config, next);
+            last.source.replaceWith(next);
+          } else {
+            last.found(config, target);
+          }
+          return Optional.of(withFindings(last.remains, findings));
+        });
+  }
+
+  /**
+   * Replaces the content of {@code directory} with what {@code fill} writes to an empty one, if no
+   * key was ever written there. Only a replay shows that, because the state may lag behind the log.
+   */
+  static <T> T replaceIfNeverWritten(Path directory, Function<Path, T> fill) {
+    try {
+      return with(
+          directory,
+          () -> within(directory),
+          last -> {
+            last.requireNeverWritten(directory);
+            Path next = last.copy.resolveSibling("next");
+            T filled = fill.apply(next);
+            last.source.replaceWith(next);
+            return filled;
+          });
+    } catch (CorruptionException damage) {
+      InvalidConfigException rejection = notEmpty(directory, DAMAGED);
+      rejection.addSuppressed(damage);
+      throw rejection;
+    }
+  }
+
+  private void requireNeverWritten(Path directory) {
+    long revision = remains.revision().value();
+    if (revision != StoreMeta.EMPTY.revision()) {
+      throw notEmpty(directory, "already contains data at revision " + revision);
+    }
+    if (!remains.findings().isEmpty()) {
+      throw notEmpty(directory, DAMAGED);
+    }
+  }
+
+  private static InvalidConfigException notEmpty(Path directory, String finding) {
+    return new InvalidConfigException(
+        "dataDirectory", directory.toString(), "must be empty, but " + finding + "; move it aside");
+  }
+
+  private List<String> askOthers(RaftStoreConfig config, Set<MemberId> assumedLost) {
+    if (!config.clusterName().equals(owner.cluster())) {
+      throw new InvalidConfigException(
+          "clusterName",
+          config.clusterName(),
+          "must match the cluster name in the data, " + owner.cluster());
+    }
+    try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy))) {
+      return new SurvivorCheck(config, remains, assumedLost)
+          .requireLost(MemberEnvironment.real(config).network(), disk);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Use<T> {
+    T apply(ForceNewCluster last) throws IOException;
+  }
+
+  /** Creates an empty temporary directory. */
+  @FunctionalInterface
+  private interface Workspace {
+    Path create() throws IOException;
+  }
+
+  private static Path beside(Path directory) throws IOException {
+    Path place = directory.toAbsolutePath();
+    Path parent = place.getParent() == null ? place : place.getParent();
+    return Files.createTempDirectory(parent, place.getFileName() + ".copy");
+  }
+
+  private static Path within(Path directory) throws IOException {
+    Path temporary = directory.resolve("recovery.tmp");
+    DurableFiles.deleteTree(temporary);
+    return Files.createDirectory(temporary);
+  }
+
+  /** Runs {@code use} on a temporary copy of {@code directory}, which stays locked meanwhile. */
+  private static <T> T with(Path directory, Workspace workspace, Use<T> use) {
+    try (ClosedDirectory source = ClosedDirectory.lock(directory)) {
+      Path temporary = workspace.create();
+      try {
+        Path copy = temporary.resolve("member");
+        DirectoryDisk.Owner owner = source.copyTo(copy);
+        return use.apply(new ForceNewCluster(source, owner, copy, replayOrSalvage(owner, copy)));
+      } finally {
+        DurableFiles.deleteTree(temporary);
+      }
+    } catch (IOException e) {
+      throw new StorageException("cannot copy or replace the data directory " + directory, e);
+    }
+  }
+
+  private static Remains replayOrSalvage(DirectoryDisk.Owner owner, Path copy) throws IOException {
+    try {
+      return replay(owner, copy);
+    } catch (CorruptionException damage) {
+      String finding = Salvage.rebuild(configOf(owner, copy), owner.index(), damage);
+      Remains remains = withFindings(replay(owner, copy), List.of(finding));
+      log.warn("{} store={} member={}", finding, owner.cluster(), owner.member());
+      return remains;
+    }
+  }
+
+  private static Remains withFindings(Remains remains, List<String> more) {
+    return new Remains(
+        remains.cluster(),
+        remains.member(),
+        remains.founding(),
+        remains.members(),
+        remains.lastTerm(),
+        remains.lastIndex(),
+        remains.revision(),
+        Stream.concat(remains.findings().stream(), more.stream()).toList());
+  }
+
+  private static RaftStoreConfig configOf(DirectoryDisk.Owner owner, Path copy) {
+    return configOf(owner.cluster(), owner.member(), copy);
+  }
+
+  private static RaftStoreConfig configOf(String cluster, MemberId member, Path directory) {
+    return RaftStoreConfig.builder()
+        .clusterName(cluster)
+        .self(member.name(), "127.0.0.1:1")
+        .dataDirectory(directory)
+        .build();
+  }
+
+  private static Remains replay(DirectoryDisk.Owner owner, Path copy) {
+    MemberEnvironment alone = MemberEnvironment.onDisk(new InProcessNetwork(0), new PauseGate());
+    RaftMember member = RaftMember.open(configOf(owner, copy), alone);
+    try (ReplicatedStore store = member.store()) {
+      RaftMember.LastEntry last = member.applyAll();
+      List<Member> members = store.cluster().members();
+      return new Remains(
+          owner.cluster(),
+          owner.member(),
+          member.founding(),
+          members,
+          new Term(last.term()),
+          last.index(),
+          store.status().revision());
+    }
+  }
+
+  /**
+   * Seeds {@code directory} with the data, as a cluster whose only voter is that of {@code config}.
+   */
+  private void found(RaftStoreConfig config, Path directory) {
+    int incarnation = Incarnation.newNumber(RANDOM);
+    ClusterId founding = new ClusterId(ClusterId.ofNewCluster(RANDOM).id(), true);
+    List<MemberEntry> members = new ArrayList<>();
+    members.add(new MemberEntry(config.self(), config.selfAddress(), true, incarnation, false));
+    remains.members().stream()
+        .filter(member -> !member.id().equals(config.self()))
+        .map(ForceNewCluster::expected)
+        .forEach(members::add);
+    MemberTable table =
+        new MemberTable(members, Set.of(), Optional.empty(), List.of(), founding.id());
+    long base = RANDOM.nextLong() | 1;
+    long firstTerm = Math.max(DirectorySeed.termByClock(), remains.lastTerm().value() + 1);
+    Long unused =
+        DirectorySeed.fill(
+            configOf(owner.cluster(), config.self(), directory),
+            directory,
+            (state, index, term) -> load(state, index, term, firstTerm),
+            loaded ->
+                new DirectorySeed.Beginning(
+                    table, founding, incarnation, base, firstTerm, table.version()));
+  }
+
+  /** The other members are readmitted as soon as they start with an empty directory. */
+  private static MemberEntry expected(Member member) {
+    return new MemberEntry(member.id(), member.address(), false, Incarnation.FIRST, member.voter());
+  }
+
+  private long load(OrderedStorage state, long index, long term, long firstTerm) {
+    Path checkpoint = copy.resolveSibling("checkpoint");
+    try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy));
+        OrderedStorage old = disk.openState()) {
+      old.checkpoint(checkpoint);
+    }
+    state.restore(checkpoint);
+    return RevisionJump.make(state, index, term, firstTerm);
+  }
+}

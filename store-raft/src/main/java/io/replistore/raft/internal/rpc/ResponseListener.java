@@ -1,0 +1,67 @@
+package io.replistore.raft.internal.rpc;
+
+import io.replistore.core.threads.Tasks;
+import io.replistore.raft.internal.transport.call.CallFailedException;
+import io.replistore.raft.internal.transport.call.CallListener;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.InvokeTimeoutException;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.InvokeCallback;
+import io.replistore.raft.shaded.protobuf.InvalidProtocolBufferException;
+import io.replistore.raft.shaded.protobuf.Message;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decodes the response to a Raft message and passes it to the node. */
+final class ResponseListener implements CallListener {
+  private static final Logger log = LoggerFactory.getLogger(ResponseListener.class);
+
+  private final MessageType type;
+  private final InvokeCallback callback;
+  private final Predicate<Message> isQuick;
+
+  /**
+   * Creates the listener.
+   *
+   * @param isQuick whether a response may be handled on the network thread
+   */
+  ResponseListener(MessageType type, InvokeCallback callback, Predicate<Message> isQuick) {
+    this.type = type;
+    this.callback = callback;
+    this.isQuick = isQuick;
+  }
+
+  @Override
+  public void onAnswer(int answerType, byte[] body) {
+    Message answer;
+    try {
+      answer = type.parseAnswer(answerType, body);
+    } catch (InvalidProtocolBufferException e) {
+      handOver(null, e);
+      return;
+    }
+    if (isQuick.test(answer)) {
+      complete(answer, null);
+    } else {
+      handOver(answer, null);
+    }
+  }
+
+  @Override
+  public void onFailure(CallFailedException failure) {
+    boolean isLate = failure.reason() == CallFailedException.Reason.TIMED_OUT;
+    handOver(null, isLate ? new InvokeTimeoutException(failure.getMessage(), failure) : failure);
+  }
+
+  private void handOver(@Nullable Message answer, @Nullable Throwable failure) {
+    Tasks.executeOrRun(callback.executor(), () -> complete(answer, failure));
+  }
+
+  private void complete(@Nullable Message answer, @Nullable Throwable failure) {
+    try {
+      callback.complete(answer, failure);
+    } catch (RuntimeException | Error e) {
+      log.error("a callback of the Raft node failed", e);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.replistore.raft.internal.snapshot;
+
+import io.replistore.api.error.StoreException;
+import io.replistore.raft.internal.jraft.Internals;
+import io.replistore.raft.internal.jraft.JRaftNode;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Node;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotExecutor;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies the leader's snapshot when a follower fails to copy it. A corrupt snapshot would be
+ * rejected forever, so this member then transfers leadership, and the next leader sends its own.
+ */
+public final class RejectedSnapshots implements Replicator.ReplicatorStateListener {
+  private static final Logger log = LoggerFactory.getLogger(RejectedSnapshots.class);
+
+  private final Node node;
+  private final SnapshotReads reads;
+  private final BooleanSupplier handOver;
+
+  /** Held by the one check that runs. */
+  private final ReentrantLock checking = new ReentrantLock();
+
+  // Both guarded by checking.
+  /** The last index of the snapshot that was read. */
+  private long readIndex;
+
+  private boolean isDamaged;
+
+  RejectedSnapshots(Node node, SnapshotReads reads, BooleanSupplier handOver) {
+    this.node = node;
+    this.reads = reads;
+    this.handOver = handOver;
+  }
+
+  /**
+   * Starts listening to {@code started}.
+   *
+   * @param reads reads the files
+   * @param handOver starts a leadership transfer; returns whether it started
+   */
+  public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier handOver) {
+    Node node = started.node();
+    node.addReplicatorStateListener(new RejectedSnapshots(node, reads, handOver));
+  }
+
+  /** Called for all replication failures, which differ only in their text. */
+  @Override
+  public void onError(PeerId peer, Status status) {
+    if (status.getRaftError() == RaftError.EINTERNAL
+        && String.valueOf(status.getErrorMsg()).contains("Fail to copy snapshot")) {
+      try {
+        reads.executor().execute(this::checkUnlessOneDoes);
+      } catch (RejectedExecutionException | OutOfMemoryError e) {
+        log.debug("snapshot verification deferred until the next rejection", e);
+      }
+    }
+  }
+
+  /** Verification is slow and shares its threads. Skipping is safe: the rejection will recur. */
+  private void checkUnlessOneDoes() {
+    if (checking.tryLock()) {
+      try {
+        check();
+      } finally {
+        checking.unlock();
+      }
+    }
+  }
+
+  private void check() {
+    if (Internals.read(node, "snapshotExecutor") instanceof SnapshotExecutor snapshots) {
+      read(snapshots.getSnapshotStorage().open());
+    }
+    if (isDamaged) {
+      boolean unused = handOver.getAsBoolean();
+    }
+  }
+
+  /**
+   * Verifies each snapshot only once, because a follower with a full disk also keeps rejecting it.
+   */
+  private void read(@Nullable SnapshotReader sent) {
+    if (sent == null) {
+      return;
+    }
+    try (sent) {
+      SnapshotMeta meta = sent.load();
+      if (meta != null && meta.getLastIncludedIndex() != readIndex) {
+        readIndex = meta.getLastIncludedIndex();
+        isDamaged = false;
+        boolean unused = reads.verify(sent);
+      }
+    } catch (IOException | StoreException e) {
+      isDamaged = true;
+      log.error(
+          "the snapshot sent to a follower is corrupt; transferring leadership node={}",
+          node.getNodeId(),
+          e);
+    }
+  }
+
+  @Override
+  public void onCreated(PeerId peer) {
+    // Nothing was sent yet.
+  }
+
+  @Override
+  public void onDestroyed(PeerId peer) {
+    // Nothing is sent any more.
+  }
+}

@@ -1,0 +1,55 @@
+package io.replistore.raft.internal.transport.tcp;
+
+import io.replistore.raft.internal.transport.ConnectFailure;
+import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.internal.transport.Hello;
+import io.replistore.raft.internal.transport.RemoteMember;
+import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
+import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
+import java.nio.ByteBuffer;
+
+/**
+ * The handshake on the connecting side: sends its identity and the name of the member it expects.
+ */
+final class ClientHandshake extends HandshakeHandler {
+  private final TcpPort port;
+  private final RemoteMember remote;
+  private final ConnectionListener listener;
+
+  ClientHandshake(TcpPort port, RemoteMember remote, ConnectionListener listener) {
+    super(port.limits());
+    this.port = port;
+    this.remote = remote;
+    this.listener = listener;
+  }
+
+  @Override
+  void onReady(ChannelHandlerContext context) {
+    byte[] greeting = Handshake.encode(Hello.of(port.local(), remote));
+    Pipelines.send(context, framed(greeting), ChannelFutureListener.CLOSE_ON_FAILURE);
+  }
+
+  @Override
+  void onGreeting(ChannelHandlerContext context, ByteBuffer greeting)
+      throws Handshake.RefusedException {
+    String name = Handshake.decodeAnswer(greeting);
+    if (!remote.name().isEmpty() && !remote.name().equals(name)) {
+      throw new Handshake.RefusedException(
+          "another member: " + name + " is here, not " + remote.name());
+    }
+    succeed(context, port, listener, reason -> {});
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    port.noteMemory(context.channel(), cause);
+    super.exceptionCaught(context, cause);
+  }
+
+  @Override
+  void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
+    if (!port.isClosed()) {
+      listener.onConnectFailed(failure, reason);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.replistore.raft.internal.transport.tcp;
+
+import io.replistore.raft.internal.transport.ConnectFailure;
+import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.shaded.netty.buffer.ByteBuf;
+import io.replistore.raft.shaded.netty.buffer.Unpooled;
+import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
+import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
+import io.replistore.raft.shaded.netty.channel.ChannelInboundHandlerAdapter;
+import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
+import io.replistore.raft.shaded.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.replistore.raft.shaded.netty.util.concurrent.Future;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles one side of a new connection until the handshake, an exchange of greetings, is complete.
+ */
+abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
+  private final TcpLimits limits;
+  private @Nullable Future<?> timeout;
+  private boolean ready;
+  private boolean over;
+
+  HandshakeHandler(TcpLimits limits) {
+    this.limits = limits;
+  }
+
+  /** The connection is open, and encrypted if there is a TLS configuration. */
+  abstract void onReady(ChannelHandlerContext context);
+
+  /** The greeting of the other side has arrived. */
+  abstract void onGreeting(ChannelHandlerContext context, ByteBuffer greeting)
+      throws Handshake.RefusedException;
+
+  /** The greeting has failed, and the connection is being closed. */
+  abstract void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason);
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    timeout =
+        context
+            .executor()
+            .schedule(
+                () -> fail(context, "the handshake timed out"),
+                limits.greetingTimeout().toMillis(),
+                TimeUnit.MILLISECONDS);
+    if (context.channel().isActive()) {
+      begin(context);
+    }
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    begin(context);
+  }
+
+  private void begin(ChannelHandlerContext context) {
+    if (context.pipeline().get(SslHandler.class) == null) {
+      ready(context);
+    }
+  }
+
+  private void ready(ChannelHandlerContext context) {
+    if (!ready) {
+      ready = true;
+      onReady(context);
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent handshake) {
+      if (handshake.isSuccess()) {
+        ready(context);
+      } else {
+        fail(context, handshake.cause());
+      }
+    }
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    if (over) {
+      return;
+    }
+    try {
+      onGreeting(context, (ByteBuffer) message);
+    } catch (Handshake.RefusedException e) {
+      fail(context, e);
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    fail(context, cause);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    fail(context, "the other side closed the connection during the handshake");
+  }
+
+  private void fail(ChannelHandlerContext context, Throwable cause) {
+    fail(context, Causes.classify(cause), Causes.describe(cause));
+  }
+
+  final void fail(ChannelHandlerContext context, String reason) {
+    fail(context, ConnectFailure.INCONCLUSIVE, reason);
+  }
+
+  /** Fails the handshake, at most once. */
+  private void fail(ChannelHandlerContext context, ConnectFailure failure, String reason) {
+    if (finish()) {
+      onFailed(context, failure, reason);
+      Pipelines.close(context);
+    }
+  }
+
+  /** Sends a rejection to the other side, and closes the connection. */
+  final void refuse(ChannelHandlerContext context, String reason) {
+    if (finish()) {
+      onFailed(context, ConnectFailure.REJECTED, reason);
+      Pipelines.send(context, framed(Handshake.refuse(reason)), ChannelFutureListener.CLOSE);
+    }
+  }
+
+  /** Hands the connection over to {@code listener}. */
+  final void succeed(
+      ChannelHandlerContext context,
+      TcpPort port,
+      ConnectionListener listener,
+      Consumer<String> refusals) {
+    if (finish()) {
+      context.pipeline().get(LengthDecoder.class).onGreeted();
+      context.pipeline().replace(this, "frames", new FrameHandler(port, listener, refusals));
+      listener.onOpen(new TcpConnection(context.channel(), limits));
+    }
+  }
+
+  private boolean finish() {
+    if (over) {
+      return false;
+    }
+    over = true;
+    if (timeout != null) {
+      timeout.cancel(false);
+    }
+    return true;
+  }
+
+  static ByteBuf framed(byte[] greeting) {
+    return Unpooled.buffer(Integer.BYTES + greeting.length)
+        .writeInt(greeting.length)
+        .writeBytes(greeting);
+  }
+}

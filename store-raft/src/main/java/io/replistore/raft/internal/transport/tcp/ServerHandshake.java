@@ -1,0 +1,48 @@
+package io.replistore.raft.internal.transport.tcp;
+
+import io.replistore.raft.internal.transport.ConnectFailure;
+import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.internal.transport.Hello;
+import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
+import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** The handshake on the accepting side: reads the peer's identity, and accepts or rejects it. */
+final class ServerHandshake extends HandshakeHandler {
+  private final TcpPort port;
+
+  ServerHandshake(TcpPort port) {
+    super(port.limits());
+    this.port = port;
+  }
+
+  @Override
+  void onReady(ChannelHandlerContext context) {
+    // The connecting side sends first.
+  }
+
+  @Override
+  void onGreeting(ChannelHandlerContext context, ByteBuffer greeting)
+      throws Handshake.RefusedException {
+    Hello introduction = Handshake.decodeIntroduction(greeting);
+    Optional<String> refusal =
+        introduction.refusedBy(port.local()).or(() -> port.callers().refusal());
+    if (refusal.isPresent()) {
+      refuse(context, refusal.get());
+      return;
+    }
+    port.callers().onGreeted(context.channel());
+    Pipelines.send(
+        context,
+        framed(Handshake.accept(port.local().name())),
+        ChannelFutureListener.CLOSE_ON_FAILURE);
+    ConnectionListener listener = port.accept(introduction.from());
+    succeed(context, port, listener, reason -> port.refused(context.channel(), reason));
+  }
+
+  @Override
+  void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
+    port.refused(context.channel(), reason);
+  }
+}

@@ -1,0 +1,324 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Membership;
+import io.replistore.api.error.MemberExistsException;
+import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.raft.testing.TestCluster;
+import io.replistore.raft.testing.TestMember;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Clusters that keep the wished number of voters by themselves. */
+class AutopilotClusterTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private static TestCluster open(int size, int voters) {
+    return open(size, voters, PATIENCE);
+  }
+
+  private static TestCluster open(int size, int voters, Duration patience) {
+    return TestCluster.open(
+        o ->
+            o.size(size)
+                .patience(LONG)
+                .config(
+                    c ->
+                        c.voters(voters)
+                            .patience(patience)
+                            .electionTimeout(Duration.ofMillis(300))));
+  }
+
+  private static Arrangement arrangement(TestCluster cluster) {
+    return cluster.leader().store().cluster().membership().arrangement();
+  }
+
+  private static Set<String> voters(TestCluster cluster) {
+    return arrangement(cluster).members().stream()
+        .filter(Member::voter)
+        .map(member -> member.id().name())
+        .collect(Collectors.toSet());
+  }
+
+  private static void awaitVoters(TestCluster cluster, String... names) {
+    await()
+        .atMost(LONG)
+        .untilAsserted(() -> assertThat(voters(cluster)).containsExactlyInAnyOrder(names));
+  }
+
+  @Test
+  @Tag("slow")
+  void join_oneMemberWantsThree_allThreeVote() {
+    try (TestCluster cluster = open(1, 3)) {
+      TestMember b = cluster.join("b");
+      b.store().cluster().awaitReady(LONG);
+      assertThat(voters(cluster)).containsExactly("a");
+
+      TestMember unused = cluster.join("c");
+      awaitVoters(cluster, "a", "b", "c");
+      await().atMost(LONG).until(() -> arrangement(cluster).canLose() == 1);
+    }
+  }
+
+  @Test
+  void stop_voterForGood_aLearnerTakesItsPlace() {
+    try (TestCluster cluster = open(3, 3)) {
+      TestMember unused = cluster.join("d");
+      await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 4);
+      cluster.leader().stop();
+
+      await().atMost(LONG).until(() -> voters(cluster).contains("d"));
+      await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 3);
+    }
+  }
+
+  private static void awaitMembers(TestCluster cluster, String... names) {
+    await()
+        .atMost(LONG)
+        .untilAsserted(
+            () ->
+                assertThat(arrangement(cluster).members())
+                    .extracting(member -> member.id().name())
+                    .containsExactlyInAnyOrder(names));
+  }
+
+  @Test
+  @Tag("slow")
+  void restart_voterThatWasForgotten_isTakenInAgainWithItsData() {
+    try (TestCluster cluster = open(3, 3)) {
+      TestMember unused = cluster.join("d");
+      awaitMembers(cluster, "a", "b", "c", "d");
+      TestMember away = cluster.followers().get(0);
+      away.stop();
+      await().atMost(LONG).until(() -> arrangement(cluster).members().size() == 3);
+      cluster.leader().store().kv().put("/k", "written meanwhile");
+
+      away.restart().cluster().awaitReady(LONG);
+
+      awaitMembers(cluster, "a", "b", "c", "d");
+      assertThat(away.store().kv().get("/k").utf8()).isEqualTo("written meanwhile");
+      cluster.awaitConverged();
+    }
+  }
+
+  @Test
+  void join_onlyAnAddressIsKnown_isTakenIn() {
+    try (TestCluster cluster = open(1, 1)) {
+      String address = arrangement(cluster).members().get(0).address();
+      TestMember b = cluster.join("b", o -> o.join().discover(() -> List.of(address)));
+
+      b.store().cluster().awaitReady(LONG);
+      awaitMembers(cluster, "a", "b");
+      assertThat(voters(cluster)).containsExactly("a");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void leave_voter_anotherGetsItsVote() {
+    try (TestCluster cluster = open(3, 3)) {
+      TestMember unused = cluster.join("d");
+      awaitMembers(cluster, "a", "b", "c", "d");
+      await().atMost(LONG).until(() -> cluster.member("d").store().cluster().isReady());
+
+      TestMember leaving = cluster.leader();
+      leaving.store().cluster().membership().leave(LONG);
+      assertThat(arrangementOfOther(cluster, leaving).members())
+          .extracting(member -> member.id().name())
+          .doesNotContain(leaving.name())
+          .hasSize(3);
+      leaving.stop();
+      await().atMost(LONG).until(() -> voters(cluster).size() == 3);
+    }
+  }
+
+  private static Arrangement arrangementOfOther(TestCluster cluster, TestMember not) {
+    return cluster.leaderOtherThan(not).store().cluster().membership().arrangement();
+  }
+
+  @Test
+  void leave_oneOfTwoVoters_theOtherGoesOn() {
+    try (TestCluster cluster = open(2, 3)) {
+      TestMember leaving = cluster.followers().get(0);
+      leaving.store().cluster().membership().leave(LONG);
+      leaving.stop();
+
+      assertThat(voters(cluster)).hasSize(1);
+      cluster.leader().store().kv().put("/k", "v");
+      assertThatExceptionOfType(QuorumAtRiskException.class)
+          .isThrownBy(() -> cluster.leader().store().cluster().membership().leave(LONG));
+    }
+  }
+
+  @Test
+  void leave_clusterThatPeopleArrange_isGoneAtOnce() {
+    try (TestCluster cluster = TestCluster.open()) {
+      TestMember leaving = cluster.leader();
+      leaving.store().cluster().membership().leave(LONG);
+      leaving.stop();
+
+      assertThat(voters(cluster)).hasSize(2);
+      assertThat(arrangement(cluster).votersWanted()).isEmpty();
+    }
+  }
+
+  @Test
+  void holdArranging_untilItIsResumed_nothingChanges() {
+    try (TestCluster cluster = open(1, 3)) {
+      cluster.leader().store().cluster().membership().holdArranging();
+      cluster.member("a").stop();
+      cluster.member("a").restart();
+
+      TestMember b = cluster.join("b");
+      await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
+      assertThat(arrangement(cluster).heldBy()).contains(MemberId.of("a"));
+      await().atMost(LONG).until(() -> arrangement(cluster).reason().contains("paused by a"));
+      assertThat(b.store().cluster().isReady()).isFalse();
+
+      cluster.leader().store().cluster().membership().resumeArranging();
+      b.store().cluster().awaitReady(LONG);
+    }
+  }
+
+  /** Such as a member that was forgotten, and still runs. */
+  @Test
+  void addLearner_instanceOfThatNameRunsElsewhere_isRefused() {
+    try (TestCluster cluster = TestCluster.open()) {
+      Membership membership = cluster.leader().store().cluster().membership();
+      String behindTheName = membership.list().get(0).address().replaceFirst("^[^.]+", "");
+      TestMember unused = cluster.join("d", o -> o.neverVotes());
+      await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
+
+      MemberId d = MemberId.of("d");
+      assertThatExceptionOfType(MemberExistsException.class)
+          .isThrownBy(() -> membership.addLearner(d, "e" + behindTheName))
+          .withMessageContaining("d at d" + behindTheName);
+      assertThat(membership.addLearner(d, "d" + behindTheName)).hasSize(4);
+    }
+  }
+
+  /** As during an update that changes the options. */
+  @Test
+  void voters_membersDisagree_nothingChanges() {
+    try (TestCluster cluster = open(1, 1)) {
+      TestMember other = cluster.join("b", o -> o.voters(3));
+      await().atMost(LONG).until(() -> !arrangement(cluster).waiting().isEmpty());
+      await()
+          .atMost(LONG)
+          .until(() -> arrangement(cluster).reason().contains("b is configured with voters 3"));
+      assertThat(arrangement(cluster).members()).hasSize(1);
+      other.stop();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void voters_moreThanWished_theLastBecomeLearnersAndServe() {
+    try (TestCluster cluster = open(5, 3)) {
+      awaitVoters(cluster, "a", "b", "c");
+
+      for (TestMember member : cluster.members()) {
+        member.store().kv().put("/from/" + member.name(), "v");
+      }
+      awaitMembers(cluster, "a", "b", "c", "d", "e");
+      cluster.awaitConverged();
+
+      cluster.member("a").stop();
+      cluster.member("b").stop();
+      cluster.member("a").restart();
+      awaitVoters(cluster, "a", "c", "d");
+      cluster.awaitConverged();
+    }
+  }
+
+  @Test
+  void restart_oneAfterTheOther_changesNothing() {
+    try (TestCluster cluster = open(3, 3, LONG.dividedBy(2))) {
+      TestMember unused = cluster.join("d");
+      awaitMembers(cluster, "a", "b", "c", "d");
+      for (TestMember member : cluster.members()) {
+        member.stop();
+        member.restart().cluster().awaitReady(LONG);
+        await().atMost(LONG).until(() -> arrangement(cluster).canLose() == 1);
+      }
+
+      assertThat(voters(cluster)).containsExactlyInAnyOrder("a", "b", "c");
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void restart_forgottenFounderWithoutItsDisk_isTakenIn() {
+    try (TestCluster cluster = open(3, 3)) {
+      TestMember unused = cluster.join("d");
+      awaitMembers(cluster, "a", "b", "c", "d");
+      cluster.leader().store().kv().put("/k", "v");
+      cluster.member("a").stop();
+      awaitMembers(cluster, "b", "c", "d");
+
+      cluster.member("a").loseDisk();
+      cluster.member("a").restart().cluster().awaitReady(LONG);
+      awaitMembers(cluster, "a", "b", "c", "d");
+      cluster.awaitConverged();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void zone_allVotersInOne_oneOfAnotherGetsAVote() {
+    try (TestCluster cluster = open(1, 3)) {
+      for (String name : List.of("b", "c", "d")) {
+        TestMember unused = cluster.join(name, o -> name.equals("d") ? o.zone("west") : o);
+      }
+      awaitVoters(cluster, "a", "b", "d");
+    }
+  }
+
+  /** As in a rolling update of containers without volumes, which goes on when a member is ready. */
+  @Test
+  @Tag("slow")
+  void loseDisk_oneAfterTheOther_allIsKept() {
+    try (TestCluster cluster = open(3, 3)) {
+      TestMember unused = cluster.join("d");
+      awaitMembers(cluster, "a", "b", "c", "d");
+      cluster.leader().store().kv().put("/k", "v");
+      for (TestMember member : cluster.members()) {
+        member.stop();
+        member.loseDisk();
+        member.restart().cluster().awaitReady(LONG);
+      }
+
+      await().atMost(LONG).until(() -> arrangement(cluster).canLose() == 1);
+      assertThat(cluster.leader().store().kv().get("/k").utf8()).isEqualTo("v");
+      cluster.awaitConverged();
+    }
+  }
+
+  /** As a Deployment or an autoscaling group does it, with the default patience. */
+  @Test
+  @Tag("slow")
+  void stop_oldInstanceWheneverANewOneIsReady_keepsTheQuorum() {
+    try (TestCluster cluster = open(3, 3, Duration.ofMinutes(15))) {
+      cluster.leader().store().kv().put("/k", "v");
+      cluster.join("x").store().cluster().awaitReady(LONG);
+      cluster.member("a").stop();
+      TestMember next = cluster.join("y");
+      next.store().cluster().awaitReady(LONG);
+      assertThat(voters(cluster)).containsExactlyInAnyOrder("b", "c", "x");
+      cluster.member("b").stop();
+
+      assertThat(next.store().kv().get("/k", o -> o.timeout(LONG)).utf8()).isEqualTo("v");
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.NoLeaderException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Instances that all open their store with the same few lines found one cluster, and only one. */
+class BootstrapClusterTest {
+  private final List<Integer> ports = TcpCluster.freePorts(4);
+  private final Discovery discovery =
+      Discovery.of(ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new));
+  private final Map<Integer, ReplicatedStore> open = new HashMap<>();
+  private boolean neverFounds;
+
+  @TempDir Path root;
+
+  @AfterEach
+  void close() {
+    open.values().forEach(ReplicatedStore::close);
+  }
+
+  private ReplicatedStore start(int number) {
+    RaftStoreConfig.Builder config =
+        RaftStoreConfig.builder()
+            .clusterName("founding")
+            .self("orders-" + number, "127.0.0.1:" + ports.get(number))
+            .discover(discovery)
+            .voters(3)
+            .requestTimeout(Duration.ofSeconds(2))
+            .dataDirectory(root.resolve("orders-" + number));
+    ReplicatedStore store = RaftStore.open((neverFounds ? config.neverFounds() : config).build());
+    open.put(number, store);
+    return store;
+  }
+
+  private static void awaitPut(ReplicatedStore store) {
+    await().ignoreExceptions().until(() -> store.kv().put("a", "1").revision().value() > 0);
+  }
+
+  @Test
+  void open_sameLinesEverywhere_theFirstThreeFoundAndTheRestJoins() {
+    for (int number = 3; number >= 0; number--) {
+      start(number);
+    }
+    awaitPut(open.get(3));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(open.get(0).cluster().members())
+                    .filteredOn(Member::voter)
+                    .extracting(member -> member.id().name())
+                    .containsExactly("orders-0", "orders-1", "orders-2"));
+    assertThat(open.get(0).cluster().members())
+        .allMatch(member -> member.address().startsWith("127.0.0.1:"));
+  }
+
+  @Test
+  void open_aFounderIsMissing_nothingIsFoundedUntilItComes() {
+    ReplicatedStore first = start(0);
+    ReplicatedStore second = start(1);
+    assertThatThrownBy(() -> first.kv().put("a", "1"))
+        .isInstanceOf(NoLeaderException.class)
+        .hasMessageContaining("orders-2");
+    assertThat(second.cluster().leader()).isEmpty();
+
+    start(2);
+    awaitPut(first);
+  }
+
+  @Test
+  @Tag("slow")
+  void open_neverFounds_waitsForACluster() {
+    neverFounds = true;
+    List<ReplicatedStore> stores = List.of(start(0), start(1), start(2));
+
+    for (ReplicatedStore store : stores) {
+      assertThatThrownBy(() -> store.kv().put("a", "1")).isInstanceOf(NoLeaderException.class);
+    }
+  }
+
+  private static RaftStoreConfig.Builder named(String name) {
+    return RaftStoreConfig.builder()
+        .clusterName("orders")
+        .self(name, name + ".orders.prod.svc:7400")
+        .allowPlaintextOutsideLoopback()
+        .bindHost("0.0.0.0")
+        .dataDirectory(Path.of("unused"));
+  }
+
+  @Test
+  void build_numberedHosts_addressesOfTheFoundersFollow() {
+    assertThat(named("orders-1").voters(3).build().peers())
+        .containsExactly(
+            Map.entry(MemberId.of("orders-0"), "orders-0.orders.prod.svc:7400"),
+            Map.entry(MemberId.of("orders-1"), "orders-1.orders.prod.svc:7400"),
+            Map.entry(MemberId.of("orders-2"), "orders-2.orders.prod.svc:7400"));
+    RaftStoreConfig later = named("orders-7").voters(3).build();
+    assertThat(later.peers()).as("founds nothing").isEmpty();
+    assertThat(later.contacts())
+        .as("where it joins")
+        .containsEntry(MemberId.of("orders-2"), "orders-2.orders.prod.svc:7400")
+        .hasSize(3);
+    assertThat(named("web-x2").voters(3).neverVotes().build().peers())
+        .as("a name that ends in a number by chance")
+        .isEmpty();
+    assertThat(named("b").founders("a", "b").build().peers())
+        .containsEntry(MemberId.of("a"), "a.orders.prod.svc:7400");
+  }
+
+  @Test
+  void build_foundersThatNobodyCanFind_isRefused() {
+    assertThatThrownBy(
+            () ->
+                RaftStoreConfig.builder()
+                    .clusterName("orders")
+                    .self("a", "127.0.0.1:7400")
+                    .founders("a", "b")
+                    .dataDirectory(root)
+                    .build())
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining("founders");
+  }
+
+  @Test
+  void build_nothingButDiscovery_isCalledAsTheMachine() {
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("orders")
+            .discover(discovery)
+            .allowPlaintextOutsideLoopback()
+            .dataDirectory(root)
+            .build();
+
+    assertThat(config.self().name()).isNotEmpty();
+    assertThat(config.selfAddress()).endsWith(":7400");
+  }
+}

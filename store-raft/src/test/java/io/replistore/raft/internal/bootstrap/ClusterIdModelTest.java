@@ -1,0 +1,209 @@
+package io.replistore.raft.internal.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.Incarnation;
+import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
+import io.replistore.raft.internal.context.MemberClock;
+import io.replistore.raft.internal.context.Members;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Three founders in random worlds, in which messages, crashes and lost disks come in any order: a
+ * second cluster is never founded while a disk has the data of the first. Elections are simplified,
+ * {@link Bootstrap} is the real one.
+ */
+class ClusterIdModelTest {
+  private static final int WORLDS = Integer.getInteger("replistore.worlds", 5_000);
+  private static final int STEPS = 60;
+  private static final List<MemberId> NAMES =
+      List.of(MemberId.of("a"), MemberId.of("b"), MemberId.of("c"));
+
+  /** A member; what comes first is on its disk. */
+  private static final class Node {
+    final MemberId id;
+    int incarnation;
+    long founding;
+    boolean certain;
+    int entries;
+    int lastTerm;
+
+    boolean up;
+    boolean started;
+    Bootstrap bootstrap;
+    final Map<Node, Boolean> othersWithData = new HashMap<>();
+
+    @Override
+    public String toString() {
+      return id
+          + (up ? "" : " down")
+          + (started ? " as " + Math.min(incarnation, 2) : "")
+          + (entries > 0 ? " with " + entries + " of " + founding + (certain ? "!" : "") : "");
+    }
+
+    Node(MemberId id) {
+      this.id = id;
+    }
+
+    MessageHeader header() {
+      return new MessageHeader(new ClusterId(founding, certain), entries > 0, incarnation, 0);
+    }
+
+    void start() {
+      up = true;
+      othersWithData.clear();
+      started = incarnation != 0;
+      Map<MemberId, String> all = new HashMap<>();
+      NAMES.forEach(name -> all.put(name, name + ":1"));
+      bootstrap =
+          new Bootstrap(
+              new Members("test", id, all),
+              MemberClock.of(new ManualTicker(), Runnable::run),
+              new Bootstrap.Settings(
+                  Rule.ALL, 0, Duration.ZERO, Optional.empty(), Optional.empty()),
+              decided -> {
+                incarnation = decided.incarnation();
+                started = true;
+              });
+    }
+
+    void hear(Node other) {
+      othersWithData.put(other, other.entries > 0);
+      if (!started) {
+        bootstrap.onHeader(other.id, other.header());
+      }
+    }
+
+    void miss(Node other) {
+      othersWithData.remove(other);
+      if (!started) {
+        bootstrap.onSilence(other.id);
+      }
+    }
+
+    void crash() {
+      up = false;
+      if (entries == 0 && incarnation == Incarnation.FIRST) {
+        incarnation = 0; // it may not have taken part in anything
+      }
+    }
+
+    void loseDisk() {
+      crash();
+      incarnation = 0;
+      founding = 0;
+      certain = false;
+      entries = 0;
+      lastTerm = 0;
+    }
+
+    /** Whether its vote counts in the first configuration. */
+    boolean votes() {
+      return up && started && incarnation == Incarnation.FIRST;
+    }
+
+    boolean votesFor(Node candidate) {
+      boolean mustLeaveIt = entries == 0 && othersWithData.containsValue(true);
+      return votes()
+          && (candidate.lastTerm > lastTerm
+              || (candidate.lastTerm == lastTerm && candidate.entries >= entries))
+          && !(candidate.entries == 0 && mustLeaveIt)
+          && (founding == 0 || !certain || founding == candidate.founding);
+    }
+  }
+
+  private final List<Node> nodes = new ArrayList<>();
+  private final Set<Long> founded = new HashSet<>();
+  private final List<String> steps = new ArrayList<>();
+  private long foundings;
+  private int term;
+
+  private void elect(Node candidate, Random random) {
+    List<Node> voters = nodes.stream().filter(node -> node.votesFor(candidate)).toList();
+    if (!voters.contains(candidate) || voters.size() < 2) {
+      return;
+    }
+    if (candidate.founding == 0) {
+      candidate.founding = ++foundings;
+    }
+    candidate.entries++;
+    candidate.lastTerm = ++term;
+    List<Node> holders = new ArrayList<>(List.of(candidate));
+    for (Node voter : voters) {
+      if (voter != candidate && random.nextInt(3) > 0) {
+        voter.founding = candidate.founding;
+        voter.entries = candidate.entries;
+        voter.lastTerm = candidate.lastTerm;
+        holders.add(voter);
+      }
+    }
+    if (holders.size() >= 2) {
+      candidate.certain = true;
+      holders.forEach(holder -> holder.certain |= random.nextBoolean());
+      founded.add(candidate.founding);
+      assertNoOtherData(candidate.founding);
+    }
+  }
+
+  private void assertNoOtherData(long present) {
+    assertThat(nodes)
+        .as("disks with the data of another cluster, after %s", steps)
+        .noneMatch(
+            node ->
+                node.entries > 0 && node.founding != present && founded.contains(node.founding));
+  }
+
+  private void step(Random random) {
+    Node one = nodes.get(random.nextInt(3));
+    Node other = nodes.get((nodes.indexOf(one) + 1 + random.nextInt(2)) % 3);
+    int what = random.nextInt(20);
+    steps.add(what + " " + one + ", " + other + "\n");
+    if (!one.up) {
+      one.start();
+    } else if (what < 12 && other.up) {
+      other.hear(one);
+      if (random.nextInt(5) > 0) {
+        one.hear(other);
+      }
+    } else if (what < 14 && !other.up) {
+      one.miss(other);
+    } else if (what < 18) {
+      elect(one, random);
+    } else if (what == 18) {
+      one.crash();
+    } else if (random.nextInt(3) == 0) {
+      one.loseDisk();
+    }
+  }
+
+  @Test
+  void founding_anyOrderOfEvents_neverBesideTheDataOfAnother() {
+    int worldsWithOne = 0;
+    int worldsWithMore = 0;
+    for (int seed = 0; seed < WORLDS; seed++) {
+      Random random = new Random(seed);
+      nodes.clear();
+      founded.clear();
+      steps.clear();
+      NAMES.forEach(name -> nodes.add(new Node(name)));
+      for (int i = 0; i < STEPS; i++) {
+        step(random);
+      }
+      worldsWithOne += founded.isEmpty() ? 0 : 1;
+      worldsWithMore += founded.size() > 1 ? 1 : 0;
+    }
+    assertThat(worldsWithOne).as("clusters are founded at all").isGreaterThan(WORLDS / 2);
+    assertThat(worldsWithMore).as("when all disks are lost, anew").isPositive();
+  }
+}

@@ -1,0 +1,50 @@
+package io.replistore.raft.internal.context;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.MemberId;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RttEstimatorTest {
+  private static final MemberId B = MemberId.of("b");
+  private static final MemberId C = MemberId.of("c");
+
+  private final ManualTicker ticker = new ManualTicker();
+  private final RttEstimator distance = new RttEstimator(ticker, MemberClock.FAR);
+
+  private void answer(MemberId from, Duration after) {
+    long sentAt = ticker.nanos();
+    ticker.advance(after);
+    distance.onAnswer(from, sentAt);
+  }
+
+  /** What was answered in it counts from now on. */
+  private void endWindow() {
+    ticker.advance(RttEstimator.WINDOW);
+    distance.onAnswer(B, ticker.nanos());
+  }
+
+  @Test
+  void isFar_aMemberThatIsBusyButNotAlways_isNear() {
+    answer(B, Duration.ofMillis(20));
+    answer(B, Duration.ofNanos(200_000));
+    answer(B, Duration.ofMillis(20));
+    endWindow();
+
+    assertThat(distance.isFar()).isFalse();
+  }
+
+  @Test
+  void isFar_oneOfThemIsElsewhere_untilItAnswersSoonerOrNotAtAll() {
+    answer(B, Duration.ofNanos(200_000));
+    answer(C, Duration.ofMillis(1));
+    assertThat(distance.isFar()).isFalse();
+    endWindow();
+    assertThat(distance.isFar()).isTrue();
+
+    endWindow();
+    assertThat(distance.isFar()).isFalse();
+  }
+}

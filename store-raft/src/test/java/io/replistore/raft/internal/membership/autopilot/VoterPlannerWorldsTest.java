@@ -1,0 +1,152 @@
+package io.replistore.raft.internal.membership.autopilot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
+import io.replistore.raft.internal.membership.autopilot.World.Instance;
+import io.replistore.raft.internal.membership.autopilot.World.Place;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random worlds: after any faults the cluster comes to the wished voters, and every step on the way
+ * is safe. {@code -Dreplistore.seed=42} runs one, {@code -Dreplistore.full=true} a million.
+ */
+@Tag("slow")
+class VoterPlannerWorldsTest {
+  private static final int WORLDS = Boolean.getBoolean("replistore.full") ? 1_000_000 : 2_000;
+  private static final int ROUNDS_WITH_FAULTS = 200;
+
+  /** More than what all steps together may take. */
+  private static final int ROUNDS_MAX = 5_000;
+
+  @Test
+  void next_anyWorld_comesToTheWishedVotersInSafeSteps() {
+    long steps = seeds().parallel().map(VoterPlannerWorldsTest::run).sum();
+    assertThat(steps).isPositive();
+  }
+
+  private static LongStream seeds() {
+    Long one = Long.getLong("replistore.seed");
+    return one == null ? LongStream.rangeClosed(1, WORLDS) : LongStream.of(one);
+  }
+
+  @Test
+  void next_scaledUpInAnyZonesAndBack_keepsTheQuorum() {
+    seeds().limit(WORLDS / 5).parallel().forEach(VoterPlannerWorldsTest::scaleUpAndBack);
+  }
+
+  private static void scaleUpAndBack(long seed) {
+    World world = new World(seed);
+    if (!world.isNumbered) {
+      return;
+    }
+    int size = world.wanted + 1 + world.random.nextInt(5);
+    while (world.instances.size() < size) {
+      world.arrive();
+    }
+    world.instances.values().stream()
+        .filter(one -> one.ordinal() < world.wanted)
+        .forEach(one -> one.place = Place.VOTER);
+    settle(world);
+
+    world.at(Place.VOTER).stream()
+        .filter(one -> one.ordinal() >= world.wanted)
+        .forEach(one -> one.wish = Wish.NEVER_VOTES);
+    for (int i = 0; world.at(Place.VOTER).stream().anyMatch(one -> !one.canVote()); i++) {
+      assertThat(i).as("-Dreplistore.seed=%s: %s", seed, world).isLessThan(ROUNDS_MAX);
+      Optional<AutopilotAction> unused = world.round();
+    }
+    world.instances.values().forEach(one -> one.isUp = one.ordinal() < world.wanted);
+
+    assertThat(world.hasQuorum()).as("-Dreplistore.seed=%s: %s", seed, world).isTrue();
+    settle(world);
+    assertThat(world.at(Place.VOTER))
+        .as("-Dreplistore.seed=%s: %s", seed, world)
+        .hasSize(world.wanted)
+        .allMatch(one -> one.isUp);
+  }
+
+  private static long run(long seed) {
+    World world = new World(seed);
+    try {
+      for (int i = 0; i < ROUNDS_WITH_FAULTS; i++) {
+        disturb(world);
+        Optional<AutopilotAction> unused = world.round();
+      }
+      calm(world);
+      if (world.hasQuorum()) {
+        settle(world);
+        check(world);
+      }
+      return world.steps();
+    } catch (AssertionError e) {
+      throw new AssertionError("-Dreplistore.seed=" + seed + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void disturb(World world) {
+    if (world.random.nextInt(30) == 0 && world.instances.size() < 15) {
+      Instance come = world.arrive();
+      come.wish = world.random.nextInt(4) == 0 ? Wish.NEVER_VOTES : Wish.MAY_VOTE;
+    }
+    for (Instance one : world.instances.values()) {
+      int chance = world.random.nextInt(400);
+      if (chance < 3) {
+        one.isUp = false;
+        one.isGone |= chance == 0;
+      } else if (chance < 20) {
+        one.isUp = !one.isGone;
+      } else if (chance == 20 && one.isUp) {
+        one.wish = Wish.LEAVES;
+      } else if (chance == 21 && one.wish != Wish.LEAVES) {
+        one.wish = Wish.NEVER_VOTES;
+      }
+    }
+  }
+
+  private static void calm(World world) {
+    world.instances.values().forEach(one -> one.isUp = !one.isGone);
+  }
+
+  /** Until nothing was done for longer than anything waits. */
+  private static void settle(World world) {
+    long quiet = 3 * World.PATIENCE.dividedBy(World.ROUND);
+    int rested = 0;
+    for (int i = 0; rested < quiet; i++) {
+      assertThat(i).as("it comes to an end: %s", world).isLessThan(ROUNDS_MAX);
+      boolean rests =
+          world.round().filter(step -> step instanceof AutopilotAction.Rest).isPresent();
+      rested = rests ? rested + 1 : 0;
+    }
+  }
+
+  private static void check(World world) {
+    List<Instance> voters = world.at(Place.VOTER);
+    List<Instance> members =
+        world.instances.values().stream().filter(one -> one.place != Place.NONE).toList();
+    List<Instance> able =
+        members.stream().filter(one -> one.isUp && one.wish == Wish.MAY_VOTE).toList();
+    if (able.size() >= world.wanted) {
+      assertThat(voters).as("%s", world).hasSize(world.wanted).allMatch(able::contains);
+      assertThat(zones(voters)).as("%s", world).isEqualTo(Math.min(world.wanted, zones(able)));
+    } else {
+      assertThat(voters).as("%s", world).hasSizeLessThanOrEqualTo(world.wanted);
+      assertThat(voters).as("all that can: %s", world).containsAll(voteable(able, voters));
+    }
+    assertThat(world.at(Place.LEARNER)).as("%s", world).allMatch(one -> one.isUp);
+  }
+
+  private static long zones(List<Instance> instances) {
+    return instances.stream().map(one -> one.zone).distinct().count();
+  }
+
+  /** A single one more would make the number even, which helps nobody. */
+  private static List<Instance> voteable(List<Instance> able, List<Instance> voters) {
+    List<Instance> others = able.stream().filter(one -> !voters.contains(one)).toList();
+    return others.size() == 1 && voters.size() % 2 == 1 ? List.of() : others;
+  }
+}

@@ -1,0 +1,48 @@
+package io.replistore.raft.internal.propose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class BatchLingerTest {
+  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicLong nanos = new AtomicLong();
+  private final BatchLinger regrouping = new BatchLinger(nanos::get, () -> nanos.addAndGet(10_000));
+
+  /** One more is there at each look. */
+  private void awaitReturning(int told) {
+    looks.set(0);
+    regrouping.await(told, looks::incrementAndGet);
+  }
+
+  private void awaitNobody(int told) {
+    looks.set(0);
+    regrouping.await(told, () -> 0 * looks.incrementAndGet());
+  }
+
+  @Test
+  void await_severalWereTold_lastsUntilAllAreBack() {
+    awaitReturning(3);
+    assertThat(nanos).hasValue(20_000);
+  }
+
+  @Test
+  void await_nobodyComesBack_endsAndIsNotWorthItForALongerAndLongerTime() {
+    int rests = 0;
+    for (int waits = 0; waits < 10; waits++) {
+      awaitNobody(2);
+      assertThat(looks).hasPositiveValue();
+      rests = Math.min(BatchLinger.RESTS_MAX, 2 * rests + 1);
+      for (int i = 0; i < rests; i++) {
+        awaitNobody(2);
+        assertThat(looks).hasValue(0);
+      }
+    }
+
+    awaitReturning(2);
+    awaitReturning(2);
+    assertThat(looks).as("after some have come back").hasPositiveValue();
+  }
+}

@@ -1,0 +1,54 @@
+package io.replistore.raft.internal.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.InvokeCallback;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Test;
+
+/** What a member has answered to a heartbeat is not taken for the answer of another one. */
+class HeartbeatResponsesTest {
+  private static final AppendEntriesResponse REFUSAL = answer(false);
+  private static final AppendEntriesResponse CONFIRMATION = answer(true);
+
+  private final HeartbeatResponses answers = new HeartbeatResponses();
+  private final Round round = new Round();
+  private final Thread other = new Thread(() -> answers.to(round).complete(CONFIRMATION, null));
+
+  private static AppendEntriesResponse answer(boolean success) {
+    return AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(success).build();
+  }
+
+  /** Counts answers as the Raft implementation does: puts each into a field, then reads that. */
+  private final class Round implements InvokeCallback {
+    final List<Object> counted = new CopyOnWriteArrayList<>();
+    private volatile Object answer;
+
+    @Override
+    public void complete(Object given, Throwable failure) {
+      answer = given;
+      if (given == REFUSAL) {
+        other.start();
+        await().until(() -> other.getState() == Thread.State.WAITING || !other.isAlive());
+      }
+      counted.add(answer);
+    }
+
+    @Override
+    public Executor executor() {
+      return Runnable::run;
+    }
+  }
+
+  @Test
+  void complete_confirmationComesWhileARefusalIsHandled_countsBoth() throws Exception {
+    answers.to(round).complete(REFUSAL, null);
+
+    other.join();
+    assertThat(round.counted).containsExactly(REFUSAL, CONFIRMATION);
+  }
+}

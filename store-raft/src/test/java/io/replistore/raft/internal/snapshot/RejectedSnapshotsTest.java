@@ -1,0 +1,87 @@
+package io.replistore.raft.internal.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.core.OwnThread;
+import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotExecutor;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotStorage;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RejectedSnapshotsTest {
+  private static final PeerId PEER = new PeerId("b", 1);
+  private static final Status REFUSAL = new Status(RaftError.EINTERNAL, "Fail to copy snapshot");
+
+  private final NodeImpl node = new NodeImpl("refused", new PeerId("a", 1));
+  private final AtomicInteger checks = new AtomicInteger();
+  private final CompletableFuture<Void> isRead = new CompletableFuture<>();
+
+  /** Gives the node snapshots on a disk that takes its time. */
+  @BeforeEach
+  void setSnapshots() throws ReflectiveOperationException {
+    Field snapshots = NodeImpl.class.getDeclaredField("snapshotExecutor");
+    snapshots.setAccessible(true);
+    Class<?>[] types = {SnapshotExecutor.class, SnapshotStorage.class};
+    snapshots.set(node, Proxy.newProxyInstance(getClass().getClassLoader(), types, this::answer));
+  }
+
+  private @Nullable Object answer(Object proxy, Method method, Object @Nullable [] arguments) {
+    if (method.getName().equals("getSnapshotStorage")) {
+      return proxy;
+    }
+    checks.incrementAndGet();
+    isRead.join();
+    return null;
+  }
+
+  @Test
+  void onError_aSnapshotIsBeingChecked_blocksNoOtherThread() {
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    RejectedSnapshots refused =
+        new RejectedSnapshots(node, new SnapshotReads(tasks::add), () -> true);
+    refused.onError(PEER, REFUSAL);
+    refused.onError(PEER, REFUSAL);
+
+    CompletableFuture<Void> first = OwnThread.run(tasks.remove()::run);
+    await().until(() -> checks.get() == 1);
+    CompletableFuture<Void> second = OwnThread.run(tasks.remove()::run);
+    try {
+      await().until(second::isDone);
+    } finally {
+      isRead.complete(null);
+    }
+    first.join();
+    assertThat(checks).hasValue(1);
+  }
+
+  @Test
+  void onError_threadsHaveTooMuchToDo_isLeftToTheNextRefusal() {
+    RejectedSnapshots refused =
+        new RejectedSnapshots(
+            node,
+            new SnapshotReads(
+                task -> {
+                  throw new RejectedExecutionException("full");
+                }),
+            () -> true);
+    isRead.complete(null);
+
+    refused.onError(PEER, REFUSAL);
+
+    assertThat(checks).hasValue(0);
+  }
+}

@@ -1,0 +1,71 @@
+package io.replistore.raft.internal.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.Arrangement.Action;
+import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class AutopilotCodecTest {
+  private static final MemberId A = MemberId.of("a");
+  private static final MemberSettings WISHES =
+      new MemberSettings(A, "h:1", "east", 3, Duration.ofMinutes(15), true, false);
+  private static final Arrangement ARRANGEMENT =
+      new Arrangement(
+          List.of(new Member(A, "h:1", true)),
+          OptionalInt.of(3),
+          0,
+          List.of(MemberId.of("c")),
+          Optional.of(A),
+          Optional.of(new Arrangement.Step(Action.FORGET, A)),
+          "because",
+          new Arrangement.Steps(4, 1, Optional.of(Duration.ofSeconds(7))));
+
+  @Test
+  void decode_encoded_isTheSame() {
+    assertThat(AutopilotCodec.decodeWishes(AutopilotCodec.encode(WISHES))).isEqualTo(WISHES);
+    assertThat(AutopilotCodec.decodeIsMember(AutopilotCodec.encode(true))).isTrue();
+    assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(ARRANGEMENT)))
+        .isEqualTo(ARRANGEMENT);
+    Arrangement empty =
+        new Arrangement(
+            List.of(),
+            OptionalInt.empty(),
+            0,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            "",
+            Arrangement.Steps.NONE);
+    assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(empty))).isEqualTo(empty);
+  }
+
+  /** Anybody who reaches the port can send this. */
+  @Test
+  void decode_cutOrImpossible_isCorruption() {
+    byte[] wishes = AutopilotCodec.encode(WISHES);
+    for (int length = 0; length < wishes.length; length++) {
+      byte[] cut = Arrays.copyOf(wishes, length);
+      assertThatThrownBy(() -> AutopilotCodec.decodeWishes(cut))
+          .as("length %d", length)
+          .isInstanceOf(CorruptionException.class);
+    }
+    MemberSettings many = new MemberSettings(A, "h:1", "", 1_000, Duration.ZERO, false, false);
+    MemberSettings elsewhere = new MemberSettings(A, "nowhere", "", 3, Duration.ZERO, false, false);
+    MemberSettings longZone =
+        new MemberSettings(A, "h:1", "z".repeat(65), 3, Duration.ZERO, false, false);
+    for (MemberSettings wrong : List.of(many, elsewhere, longZone)) {
+      assertThatThrownBy(() -> AutopilotCodec.decodeWishes(AutopilotCodec.encode(wrong)))
+          .isInstanceOf(CorruptionException.class);
+    }
+  }
+}

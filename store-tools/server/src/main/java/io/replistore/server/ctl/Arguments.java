@@ -1,0 +1,127 @@
+package io.replistore.server.ctl;
+
+import io.replistore.gateway.shaded.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** A command's positional arguments and flags. Flag names are those of etcdctl. */
+final class Arguments {
+  private static final Set<String> SWITCHES =
+      Set.of("prefix", "from-key", "keys-only", "print-value-only", "prev-kv", "learner");
+  private static final Set<String> VALUES =
+      Set.of(
+          "endpoints",
+          "cacert",
+          "cert",
+          "key",
+          "command-timeout",
+          "limit",
+          "rev",
+          "lease",
+          "peer-urls",
+          "user",
+          "password");
+
+  private final List<String> words = new ArrayList<>();
+  private final Map<String, String> flags = new HashMap<>();
+
+  Arguments(List<String> arguments, Map<String, String> environment) {
+    for (String name : VALUES) {
+      String value = environment.get("ETCDCTL_" + name.toUpperCase(Locale.ROOT).replace('-', '_'));
+      if (value != null) {
+        flags.put(name, value);
+      }
+    }
+    for (int i = 0; i < arguments.size(); i++) {
+      i += take(arguments, i);
+    }
+  }
+
+  /** Parses the argument at {@code i}; returns how many following arguments it consumed. */
+  private int take(List<String> arguments, int i) {
+    String argument = arguments.get(i);
+    if (!argument.startsWith("--")) {
+      words.add(argument);
+      return 0;
+    }
+    int equals = argument.indexOf('=');
+    String name = argument.substring(2, equals < 0 ? argument.length() : equals);
+    if (SWITCHES.contains(name)) {
+      flags.put(name, equals < 0 ? "true" : argument.substring(equals + 1));
+      return 0;
+    }
+    if (!VALUES.contains(name)) {
+      throw new CtlException("unknown flag --" + name);
+    }
+    if (equals < 0 && i + 1 == arguments.size()) {
+      throw new CtlException("--" + name + " needs a value");
+    }
+    flags.put(name, equals < 0 ? arguments.get(i + 1) : argument.substring(equals + 1));
+    return equals < 0 ? 1 : 0;
+  }
+
+  /** The word at {@code index}. */
+  String word(int index, String what) {
+    if (index >= words.size()) {
+      throw new CtlException(what + " is missing");
+    }
+    return words.get(index);
+  }
+
+  boolean has(int index) {
+    return index < words.size();
+  }
+
+  boolean isOn(String flag) {
+    return flags.getOrDefault(flag, "false").equals("true");
+  }
+
+  String text(String flag, String otherwise) {
+    return flags.getOrDefault(flag, otherwise);
+  }
+
+  long number(String flag, int radix) {
+    return number(flags.getOrDefault(flag, "0"), "--" + flag, radix);
+  }
+
+  static long number(String text, String what, int radix) {
+    try {
+      return Long.parseUnsignedLong(text, radix);
+    } catch (NumberFormatException e) {
+      throw new CtlException(what + " is not a number: " + text);
+    }
+  }
+
+  /** The key at {@code index}; with --prefix it may be empty, which means all keys. */
+  ByteString key(int index) {
+    String key = isOn("prefix") && !has(index) ? "" : word(index, "the key");
+    boolean meansAll = key.isEmpty() && (isOn("prefix") || isOn("from-key"));
+    return meansAll ? ByteString.copyFrom(new byte[1]) : ByteString.copyFromUtf8(key);
+  }
+
+  /** The wire {@code range_end} of the range that starts at {@code key}. */
+  ByteString end(int index, ByteString key) {
+    if (isOn("from-key") || (isOn("prefix") && key.size() == 1 && key.byteAt(0) == 0)) {
+      return ByteString.copyFrom(new byte[1]);
+    }
+    if (isOn("prefix")) {
+      return afterPrefix(key);
+    }
+    return has(index) ? ByteString.copyFromUtf8(word(index, "the range end")) : ByteString.EMPTY;
+  }
+
+  private static ByteString afterPrefix(ByteString prefix) {
+    byte[] end = prefix.toByteArray();
+    for (int i = end.length - 1; i >= 0; i--) {
+      if (end[i] != (byte) 0xff) {
+        end[i]++;
+        return ByteString.copyFrom(end, 0, i + 1);
+      }
+    }
+    return ByteString.copyFrom(new byte[1]);
+  }
+}
