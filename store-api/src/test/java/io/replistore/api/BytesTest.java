@@ -85,7 +85,7 @@ class BytesTest {
   }
 
   @Test
-  void at_outside_isRefused() {
+  void at_outside_isRejected() {
     assertThat(bytes(7).at(0)).isEqualTo((byte) 7);
     assertThatThrownBy(() -> bytes(7).at(1)).isInstanceOf(IndexOutOfBoundsException.class);
   }
@@ -111,7 +111,7 @@ class BytesTest {
   }
 
   @Test
-  void utf8_halfOfASurrogatePair_isRefusedWithItsPlace() {
+  void utf8_halfOfASurrogatePair_isRejectedWithItsPlace() {
     String pair = "\ud83d\ude00";
     assertThat(Bytes.utf8("a?" + pair)).isEqualTo(bytes('a', '?', 0xf0, 0x9f, 0x98, 0x80));
     for (String half : List.of("\ud83d", "\ude00", "\ud83dx", "\ude00\ud83d")) {

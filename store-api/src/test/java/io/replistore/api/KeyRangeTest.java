@@ -63,7 +63,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void closedOpen_endNotAboveStart_isRefused() {
+  void closedOpen_endNotAboveStart_isRejected() {
     assertThatThrownBy(() -> KeyRange.closedOpen(A, A)).isInstanceOf(InvalidRangeException.class);
     assertThatThrownBy(() -> KeyRange.closedOpen(B, A))
         .isInstanceOf(InvalidRangeException.class)
@@ -73,7 +73,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void emptyKey_isRefused() {
+  void emptyKey_isRejected() {
     Bytes empty = Bytes.empty();
     assertThatThrownBy(() -> KeyRange.single("")).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> KeyRange.closedOpen(empty, A)).isInstanceOf(EmptyKeyException.class);
@@ -148,7 +148,7 @@ class KeyRangeTest {
   }
 
   @Test
-  void toString_tellsTheBounds() {
+  void toString_reportsTheBounds() {
     assertThat(KeyRange.single("a")).hasToString("[a]");
     assertThat(KeyRange.closedOpen(A, B)).hasToString("[a, b)");
     assertThat(KeyRange.atLeast(A)).hasToString("[a, ...)");

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the values of the API refuse to be. */
 class ValuesTest {
   @Test
-  void revision_negative_isRefused() {
+  void revision_negative_isRejected() {
     assertThatThrownBy(() -> Revision.of(-1))
         .isInstanceOfSatisfying(
             InvalidArgumentException.class,
@@ -49,7 +49,7 @@ class ValuesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "a b", "a/b", "ü"})
-  void memberId_illegalName_isRefusedWithIt(String name) {
+  void memberId_illegalName_isRejectedWithIt(String name) {
     assertThatThrownBy(() -> MemberId.of(name))
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.value()).isEqualTo(name));
@@ -63,7 +63,7 @@ class ValuesTest {
   }
 
   @Test
-  void storeLimits_notPositive_areRefusedByName() {
+  void storeLimits_notPositive_areRejectedByName() {
     List<Function<Integer, StoreLimits>> settings =
         List.of(
             bad -> StoreLimits.builder().keyBytesMax(bad).build(),

@@ -21,10 +21,10 @@ final class AnswerComparison {
     this.limitBeforeSort = limitBeforeSort;
   }
 
-  /** Where and how {@code answer} differs from what the step recorded; empty if it does not. */
-  static Optional<String> difference(Step step, ObjectNode answer) {
+  /** Where and how {@code response} differs from what the step recorded; empty if it does not. */
+  static Optional<String> difference(Step step, ObjectNode response) {
     ObjectNode expected = step.result().deepCopy();
-    ObjectNode actual = answer.deepCopy();
+    ObjectNode actual = response.deepCopy();
     AnswerComparison comparison = new AnswerComparison(step.hangsOn(LIMIT_BEFORE_SORT));
     if (step.type().equals("range")) {
       comparison.evenOutRange(step.op(), expected, actual);
@@ -37,13 +37,13 @@ final class AnswerComparison {
   private void evenOutTxn(JsonNode op, ObjectNode expected, ObjectNode actual, long revision) {
     JsonNode branch = op.path(expected.path("succeeded").asBoolean() ? "success" : "failure");
     JsonNode recorded = expected.path("responses");
-    JsonNode answered = actual.path("responses");
-    if (recorded.size() != answered.size()) {
+    JsonNode responded = actual.path("responses");
+    if (recorded.size() != responded.size()) {
       return;
     }
     for (int i = 0; i < recorded.size(); i++) {
       evenOutResponse(
-          branch.get(i), (ObjectNode) recorded.get(i), (ObjectNode) answered.get(i), revision);
+          branch.get(i), (ObjectNode) recorded.get(i), (ObjectNode) responded.get(i), revision);
     }
   }
 
@@ -64,12 +64,12 @@ final class AnswerComparison {
    * before or after the outermost transaction, and not below that of any answer inside.
    */
   private static void takeOutNestedRevision(ObjectNode nested, long revision) {
-    long told = nested.path("rev").asLong();
+    long reported = nested.path("rev").asLong();
     long lowest = revision - 1;
     for (JsonNode response : nested.path("responses")) {
       lowest = Math.max(lowest, response.path("rev").asLong());
     }
-    if (lowest <= told && told <= revision) {
+    if (lowest <= reported && reported <= revision) {
       nested.remove("rev");
     }
   }

@@ -44,12 +44,12 @@ public abstract class ConformanceSuite {
   }
 
   @TestFactory
-  Stream<DynamicTest> replay_blockingCalls_answerAsEtcd() {
+  Stream<DynamicTest> replay_blockingCalls_responseAsEtcd() {
     return replays(transcripts(), limits -> new ApiStore(open(limits)));
   }
 
   @TestFactory
-  Stream<DynamicTest> replay_futures_answerAsEtcd() {
+  Stream<DynamicTest> replay_futures_responseAsEtcd() {
     return replays(asyncTranscripts(), limits -> new AsyncApiStore(open(limits)));
   }
 

@@ -36,7 +36,7 @@ final class EtcdError {
 
   /** What a store must throw at {@code step}, or empty if it must answer. */
   static Optional<Class<? extends StoreException>> expected(Step step) {
-    if (step.isRefused()) {
+    if (step.isRejected()) {
       return Optional.of(of(step.message()));
     }
     if (step.hangsOn(OVERLAP_ACCEPTED)) {

@@ -133,7 +133,7 @@ record FaultProbe(StoreUnderTest store, long revision, long compactRevision, int
 
   private Stream<StoreException> ofRange(Op.Range range) {
     return range.options().read().atRevision().stream()
-        .flatMap(asked -> ofRevision(asked.value(), compactRevision));
+        .flatMap(requested -> ofRevision(requested.value(), compactRevision));
   }
 
   private Stream<StoreException> ofRevision(long asked, long lowest) {

@@ -17,7 +17,7 @@ class ModelStoreTest {
 
   @ParameterizedTest
   @MethodSource("io.replistore.conformance.Transcript#names")
-  void replay_everyTranscript_answersAsRecorded(String name) {
+  void replay_everyTranscript_respondsAsRecorded(String name) {
     TOTAL.add(new TranscriptReplayer(ModelStore::new).replay(Transcript.load(name)));
   }
 

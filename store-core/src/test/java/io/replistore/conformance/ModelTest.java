@@ -48,7 +48,7 @@ public abstract class ModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void run_randomRequests_answersAsModel(long seed) {
+  void run_randomRequests_respondsAsModel(long seed) {
     try (RandomRun run = new RandomRun(seed, LIMITS, openUnderTest(LIMITS))) {
       for (int round = 0; round < ROUNDS; round++) {
         run.run(requestCount());

@@ -108,14 +108,14 @@ record Mutation(String name, String transcript, String type, Consumer<ObjectNode
   }
 
   /** Makes an answer out of a refusal. */
-  static void answer(ObjectNode step) {
+  static void respond(ObjectNode step) {
     if (step.remove("err") != null) {
       step.putObject("res").put("rev", 1);
     }
   }
 
   /** Makes a refusal out of an answer. */
-  static void refuse(ObjectNode step) {
+  static void reject(ObjectNode step) {
     if (step.remove("res") != null) {
       step.putObject("err").put("message", "etcdserver: key not found");
     }

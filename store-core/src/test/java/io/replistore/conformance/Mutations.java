@@ -16,7 +16,7 @@ final class Mutations {
 
   static Stream<Mutation> all() {
     return Stream.of(ofPuts(), ofRanges(), ofDeletes(), ofTxns(), ofLeases(), ofWatches())
-        .reduce(ofRefusals(), Stream::concat);
+        .reduce(ofRejections(), Stream::concat);
   }
 
   private static Stream<Mutation> ofPuts() {
@@ -101,15 +101,15 @@ final class Mutations {
         new Mutation("sync: no end", "watch-1", "sync", remove(first + "/canceled")));
   }
 
-  private static Stream<Mutation> ofRefusals() {
+  private static Stream<Mutation> ofRejections() {
     return Stream.of("put", "range", "txn", "compact", "leaseGrant", "leaseRevoke")
         .flatMap(
             type -> {
-              String home = type.startsWith("lease") ? "lease-1" : "compact-1";
+              String context = type.startsWith("lease") ? "lease-1" : "compact-1";
               return Stream.of(
-                  new Mutation(type + ": refused", home, type, Mutation::refuse),
-                  new Mutation(type + ": answered", home, type, Mutation::answer),
-                  new Mutation(type + ": another reason", home, type, Mutation::blame));
+                  new Mutation(type + ": refused", context, type, Mutation::reject),
+                  new Mutation(type + ": answered", context, type, Mutation::respond),
+                  new Mutation(type + ": another reason", context, type, Mutation::blame));
             });
   }
 }

@@ -45,12 +45,12 @@ public abstract class NamespaceSuite {
   protected abstract ReplicatedStore open(StoreLimits limits);
 
   @TestFactory
-  Stream<DynamicTest> replay_throughANamespace_answersAsEtcd() {
+  Stream<DynamicTest> replay_throughANamespace_respondsAsEtcd() {
     return replays("1", NamespaceUnderTest::blocking);
   }
 
   @TestFactory
-  Stream<DynamicTest> replay_throughFuturesOfANamespace_answersAsEtcd() {
+  Stream<DynamicTest> replay_throughFuturesOfANamespace_respondsAsEtcd() {
     return replays("2", NamespaceUnderTest::async);
   }
 
@@ -80,7 +80,7 @@ public abstract class NamespaceSuite {
    */
   @ParameterizedTest
   @MethodSource("seeds")
-  void run_randomRequestsBesideOthers_answersAsAStoreOfItsOwn(long seed) {
+  void run_randomRequestsBesideOthers_respondsAsAStoreOfItsOwn(long seed) {
     Bytes prefix = PREFIXES.get((int) (seed % PREFIXES.size()));
     ReplicatedStore store = open(LIMITS);
     Neighbours neighbours = new Neighbours(store, prefix, new Random(seed));

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * looked at is first awaited.
  */
 final class OpenWatchers {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final StoreUnderTest store;
   private final Map<Long, Open> byLabel = new TreeMap<>();
@@ -45,7 +45,7 @@ final class OpenWatchers {
     Open open = byLabel.get(label);
     awaitCovered(open, revision);
     open.watcher().close();
-    require(open.log().awaitEnd(PATIENCE), "no last signal after the watcher was closed", open);
+    require(open.log().awaitEnd(TIMEOUT), "no last signal after the watcher was closed", open);
   }
 
   /**
@@ -57,8 +57,9 @@ final class OpenWatchers {
     OpenWatchers resumed = new OpenWatchers(reopened);
     byLabel.forEach(
         (label, open) -> {
-          Revision told = open.log().resumeFrom();
-          Revision from = open.options().start().filter(s -> s.compareTo(told) > 0).orElse(told);
+          Revision reported = open.log().resumeFrom();
+          Revision from =
+              open.options().start().filter(s -> s.compareTo(reported) > 0).orElse(reported);
           resumed.open(label, open.watcher().range(), open.options().from(from), revision);
         });
     return resumed;
@@ -92,7 +93,7 @@ final class OpenWatchers {
   private static void awaitCovered(Open open, long revision) {
     if (open.options().start().filter(start -> start.value() > revision).isEmpty()) {
       open.watcher().requestProgress();
-      require(open.log().awaitCovered(revision, PATIENCE), "no progress to " + revision, open);
+      require(open.log().awaitCovered(revision, TIMEOUT), "no progress to " + revision, open);
     }
     requirePromises(open);
   }
@@ -100,7 +101,7 @@ final class OpenWatchers {
   /** Waits for the last signals after the store was closed. */
   void awaitClosed() {
     for (Open open : byLabel.values()) {
-      require(open.log().awaitEnd(PATIENCE), "no last signal after the store was closed", open);
+      require(open.log().awaitEnd(TIMEOUT), "no last signal after the store was closed", open);
       require(open.log().isClosedOrderly(), "the last signal tells of a fault", open);
       require(open.watcher().isEnded(), "not ended after the last signal", open);
       requirePromises(open);

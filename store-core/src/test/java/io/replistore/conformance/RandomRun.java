@@ -171,9 +171,9 @@ final class RandomRun implements AutoCloseable {
     return Request.ofStore(
         "compact " + revision,
         store -> {
-          ObjectNode answer = AnswerWriter.plain(store.compact(revision));
+          ObjectNode response = AnswerWriter.plain(store.compact(revision));
           compactRevision = revision.value();
-          return answer;
+          return response;
         });
   }
 
@@ -213,15 +213,15 @@ final class RandomRun implements AutoCloseable {
     return Request.ofStore(
         "audit",
         store -> {
-          ArrayNode answers = JsonNodeFactory.instance.arrayNode();
+          ArrayNode responses = JsonNodeFactory.instance.arrayNode();
           for (long r = Math.max(1, compactRevision); r <= revision(); r++) {
             RangeOptions options = RangeOptions.DEFAULT.atRevision(Revision.of(r));
-            answers.add(AnswerWriter.range(store.range(KeyRange.all(), options)));
+            responses.add(AnswerWriter.range(store.range(KeyRange.all(), options)));
           }
           for (LeaseId id : store.leases().leases()) {
-            answers.add(AnswerWriter.leaseStatus(store.timeToLive(id), true));
+            responses.add(AnswerWriter.leaseStatus(store.timeToLive(id), true));
           }
-          return answers;
+          return responses;
         });
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReplayerSelfTest {
   @ParameterizedTest
   @MethodSource("io.replistore.conformance.Mutations#all")
-  void replay_wrongAnswer_differsAtThisStep(Mutation mutation) {
+  void replay_wrongResponse_differsAtThisStep(Mutation mutation) {
     Transcript wrong = mutation.apply();
     Step last = wrong.steps().get(wrong.steps().size() - 1);
     assertThatThrownBy(() -> new TranscriptReplayer(ModelStore::new).replay(wrong))

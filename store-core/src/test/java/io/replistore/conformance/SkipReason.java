@@ -22,17 +22,17 @@ enum SkipReason {
 
   /** Why {@code step} cannot be made, if so. */
   static Optional<SkipReason> of(Step step) {
-    return of(step.op(), step.isRefused());
+    return of(step.op(), step.isRejected());
   }
 
-  private static Optional<SkipReason> of(JsonNode op, boolean isRefused) {
+  private static Optional<SkipReason> of(JsonNode op, boolean isRejected) {
     return switch (op.path("type").asText()) {
       case "put" -> ofPut(op);
       case "empty" -> Optional.of(EMPTY_OPERATION);
       case "range" -> when(op.path("sortOrder").isNumber(), UNKNOWN_ENUM);
       case "watch" -> when(op.path("start").asLong() < 0, NEGATIVE_REVISION);
       case "compact" -> when(op.path("rev").asLong() < 0, NEGATIVE_REVISION);
-      case "txn" -> ofTxn(op, isRefused);
+      case "txn" -> ofTxn(op, isRejected);
       default -> Optional.empty();
     };
   }
@@ -44,14 +44,14 @@ enum SkipReason {
     return when(op.path("ignoreLease").asBoolean() && op.has("lease"), LEASE_GIVEN_AND_KEPT);
   }
 
-  private static Optional<SkipReason> ofTxn(JsonNode txn, boolean isRefused) {
+  private static Optional<SkipReason> ofTxn(JsonNode txn, boolean isRejected) {
     for (String branch : new String[] {"success", "failure"}) {
       for (JsonNode op : txn.path(branch)) {
-        Optional<SkipReason> reason = of(op, isRefused);
+        Optional<SkipReason> reason = of(op, isRejected);
         if (reason.isPresent()) {
           return reason;
         }
-        if (isRefused && op.path("rev").asLong() < 0) {
+        if (isRejected && op.path("rev").asLong() < 0) {
           return Optional.of(NEGATIVE_REVISION_IN_TXN);
         }
       }

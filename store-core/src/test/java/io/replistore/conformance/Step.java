@@ -21,7 +21,7 @@ record Step(int line, ObjectNode json) {
   }
 
   /** Whether etcd refused the request. */
-  boolean isRefused() {
+  boolean isRejected() {
     return json.has("err");
   }
 

@@ -44,19 +44,19 @@ final class StepRunner {
       return Optional.empty();
     }
     summary.countCompared();
-    Optional<Class<? extends StoreException>> refusal = EtcdError.expected(step);
-    ObjectNode answer;
+    Optional<Class<? extends StoreException>> rejection = EtcdError.expected(step);
+    ObjectNode response;
     try {
-      answer = answer(step);
+      response = response(step);
     } catch (StoreException e) {
-      return refusal.map(type -> judge(step, type, e)).orElseGet(() -> unexpected(e));
+      return rejection.map(type -> judge(step, type, e)).orElseGet(() -> unexpected(e));
     }
-    if (refusal.isPresent()) {
-      return Optional.of("expected " + refusal.get().getSimpleName() + ", but was " + answer);
+    if (rejection.isPresent()) {
+      return Optional.of("expected " + rejection.get().getSimpleName() + ", but was " + response);
     }
-    Optional<String> difference = AnswerComparison.difference(step, answer);
+    Optional<String> difference = AnswerComparison.difference(step, response);
     note(step);
-    return difference.map(text -> text + "\nanswer: " + answer);
+    return difference.map(text -> text + "\nanswer: " + response);
   }
 
   /** A request may have several faults. What etcd says must be one of them, and what we say too. */
@@ -93,7 +93,7 @@ final class StepRunner {
     }
   }
 
-  private ObjectNode answer(Step step) {
+  private ObjectNode response(Step step) {
     JsonNode op = step.op();
     return switch (step.type()) {
       case "put" ->
@@ -160,21 +160,21 @@ final class StepRunner {
 
   private ObjectNode watch(JsonNode op) {
     long label = op.path("w").asLong();
-    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    ObjectNode response = JsonNodeFactory.instance.objectNode();
     switch (op.path("type").asText()) {
       case "watch" -> {
         watchers.open(
             label, RequestReader.watchRange(op), RequestReader.watchOptions(op), revision);
-        return answer.put("rev", revision).put("created", true);
+        return response.put("rev", revision).put("created", true);
       }
       case "watchCancel" -> {
         watchers.cancel(label, revision);
-        return answer.put("canceled", true);
+        return response.put("canceled", true);
       }
       default -> {
         ArrayNode records = watchers.read(revision);
-        answer.put("rev", revision);
-        return records.isEmpty() ? answer : answer.set("watchers", records);
+        response.put("rev", revision);
+        return records.isEmpty() ? response : response.set("watchers", records);
       }
     }
   }

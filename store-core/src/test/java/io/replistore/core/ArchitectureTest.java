@@ -220,7 +220,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void statePath_asksForNoTimeChanceOrDefaultOfTheMachine() {
+  void statePath_requestsNoTimeChanceOrDefaultOfTheMachine() {
     noClasses()
         .that(decideTheState())
         .should()

@@ -64,7 +64,7 @@ class BackupTest {
   }
 
   @Test
-  void header_tellsWhatTheAnswerNames() {
+  void header_reportsWhatTheResponseNames() {
     store.kv().put("a", "1");
     store.kv().put("a", "2");
 

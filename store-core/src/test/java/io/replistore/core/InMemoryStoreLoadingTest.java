@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 /** Unit tests of an application load neither native code nor Raft. */
 class InMemoryStoreLoadingTest {
   @Test
-  void create_rocksDbAndRaftAreRefused_works() throws Exception {
-    try (Refusing loader = new Refusing()) {
+  void create_rocksDbAndRaftAreRejected_works() throws Exception {
+    try (Rejecting loader = new Rejecting()) {
       Class<?> use = loader.loadClass(Use.class.getName());
       assertThat(use.getClassLoader()).isSameAs(loader);
 
       use.getMethod("run").invoke(null);
 
-      assertThat(loader.refused).isEmpty();
+      assertThat(loader.rejected).isEmpty();
     }
   }
 
@@ -48,10 +48,10 @@ class InMemoryStoreLoadingTest {
   }
 
   /** The class path without some of it. */
-  private static final class Refusing extends URLClassLoader {
-    final List<String> refused = new ArrayList<>();
+  private static final class Rejecting extends URLClassLoader {
+    final List<String> rejected = new ArrayList<>();
 
-    Refusing() throws IOException {
+    Rejecting() throws IOException {
       super(classPath(), ClassLoader.getPlatformClassLoader());
     }
 
@@ -68,7 +68,7 @@ class InMemoryStoreLoadingTest {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
       if (name.startsWith("org.rocksdb.") || name.contains(".jraft.")) {
-        refused.add(name);
+        rejected.add(name);
         throw new ClassNotFoundException(name);
       }
       return super.loadClass(name, resolve);

@@ -12,11 +12,11 @@ import java.util.Properties;
 /**
  * A JDK to run programs on.
  *
- * @param home where it is
+ * @param context where it is
  * @param major its version
  * @param options those for its java command
  */
-public record Jdk(Path home, int major, List<String> options) {
+public record Jdk(Path context, int major, List<String> options) {
   private static final Path WHERE_LINUX_KEEPS_THEM = Path.of("/usr/lib/jvm");
 
   /** The one of the build. */
@@ -33,9 +33,9 @@ public record Jdk(Path home, int major, List<String> options) {
     if (Files.isDirectory(WHERE_LINUX_KEEPS_THEM)) {
       try (DirectoryStream<Path> homes =
           Files.newDirectoryStream(WHERE_LINUX_KEEPS_THEM, "*" + major + "*")) {
-        for (Path home : homes) {
-          if (isVersion(home, major)) {
-            return Optional.of(of(home, major));
+        for (Path context : homes) {
+          if (isVersion(context, major)) {
+            return Optional.of(of(context, major));
           }
         }
       }
@@ -43,8 +43,8 @@ public record Jdk(Path home, int major, List<String> options) {
     return Optional.empty();
   }
 
-  private static boolean isVersion(Path home, int major) throws IOException {
-    Path release = home.resolve("release");
+  private static boolean isVersion(Path context, int major) throws IOException {
+    Path release = context.resolve("release");
     if (!Files.exists(release)) {
       return false;
     }
@@ -56,23 +56,25 @@ public record Jdk(Path home, int major, List<String> options) {
     return version.matches(major + "([.+-].*)?");
   }
 
-  private static Jdk of(Path home, int major) {
+  private static Jdk of(Path context, int major) {
     boolean warnsOfNativeCode = major >= 22;
     return new Jdk(
-        home, major, warnsOfNativeCode ? List.of("--enable-native-access=ALL-UNNAMED") : List.of());
+        context,
+        major,
+        warnsOfNativeCode ? List.of("--enable-native-access=ALL-UNNAMED") : List.of());
   }
 
   /** The same, with a package of the JDK open to reflection. */
   public Jdk opening(String packageName) {
     List<String> more = new ArrayList<>(options);
     more.add("--add-opens=" + packageName + "=ALL-UNNAMED");
-    return new Jdk(home, major, List.copyOf(more));
+    return new Jdk(context, major, List.copyOf(more));
   }
 
   /** The command that starts a JVM. */
   public List<String> java() {
     List<String> command = new ArrayList<>(options);
-    command.add(0, home.resolve("bin/java").toString());
+    command.add(0, context.resolve("bin/java").toString());
     return command;
   }
 }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * finds this by its name among the resources, in store-raft too.
  */
 public final class PatientAwaits implements BeforeAllCallback {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration BETWEEN_CHECKS = Duration.ofMillis(10);
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    Awaitility.setDefaultTimeout(PATIENCE);
+    Awaitility.setDefaultTimeout(TIMEOUT);
     Awaitility.setDefaultPollDelay(Duration.ZERO);
-    Awaitility.setDefaultPollInterval(BETWEEN_LOOKS);
+    Awaitility.setDefaultPollInterval(BETWEEN_CHECKS);
   }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a store is like that goes on from a backup. */
 class RestoreTest {
   private static final long JUMP = 1L << 44;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path directory;
   private final List<ReplicatedStore> opened = new ArrayList<>();
@@ -97,7 +97,7 @@ class RestoreTest {
   }
 
   @Test
-  void restored_watchThatResumes_isToldToReadAgain() {
+  void restored_watchThatResumes_isNotifiedToReadAgain() {
     Revision seen = store.kv().put("a", "1").revision();
     ReplicatedStore restored = restored(o -> o);
 
@@ -138,17 +138,17 @@ class RestoreTest {
   void restored_doesNotHaveWhatWasHeld_S10_6(boolean inNamespace) {
     UnaryOperator<ReplicatedStore> part = s -> inNamespace ? s.namespace("/team/") : s;
     Coordination held = part.apply(store).coordination();
-    HeldLock lock = held.lock("l").lock(PATIENCE);
-    held.readWriteLock("rw").readLock().lock(PATIENCE);
-    held.semaphore("s", 2).acquire(PATIENCE);
+    HeldLock lock = held.lock("l").lock(TIMEOUT);
+    held.readWriteLock("rw").readLock().lock(TIMEOUT);
+    held.semaphore("s", 2).acquire(TIMEOUT);
     held.election("e").join("me", new Silent());
     held.queue("q").add("first");
     held.queue("q").add("second");
-    assertThat(held.queue("q").consumer().take(PATIENCE)).isPresent();
+    assertThat(held.queue("q").consumer().take(TIMEOUT)).isPresent();
     held.counter("c").addAndGet(5);
     held.registry("r").register(ServiceInstance.of("web", "host:80"));
     Future<Boolean> entering =
-        ForkJoinPool.commonPool().submit(() -> held.doubleBarrier("b", 2).enter(PATIENCE));
+        ForkJoinPool.commonPool().submit(() -> held.doubleBarrier("b", 2).enter(TIMEOUT));
     await().until(() -> hasKeys("/coordination/double-barrier/", part.apply(store)));
     await().until(() -> hasKeys("/coordination/registry/", part.apply(store)));
 
@@ -189,7 +189,7 @@ class RestoreTest {
   }
 
   @Test
-  void restored_again_goesOnLater() {
+  void restored_again_continuesLater() {
     store.kv().put("a", "1");
     ReplicatedStore second = restored(o -> o);
     ReplicatedStore third = opened(InMemoryStore.restore(backup(second)));
@@ -208,17 +208,17 @@ class RestoreTest {
     store.leases().grant(Duration.ofHours(1));
     Backup backup = backup(store);
 
-    assertRefused(backup, limits().keyBytesMax(2), "keyBytesMax", 3);
-    assertRefused(backup, limits().valueBytesMax(999), "valueBytesMax", 1000);
-    assertRefused(backup, limits().leaseTtlMax(Duration.ofMinutes(1)), "leaseTtlMax", 3_600_000);
-    assertRefused(backup, limits().quotaBytes(1000), "quotaBytes", backup.header().liveBytes());
+    assertRejected(backup, limits().keyBytesMax(2), "keyBytesMax", 3);
+    assertRejected(backup, limits().valueBytesMax(999), "valueBytesMax", 1000);
+    assertRejected(backup, limits().leaseTtlMax(Duration.ofMinutes(1)), "leaseTtlMax", 3_600_000);
+    assertRejected(backup, limits().quotaBytes(1000), "quotaBytes", backup.header().liveBytes());
   }
 
   private static StoreLimits.Builder limits() {
     return InMemoryOptions.DEFAULT.limits().toBuilder();
   }
 
-  private static void assertRefused(
+  private static void assertRejected(
       Backup backup, StoreLimits.Builder limits, String limit, long actual) {
     assertThatThrownBy(() -> InMemoryStore.restore(backup, o -> o, o -> o.limits(limits.build())))
         .isInstanceOfSatisfying(

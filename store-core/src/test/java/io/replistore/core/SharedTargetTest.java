@@ -53,10 +53,10 @@ class SharedTargetTest {
 
   private void backup(String id, Instant named, Instant created, long revision) throws IOException {
     Revision at = Revision.of(revision);
-    Optional<String> founding = Optional.of(id).filter(it -> !it.equals("none"));
+    Optional<String> clusterId = Optional.of(id).filter(it -> !it.equals("none"));
     BackupHeader header =
         new BackupHeader(
-            1, "orders", founding, MemberId.of("a"), at, Optional.of(at), 0, created, "test");
+            1, "orders", clusterId, MemberId.of("a"), at, Optional.of(at), 0, created, "test");
     target.write(
         new BackupName("orders", named, true).text(),
         out -> BackupWriter.write(FileHeader.of(header), blocks -> {}, () -> {}, out, false));

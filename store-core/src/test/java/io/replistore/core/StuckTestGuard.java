@@ -28,8 +28,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class StuckTestGuard
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  private static final Duration PATIENCE =
-      Duration.ofMinutes(Long.getLong("replistore.stuck", 10L));
+  private static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("replistore.stuck", 10L));
 
   private static final ScheduledExecutorService CLOCK =
       Executors.newScheduledThreadPool(
@@ -68,7 +67,7 @@ public final class StuckTestGuard
     String name = context.getUniqueId();
     synchronized (StuckTestGuard.class) {
       alarm.cancel(false);
-      alarm = CLOCK.schedule(() -> end(name), PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      alarm = CLOCK.schedule(() -> end(name), TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
@@ -79,7 +78,7 @@ public final class StuckTestGuard
         .sorted(Comparator.comparing(thread -> thread.getName().equals("main")))
         .map(thread -> describe(thread, stacks.get(thread)))
         .forEach(System.err::println);
-    System.err.println("nothing moved for " + PATIENCE.toMinutes() + " minutes after " + name);
+    System.err.println("nothing moved for " + TIMEOUT.toMinutes() + " minutes after " + name);
     System.err.flush();
     Runtime.getRuntime().halt(1);
   }

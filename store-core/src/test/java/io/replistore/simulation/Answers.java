@@ -26,8 +26,8 @@ final class Answers {
   }
 
   /** What {@code outcome} was refused with, in words; empty if it was not. */
-  static String refusal(Outcome outcome) {
-    return outcome instanceof Outcome.Refused refused ? refused.reason().toString() : "";
+  static String rejection(Outcome outcome) {
+    return outcome instanceof Outcome.Rejected rejected ? rejected.reason().toString() : "";
   }
 
   static Result comparable(Result result) {

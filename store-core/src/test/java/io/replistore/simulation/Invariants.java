@@ -30,7 +30,7 @@ final class Invariants {
   private final Map<List<Long>, Long> hashes = new HashMap<>();
 
   /** The words of the first member that refused a command. */
-  private final Map<Long, String> refusals = new HashMap<>();
+  private final Map<Long, String> rejections = new HashMap<>();
 
   Invariants(Truth truth) {
     this.truth = truth;
@@ -53,8 +53,8 @@ final class Invariants {
     Result result = Answers.comparable(outcome);
     assertThat(result).as("outcome of %s", slot).isEqualTo(expected);
     if (result == null) {
-      String first = refusals.computeIfAbsent(slot.index(), i -> Answers.refusal(outcome));
-      assertThat(Answers.refusal(outcome)).as("refusal of %s", slot).isEqualTo(first);
+      String first = rejections.computeIfAbsent(slot.index(), i -> Answers.rejection(outcome));
+      assertThat(Answers.rejection(outcome)).as("refusal of %s", slot).isEqualTo(first);
     } else {
       assertThat(((Outcome.Done) outcome).result().term().value()).isEqualTo(slot.term());
     }

@@ -27,7 +27,7 @@ final class Members implements Group {
   private final Invariants invariants;
   private final LeaseTimes leaseTimes = new LeaseTimes();
   private final List<Replica> replicas = new ArrayList<>();
-  private final Set<Replica> cutOff = new HashSet<>();
+  private final Set<Replica> partitioned = new HashSet<>();
   private final Log log = new Log();
   private final Trace trace = new Trace();
   private final List<AssertionError> failures = new ArrayList<>();
@@ -84,8 +84,8 @@ final class Members implements Group {
 
   @Override
   public CompletableFuture<Outcome> propose(Replica from, long in, Command command) {
-    boolean refused = from != leader || in != term;
-    if (refused && from.isBoundToTerm()) {
+    boolean rejected = from != leader || in != term;
+    if (rejected && from.isBoundToTerm()) {
       coverage.count("leader of the past refused");
       return CompletableFuture.failedFuture(new UnavailableException("not leader"));
     }
@@ -100,8 +100,8 @@ final class Members implements Group {
       boolean reset = checkpoint.entries().stream().anyMatch(e -> e.remainingMillis() == 0);
       coverage.count(reset ? "lease checkpoint taken back" : "lease checkpoint");
     }
-    boolean answerLost = random.nextInt(LOSS) == 0;
-    return answerLost ? new CompletableFuture<>() : from.awaitApplied(slot.index());
+    boolean responseLost = random.nextInt(LOSS) == 0;
+    return responseLost ? new CompletableFuture<>() : from.awaitApplied(slot.index());
   }
 
   boolean hasMoreFor(Replica replica) {
@@ -125,18 +125,18 @@ final class Members implements Group {
   }
 
   /** Keeps the others from {@code replica}. If it led, it leads no more, and does not know. */
-  void cutOff(Replica replica) {
+  void partitioned(Replica replica) {
     note(replica + " is cut off");
-    cutOff.add(replica);
+    partitioned.add(replica);
     leader = leader == replica ? null : leader;
   }
 
   void reconnect() {
-    cutOff.clear();
+    partitioned.clear();
   }
 
   private boolean isConnected(Replica replica) {
-    return replica.isUp() && !cutOff.contains(replica);
+    return replica.isUp() && !partitioned.contains(replica);
   }
 
   boolean isLed() {

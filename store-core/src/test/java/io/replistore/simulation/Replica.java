@@ -220,26 +220,26 @@ final class Replica {
     return promotedTerm;
   }
 
-  /** Asks its clock of leases to renew {@code id}; {@code isHeard} if the answer arrives. */
-  void renew(LeaseId id, boolean isHeard) {
+  /** Asks its clock of leases to renew {@code id}; {@code isReceived} if the answer arrives. */
+  void renew(LeaseId id, boolean isReceived) {
     Duration call = now();
-    LeaseCodec.Entry asked = state.leases().get(id);
+    LeaseCodec.Entry requested = state.leases().get(id);
     lessor
         .renew(id)
         .whenComplete(
             (ttl, failure) -> {
               if (failure == null) {
-                renewed(id, asked, call, isHeard);
+                renewed(id, requested, call, isReceived);
               }
             });
   }
 
   private void renewed(
-      LeaseId id, LeaseCodec.@Nullable Entry asked, Duration call, boolean isHeard) {
+      LeaseId id, LeaseCodec.@Nullable Entry requested, Duration call, boolean isReceived) {
     LeaseCodec.Entry entry = state.leases().get(id);
-    if (asked == null || entry == null || entry.grantedIndex() != asked.grantedIndex()) {
+    if (requested == null || entry == null || entry.grantedIndex() != requested.grantedIndex()) {
       group.fail(new AssertionError(id + " was renewed when it was gone"));
-    } else if (isHeard) {
+    } else if (isReceived) {
       group.renewed(new GrantedLease(id, entry.grantedIndex()), entry.ttlMillis(), call);
     }
   }

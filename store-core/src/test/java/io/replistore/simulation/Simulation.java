@@ -79,7 +79,7 @@ final class Simulation {
     choose(2, withAny(members::canLead, members::elect));
     choose(1, withAny(r -> r.isUp() && r.promotedTerm() != 0, members::demote));
     choose(10, members::promoteSoon);
-    choose(2, withAny(Replica::isUp, members::cutOff));
+    choose(2, withAny(Replica::isUp, members::partitioned));
     choose(4, members::reconnect);
     choose(3, withAny(r -> r.isUp() && r.delivered() > 0, members::saveSnapshot));
     choose(4, withAny(members::canLoad, members::loadSnapshot));

@@ -114,13 +114,13 @@ final class Truth {
 
   private Outcome outcome(long index, Command command) {
     try {
-      return new Outcome.Done(carryOut(index, command));
+      return new Outcome.Done(execute(index, command));
     } catch (StoreException e) {
-      return new Outcome.Refused(e);
+      return new Outcome.Rejected(e);
     }
   }
 
-  private Result carryOut(long index, Command command) {
+  private Result execute(long index, Command command) {
     if (command instanceof Command.Put put) {
       return model.put(put.op().key(), put.op().value(), put.op().options());
     } else if (command instanceof Command.Delete delete) {

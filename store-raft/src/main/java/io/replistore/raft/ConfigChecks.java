@@ -47,11 +47,11 @@ final class ConfigChecks {
           Duration.ofMillis(100),
           Duration.ofDays(30));
     }
-    requireArranging(config);
+    requireAutopilot(config);
   }
 
   /** Checks the autopilot options. */
-  private static void requireArranging(RaftStoreConfig config) {
+  private static void requireAutopilot(RaftStoreConfig config) {
     config
         .voters()
         .ifPresent(

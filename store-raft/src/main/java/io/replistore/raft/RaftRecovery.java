@@ -129,6 +129,6 @@ public final class RaftRecovery {
    *     partitioned, two clusters accept writes
    */
   public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
-    return ForceNewCluster.foundAnew(config, left, Set.copyOf(assumedLost));
+    return ForceNewCluster.forceNewCluster(config, left, Set.copyOf(assumedLost));
   }
 }

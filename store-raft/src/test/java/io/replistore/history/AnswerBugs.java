@@ -36,15 +36,15 @@ final class AnswerBugs {
 
   /** What goes wrong with a request. */
   private interface Wrong {
-    Result carryOut(Endpoint target, Request request, Duration timeout);
+    Result execute(Endpoint target, Request request, Duration timeout);
   }
 
   private static UnaryOperator<Endpoint> bug(Wrong wrong) {
     return target ->
         new ForwardingEndpoint(target) {
           @Override
-          public Result carryOut(Request request, Duration timeout) {
-            return wrong.carryOut(target, request, timeout);
+          public Result execute(Request request, Duration timeout) {
+            return wrong.execute(target, request, timeout);
           }
         };
   }
@@ -73,7 +73,7 @@ final class AnswerBugs {
   private static Result readAt(Revision past, Endpoint target, Request request, Duration timeout) {
     Op.Range range = (Op.Range) ((Request.Kv) request).op();
     Op.Range then = new Op.Range(range.range(), range.options().atRevision(past));
-    RangeResult result = (RangeResult) target.carryOut(new Request.Kv(then), timeout);
+    RangeResult result = (RangeResult) target.execute(new Request.Kv(then), timeout);
     Header header = new Header(result.header().member(), past, result.term());
     return new RangeResult(header, result.keyValues(), result.more(), result.count());
   }
@@ -83,7 +83,7 @@ final class AnswerBugs {
         (target, request, timeout) ->
             isRead(request, false)
                 ? lagging(target, request, timeout)
-                : target.carryOut(request, timeout));
+                : target.execute(request, timeout));
   }
 
   static UnaryOperator<Endpoint> serializableGoesBack() {
@@ -91,7 +91,7 @@ final class AnswerBugs {
         (target, request, timeout) ->
             isRead(request, true)
                 ? lagging(target, request, timeout)
-                : target.carryOut(request, timeout));
+                : target.execute(request, timeout));
   }
 
   static UnaryOperator<Endpoint> pastIsNow() {
@@ -99,46 +99,46 @@ final class AnswerBugs {
         (target, request, timeout) -> {
           if (request instanceof Request.Kv kv && kv.past().isPresent()) {
             Op.Range now = new Op.Range(((Op.Range) kv.op()).range(), RangeOptions.DEFAULT);
-            return target.carryOut(new Request.Kv(now), timeout);
+            return target.execute(new Request.Kv(now), timeout);
           }
-          return target.carryOut(request, timeout);
+          return target.execute(request, timeout);
         });
   }
 
   static UnaryOperator<Endpoint> countsEntriesTwice() {
     return bug(
         (target, request, timeout) ->
-            isRead(request, false) && target.carryOut(request, timeout) instanceof RangeResult r
+            isRead(request, false) && target.execute(request, timeout) instanceof RangeResult r
                 ? new RangeResult(r.header(), r.keyValues(), r.more(), 2 * r.count())
-                : target.carryOut(request, timeout));
+                : target.execute(request, timeout));
   }
 
   static UnaryOperator<Endpoint> appliesTwice() {
     return bug(
         (target, request, timeout) -> {
           if (isPut(request)) {
-            target.carryOut(request, timeout);
+            target.execute(request, timeout);
           }
-          return target.carryOut(request, timeout);
+          return target.execute(request, timeout);
         });
   }
 
   static UnaryOperator<Endpoint> retriesWhatIsUnknown() {
     return bug(
         (target, request, timeout) -> {
-          Result result = target.carryOut(request, timeout);
+          Result result = target.execute(request, timeout);
           if (isPut(request) && result.revision().value() % 5 == 0) {
-            target.carryOut(request, timeout);
+            target.execute(request, timeout);
             throw new IndeterminateException("bug");
           }
           return result;
         });
   }
 
-  static UnaryOperator<Endpoint> refusesWhatItHasDone() {
+  static UnaryOperator<Endpoint> rejectsWhatItHasDone() {
     return bug(
         (target, request, timeout) -> {
-          Result result = target.carryOut(request, timeout);
+          Result result = target.execute(request, timeout);
           if (isPut(request) && result.revision().value() % 5 == 0) {
             throw new UnavailableException("bug");
           }
@@ -150,17 +150,17 @@ final class AnswerBugs {
     return bug(
         (target, request, timeout) -> {
           if (isPut(request)) {
-            Result read = target.carryOut(new Request.Kv(Op.get("none")), timeout);
+            Result read = target.execute(new Request.Kv(Op.get("none")), timeout);
             return new PutResult(read.header(), null);
           }
-          return target.carryOut(request, timeout);
+          return target.execute(request, timeout);
         });
   }
 
   static UnaryOperator<Endpoint> knowsNoPrevious() {
     return bug(
         (target, request, timeout) -> {
-          Result result = target.carryOut(request, timeout);
+          Result result = target.execute(request, timeout);
           return result instanceof PutResult put ? new PutResult(put.header(), null) : result;
         });
   }
@@ -169,17 +169,17 @@ final class AnswerBugs {
     return bug(
         (target, request, timeout) -> {
           if (!(request instanceof Request.Kv kv) || !kv.isTxn()) {
-            return target.carryOut(request, timeout);
+            return target.execute(request, timeout);
           }
           TxnRequest txn = kv.txn();
           List<Op> ops = new ArrayList<>(txn.success());
           if (ops.size() < 2 || !(ops.get(ops.size() - 1) instanceof Op.Put)) {
-            return target.carryOut(request, timeout);
+            return target.execute(request, timeout);
           }
           ops.remove(ops.size() - 1);
           TxnRequest shorter = new TxnRequest(txn.compares(), ops, txn.failure());
           TxnResult result =
-              (TxnResult) target.carryOut(new Request.Kv(Op.nested(shorter)), timeout);
+              (TxnResult) target.execute(new Request.Kv(Op.nested(shorter)), timeout);
           List<OpResult> results = new ArrayList<>(result.results());
           if (result.succeeded()) {
             results.add(new PutResult(result.header(), null));
@@ -193,9 +193,9 @@ final class AnswerBugs {
         (target, request, timeout) -> {
           if (request instanceof Request.Kv kv && kv.isTxn()) {
             TxnRequest txn = new TxnRequest(List.of(), kv.txn().success(), kv.txn().failure());
-            return target.carryOut(new Request.Kv(Op.nested(txn)), timeout);
+            return target.execute(new Request.Kv(Op.nested(txn)), timeout);
           }
-          return target.carryOut(request, timeout);
+          return target.execute(request, timeout);
         });
   }
 
@@ -204,14 +204,14 @@ final class AnswerBugs {
         (target, request, timeout) ->
             request instanceof Request.Compact
                 ? new CompactResult(
-                    target.carryOut(new Request.Kv(Op.get("none")), timeout).header())
-                : target.carryOut(request, timeout));
+                    target.execute(new Request.Kv(Op.get("none")), timeout).header())
+                : target.execute(request, timeout));
   }
 
   static UnaryOperator<Endpoint> endsLeasesEarly() {
     return bug(
         (target, request, timeout) -> {
-          Result result = target.carryOut(request, timeout);
+          Result result = target.execute(request, timeout);
           return result instanceof Lease lease
               ? new Lease(lease.header(), lease.id(), lease.ttl().multipliedBy(3))
               : result;
@@ -222,10 +222,10 @@ final class AnswerBugs {
     return bug(
         (target, request, timeout) -> {
           try {
-            return target.carryOut(request, timeout);
+            return target.execute(request, timeout);
           } catch (LeaseNotFoundException e) {
             if (request instanceof Request.KeepAlive keepAlive) {
-              Result read = target.carryOut(new Request.Kv(Op.get("none")), timeout);
+              Result read = target.execute(new Request.Kv(Op.get("none")), timeout);
               return new Lease(read.header(), keepAlive.lease(), Duration.ofMillis(1));
             }
             throw e;
@@ -237,17 +237,17 @@ final class AnswerBugs {
     return bug(
         (target, request, timeout) -> {
           if (request instanceof Request.Revoke revoke) {
-            Request ask = new Request.TimeToLive(revoke.lease());
-            LeaseStatus status = (LeaseStatus) target.carryOut(ask, timeout);
+            Request query = new Request.TimeToLive(revoke.lease());
+            LeaseStatus status = (LeaseStatus) target.execute(query, timeout);
             status.keys().stream().map(KeyRange::single).forEach(key -> delete(target, key));
           }
-          return target.carryOut(request, timeout);
+          return target.execute(request, timeout);
         });
   }
 
   private static void delete(Endpoint target, KeyRange key) {
     Op.Delete delete = new Op.Delete(key, DeleteOptions.DEFAULT);
-    target.carryOut(new Request.Kv(delete), Duration.ofSeconds(10));
+    target.execute(new Request.Kv(delete), Duration.ofSeconds(10));
   }
 
   /** Every put stays on the lease that the key was on. */
@@ -258,15 +258,15 @@ final class AnswerBugs {
               && kv.op() instanceof Op.Put put
               && put.options().lease().isNone()) {
             RangeResult read =
-                (RangeResult) target.carryOut(new Request.Kv(Op.get(put.key())), timeout);
+                (RangeResult) target.execute(new Request.Kv(Op.get(put.key())), timeout);
             KeyValue old = read.first();
             if (old != null && !old.lease().isNone()) {
               PutOptions kept = put.options().keepLease();
               Op.Put keeping = new Op.Put(put.key(), put.value(), kept);
-              return target.carryOut(new Request.Kv(keeping), timeout);
+              return target.execute(new Request.Kv(keeping), timeout);
             }
           }
-          return target.carryOut(request, timeout);
+          return target.execute(request, timeout);
         });
   }
 }

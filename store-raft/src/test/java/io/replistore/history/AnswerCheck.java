@@ -45,7 +45,7 @@ final class AnswerCheck implements RevisionVisitor {
       Execution execution = new Execution(before, change.revision());
       OpResult expected = execution.run(kv.op());
       checkEffects(owner, change.revision(), change.events(), execution.events());
-      checkAnswer(owner, change.revision(), expected);
+      checkResponse(owner, change.revision(), expected);
     }
   }
 
@@ -62,7 +62,7 @@ final class AnswerCheck implements RevisionVisitor {
       } else {
         OpResult expected = execution.run(((Request.Kv) operation.request()).op());
         checkEffects(operation, revision, List.of(), execution.events());
-        checkAnswer(operation, revision, expected);
+        checkResponse(operation, revision, expected);
         checkPast(operation, revision);
       }
     }
@@ -71,7 +71,7 @@ final class AnswerCheck implements RevisionVisitor {
   private void checkEffects(
       Operation operation, long revision, List<Event> events, List<Event> expected) {
     Check check = ((Request.Kv) operation.request()).isTxn() ? Check.T2 : Check.K7;
-    report.look(check);
+    report.check(check);
     if (!events.equals(expected)) {
       report.violation(
           check,
@@ -81,28 +81,28 @@ final class AnswerCheck implements RevisionVisitor {
     }
   }
 
-  private void checkAnswer(Operation operation, long revision, OpResult expected) {
+  private void checkResponse(Operation operation, long revision, OpResult expected) {
     if (!operation.isOk()) {
       return;
     }
     Request.Kv request = (Request.Kv) operation.request();
-    lookAt(request);
+    check(request);
     Difference.between(request, (OpResult) operation.result(), expected)
         .ifPresent(
             difference ->
                 report.violation(difference.check(), revision, difference.text(), operation));
   }
 
-  private void lookAt(Request.Kv request) {
+  private void check(Request.Kv request) {
     if (request.isTxn()) {
-      List.of(Check.T1, Check.T3, Check.T4).forEach(report::look);
+      List.of(Check.T1, Check.T3, Check.T4).forEach(report::check);
     } else {
-      report.look(Difference.checkOf(request));
+      report.check(Difference.checkOf(request));
     }
   }
 
   private void checkStream(Operation operation, RangeResult expected) {
-    report.look(Check.K10);
+    report.check(Check.K10);
     if (!((RangeResult) operation.result()).keyValues().equals(expected.keyValues())) {
       report.violation(
           Check.K10,

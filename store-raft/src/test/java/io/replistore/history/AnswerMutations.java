@@ -38,7 +38,7 @@ final class AnswerMutations {
         of("a read says that there is more", Check.K4, h -> wrongMore(h)),
         of("a read of the past is wrong", Check.K10, h -> wrongEntry(h, kv -> isPast(kv))),
         of("a stream is wrong", Check.K10, AnswerMutations::wrongStream),
-        of("a read of what exists is called future", Check.K10, h -> refused(h, Reason.FUTURE)),
+        of("a read of what exists is called future", Check.K10, h -> rejected(h, Reason.FUTURE)),
         of("a read of what exists is called compacted", Check.K10, AnswerMutations::notCompacted),
         of("a serializable read is wrong", Check.K12, h -> wrongEntry(h, kv -> isLocal(kv))),
         of("a serializable read falls behind", Check.K12, AnswerMutations::backwards),
@@ -57,7 +57,7 @@ final class AnswerMutations {
   }
 
   private static Stream<Operation> reads(Histories h, Predicate<Request.Kv> which, int entries) {
-    return h.answered(which)
+    return h.responded(which)
         .filter(each -> !each.workload().equals(HistoryChecker.REGISTER))
         .filter(each -> range(each).keyValues().size() >= entries);
   }
@@ -114,18 +114,18 @@ final class AnswerMutations {
 
   private static History wrongStream(Histories h) {
     Operation read =
-        h.oneOf(h.answered(Request.Stream.class).filter(r -> !range(r).keyValues().isEmpty()));
+        h.oneOf(h.responded(Request.Stream.class).filter(r -> !range(r).keyValues().isEmpty()));
     return h.replace(read, read.with(wrongFirst(range(read))));
   }
 
   private static Operation readOfPast(Histories h) {
-    return h.oneOf(h.answered(kv -> isPast(kv) && !kv.isSerializable()));
+    return h.oneOf(h.responded(kv -> isPast(kv) && !kv.isSerializable()));
   }
 
-  private static History refused(Histories h, Reason reason) {
+  private static History rejected(Histories h, Reason reason) {
     Operation read = readOfPast(h);
     Operation late = read.at(h.later(), h.later() + 1);
-    return h.replace(read, late.with(new Outcome.Refused(reason, "mutation")));
+    return h.replace(read, late.with(new Outcome.Rejected(reason, "mutation")));
   }
 
   private static History notCompacted(Histories h) {
@@ -136,8 +136,8 @@ final class AnswerMutations {
                 ((Op.Range) ((Request.Kv) read.request()).op()).range(),
                 io.replistore.api.kv.RangeOptions.DEFAULT.atRevision(
                     Revision.of(h.history().ends().get(0).revision()))));
-    Outcome refused = new Outcome.Refused(Reason.COMPACTED, "mutation");
-    return h.replace(read, read.with(newest).with(refused).at(h.later(), h.later() + 1));
+    Outcome rejected = new Outcome.Rejected(Reason.COMPACTED, "mutation");
+    return h.replace(read, read.with(newest).with(rejected).at(h.later(), h.later() + 1));
   }
 
   private static History backwards(Histories h) {
@@ -153,7 +153,7 @@ final class AnswerMutations {
   /** With the value that the key had before, but under a revision at which nobody looks. */
   private static History staleRegister(Histories h) {
     List<Operation> reads =
-        h.answered(READ)
+        h.responded(READ)
             .filter(each -> each.workload().equals(HistoryChecker.REGISTER))
             .filter(each -> !range(each).keyValues().isEmpty())
             .sorted((a, b) -> Long.compare(a.call(), b.call()))
@@ -174,14 +174,14 @@ final class AnswerMutations {
         of("a put tells another entry before it", Check.K6, AnswerMutations::wrongPrevious),
         of("a delete counts one too many", Check.K6, AnswerMutations::wrongDeleted),
         of("what was acknowledged is lost", Check.K7, AnswerMutations::lost),
-        of("what was refused was done", Check.K8, AnswerMutations::refusedButDone),
+        of("what was refused was done", Check.K8, AnswerMutations::rejectedButDone),
         of("what is known to be applied is lost", Check.K9, AnswerMutations::appliedButLost),
         of("a compaction is repeated", Check.K11, AnswerMutations::compactedAgain),
         of("a compaction is refused as future", Check.K11, AnswerMutations::compactionOfFuture));
   }
 
   private static Stream<Operation> puts(Histories h) {
-    return h.answered(kv -> kv.op() instanceof Op.Put)
+    return h.responded(kv -> kv.op() instanceof Op.Put)
         .filter(each -> !each.workload().equals(HistoryChecker.REGISTER));
   }
 
@@ -197,7 +197,7 @@ final class AnswerMutations {
   }
 
   private static History wrongDeleted(Histories h) {
-    Operation delete = h.oneOf(h.answered(kv -> kv.op() instanceof Op.Delete));
+    Operation delete = h.oneOf(h.responded(kv -> kv.op() instanceof Op.Delete));
     DeleteResult old = (DeleteResult) delete.result();
     long deleted = old.deleted() == 0 ? 0 : old.deleted() + 1;
     return deleted == 0
@@ -219,9 +219,9 @@ final class AnswerMutations {
         h.copy(put, h.later(), h.later() + 1).with(other).with(new PutResult(header, null)));
   }
 
-  private static History refusedButDone(Histories h) {
+  private static History rejectedButDone(Histories h) {
     Operation put = h.oneOf(puts(h));
-    return h.replace(put, put.with(new Outcome.Refused(Reason.OTHER, "mutation")));
+    return h.replace(put, put.with(new Outcome.Rejected(Reason.OTHER, "mutation")));
   }
 
   private static History appliedButLost(Histories h) {
@@ -233,16 +233,16 @@ final class AnswerMutations {
   }
 
   private static History compactedAgain(Histories h) {
-    Operation compaction = h.oneOf(h.answered(Request.Compact.class));
+    Operation compaction = h.oneOf(h.responded(Request.Compact.class));
     Operation last = h.history().operations().get(h.history().operations().size() - 1);
     CompactResult again = new CompactResult(last.result().header());
     return h.add(h.copy(compaction, h.later(), h.later() + 1).with(again));
   }
 
   private static History compactionOfFuture(Histories h) {
-    Operation compaction = h.oneOf(h.answered(Request.Compact.class));
-    Outcome refused = new Outcome.Refused(Reason.FUTURE, "mutation");
-    return h.add(h.copy(compaction, h.later(), h.later() + 1).with(refused));
+    Operation compaction = h.oneOf(h.responded(Request.Compact.class));
+    Outcome rejected = new Outcome.Rejected(Reason.FUTURE, "mutation");
+    return h.add(h.copy(compaction, h.later(), h.later() + 1).with(rejected));
   }
 
   private static Stream<Mutation> ofTxns() {
@@ -274,7 +274,7 @@ final class AnswerMutations {
   }
 
   private static Stream<Operation> txns(Histories h) {
-    return h.answered(Request.Kv::isTxn).filter(each -> each.workload().equals("txn"));
+    return h.responded(Request.Kv::isTxn).filter(each -> each.workload().equals("txn"));
   }
 
   private static History otherBranch(Histories h) {

@@ -58,7 +58,7 @@ final class ChangeLog {
     if (!watch.isWhole()) {
       return;
     }
-    report.look(Check.H);
+    report.check(Check.H);
     Change known = changes.putIfAbsent(revision, new Change(revision, events, 0));
     if (known == null) {
       sources.put(revision, watch);
@@ -74,7 +74,7 @@ final class ChangeLog {
 
   private void checkDense(Report report) {
     for (long revision = origin.revision() + 1; revision <= newest(); revision++) {
-      report.look(Check.K2);
+      report.check(Check.K2);
       if (!changes.containsKey(revision)) {
         report.violation(Check.K2, revision, "no watch was told of it");
       }

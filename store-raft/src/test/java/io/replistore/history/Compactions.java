@@ -10,7 +10,7 @@ final class Compactions {
     operations =
         history.operations().stream()
             .filter(each -> each.request() instanceof Request.Compact)
-            .filter(each -> !(each.outcome() instanceof Outcome.Refused))
+            .filter(each -> !(each.outcome() instanceof Outcome.Rejected))
             .toList();
   }
 

@@ -17,7 +17,7 @@ final class ConvergenceCheck {
   void run(State last, long newest) {
     for (End end : history.ends()) {
       for (String member : end.expected()) {
-        report.look(Check.K7);
+        report.check(Check.K7);
         MemberEnd held = end.members().get(member);
         if (held == null) {
           report.violation(Check.K7, end.revision(), member + " never came to it, " + end.phase());

@@ -27,17 +27,17 @@ record Difference(Check check, String text) {
     return kv.isSerializable() ? Check.K12 : Check.K4;
   }
 
-  static Optional<Difference> between(Request.Kv request, OpResult answer, OpResult expected) {
-    if (answer instanceof TxnResult txn) {
+  static Optional<Difference> between(Request.Kv request, OpResult response, OpResult expected) {
+    if (response instanceof TxnResult txn) {
       return inTxn(txn, (TxnResult) expected);
     }
-    return isSame(answer, expected)
+    return isSame(response, expected)
         ? Optional.empty()
-        : Optional.of(new Difference(checkOf(request), text(answer, expected)));
+        : Optional.of(new Difference(checkOf(request), text(response, expected)));
   }
 
-  private static String text(OpResult answer, OpResult expected) {
-    if (answer instanceof RangeResult range && expected instanceof RangeResult other) {
+  private static String text(OpResult response, OpResult expected) {
+    if (response instanceof RangeResult range && expected instanceof RangeResult other) {
       List<KeyValue> missing = new ArrayList<>(other.keyValues());
       missing.removeAll(range.keyValues());
       List<KeyValue> wrong = new ArrayList<>(range.keyValues());
@@ -47,15 +47,15 @@ record Difference(Check check, String text) {
     return "expected " + Shown.of(expected);
   }
 
-  private static Optional<Difference> inTxn(TxnResult answer, TxnResult expected) {
-    if (answer.succeeded() != expected.succeeded()) {
+  private static Optional<Difference> inTxn(TxnResult response, TxnResult expected) {
+    if (response.succeeded() != expected.succeeded()) {
       return Optional.of(new Difference(Check.T1, "expected succeeded=" + expected.succeeded()));
     }
-    if (answer.results().size() != expected.results().size()) {
+    if (response.results().size() != expected.results().size()) {
       return Optional.of(new Difference(Check.T2, "expected as many results as operations"));
     }
-    for (int i = 0; i < answer.results().size(); i++) {
-      OpResult part = answer.results().get(i);
+    for (int i = 0; i < response.results().size(); i++) {
+      OpResult part = response.results().get(i);
       OpResult expectedPart = expected.results().get(i);
       Optional<Difference> difference =
           part instanceof TxnResult nested
@@ -77,16 +77,16 @@ record Difference(Check check, String text) {
                 "result " + index + " should be " + Shown.of(expected)));
   }
 
-  private static boolean isSame(OpResult answer, OpResult expected) {
-    if (answer instanceof RangeResult range && expected instanceof RangeResult other) {
+  private static boolean isSame(OpResult response, OpResult expected) {
+    if (response instanceof RangeResult range && expected instanceof RangeResult other) {
       return range.keyValues().equals(other.keyValues())
           && range.count() == other.count()
           && range.more() == other.more();
     }
-    if (answer instanceof PutResult put && expected instanceof PutResult other) {
+    if (response instanceof PutResult put && expected instanceof PutResult other) {
       return Objects.equals(put.previous(), other.previous());
     }
-    return answer instanceof DeleteResult delete
+    return response instanceof DeleteResult delete
         && expected instanceof DeleteResult other
         && delete.deleted() == other.deleted()
         && delete.previous().equals(other.previous());

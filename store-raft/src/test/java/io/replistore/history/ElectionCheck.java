@@ -25,7 +25,7 @@ final class ElectionCheck {
   void run() {
     Map<String, Sighting> last = new HashMap<>();
     for (Sighting sighting : locks.sightings()) {
-      report.look(Check.O7);
+      report.check(Check.O7);
       if (owners.of(sighting.directory()).stream().noneMatch(r -> mayBe(sighting, r))) {
         report.violation(Check.O7, sighting.token().orElse(0), "was not so at that time", sighting);
       }
@@ -54,7 +54,7 @@ final class ElectionCheck {
   }
 
   private void checkProclamation(Proclamation proclamation) {
-    report.look(Check.O7);
+    report.check(Check.O7);
     List<Reign> reigns = owners.of(proclamation.directory());
     Bytes value = proclamation.value();
     long found = reigns.stream().filter(each -> value.equals(each.value())).count();

@@ -37,13 +37,13 @@ final class Histories {
 
   // Operations.
 
-  Stream<Operation> answered(Predicate<Request.Kv> which) {
+  Stream<Operation> responded(Predicate<Request.Kv> which) {
     return history.operations().stream()
         .filter(Operation::isOk)
         .filter(each -> each.request() instanceof Request.Kv kv && which.test(kv));
   }
 
-  <R extends Request> Stream<Operation> answered(Class<R> which) {
+  <R extends Request> Stream<Operation> responded(Class<R> which) {
     return history.operations().stream()
         .filter(Operation::isOk)
         .filter(each -> which.isInstance(each.request()));

@@ -25,7 +25,7 @@ public final class HistoryChecker {
     ChangeLog log = ChangeLog.of(history, report);
     LeaseEnds leaseEnds = new LeaseEnds(history, report);
     Ledger ledger = new Ledger(history, log, leaseEnds, report);
-    AnswerCheck answers = new AnswerCheck(history, ledger, report);
+    AnswerCheck responses = new AnswerCheck(history, ledger, report);
     PreviousEntries previous = new PreviousEntries();
     Owners owners = new Owners(LockCheck.directories(history.locks()));
     LockCheck locks = new LockCheck(history.locks(), owners, report);
@@ -34,14 +34,14 @@ public final class HistoryChecker {
             log,
             List.of(
                 ledger,
-                answers,
+                responses,
                 new MetadataCheck(leaseEnds, report),
                 new InvariantCheck(report),
                 owners,
                 locks,
                 previous));
     ledger.checkKnownToBeApplied();
-    answers.checkNothingLeft();
+    responses.checkNothingLeft();
     Timeline timeline = new Timeline(history, ledger);
     new RealTimeCheck(history, ledger, report).run(timeline);
     new RefusalCheck(history, timeline, report).run(log.newest());
@@ -60,7 +60,7 @@ public final class HistoryChecker {
   }
 
   private static void checkRun(History history, Report report) {
-    report.look(Check.RUN);
+    report.check(Check.RUN);
     history.surprises().forEach(each -> report.violation(Check.RUN, 0, each));
     if (history.ends().isEmpty()) {
       report.violation(Check.RUN, 0, "it has no end");

@@ -62,7 +62,7 @@ class HistoryCheckerTest {
             .findFirst()
             .orElseThrow();
     Revision revision = ((Request.Compact) compaction.request()).revision();
-    WatchSignal told = new WatchSignal.Compacted(revision, revision);
+    WatchSignal reported = new WatchSignal.Compacted(revision, revision);
     WatchRecord model = histories.watches(watch -> true).findFirst().orElseThrow();
     WatchRecord overtaken =
         new WatchRecord(
@@ -72,7 +72,7 @@ class HistoryCheckerTest {
             WatchOptions.DEFAULT,
             revision.value() + registeredAfter,
             revision.value() + 5,
-            List.of(new WatchRecord.Delivery(compaction.call() + 1, told)),
+            List.of(new WatchRecord.Delivery(compaction.call() + 1, reported)),
             false);
 
     Report report = CHECKER.check(GOOD.get(0).withWatches(List.of(overtaken)));

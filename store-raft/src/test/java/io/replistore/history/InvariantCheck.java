@@ -37,7 +37,7 @@ public final class InvariantCheck implements RevisionVisitor {
   }
 
   private void checkAppended(long revision, KeyValue now, KeyValue old) {
-    report.look(Check.T5);
+    report.check(Check.T5);
     String tag = Tags.tag(now.value());
     String expected = old == null ? tag : Tags.content(old.value()) + SEPARATOR + tag;
     if (!Tags.content(now.value()).equals(expected)) {
@@ -51,7 +51,7 @@ public final class InvariantCheck implements RevisionVisitor {
       return;
     }
     accountsChanged = false;
-    report.look(Check.T5);
+    report.check(Check.T5);
     OptionalLong now = sum(after.range(KeyRange.prefix(ACCOUNTS)).values());
     if (now.isEmpty()) {
       report.violation(Check.T5, revision, "an account holds no number");

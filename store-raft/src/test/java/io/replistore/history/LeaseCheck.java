@@ -36,7 +36,7 @@ final class LeaseCheck {
       if (operation.request() instanceof Request.KeepAlive keepAlive) {
         list(renewals, keepAlive.lease()).add(operation);
       } else if (operation.request() instanceof Request.Revoke revoke
-          && !(operation.outcome() instanceof Outcome.Refused)) {
+          && !(operation.outcome() instanceof Outcome.Rejected)) {
         list(revocations, revoke.lease()).add(operation);
       }
     }
@@ -49,7 +49,7 @@ final class LeaseCheck {
   void run(State end) {
     ends.all().forEach(this::checkEnd);
     history.operations().stream()
-        .filter(operation -> operation.isRefusedFor(Reason.LEASE_NOT_FOUND))
+        .filter(operation -> operation.isRejectedFor(Reason.LEASE_NOT_FOUND))
         .forEach(this::checkNotFound);
     history.operations().stream()
         .filter(operation -> operation.request() instanceof Request.Revoke && operation.isOk())
@@ -63,7 +63,7 @@ final class LeaseCheck {
     }
     long seen = Math.min(change.seen(), timeline.knownAt(change.revision()));
     for (Operation renewal : list(renewals, lease)) {
-      report.look(Check.L4);
+      report.check(Check.L4);
       if (renewal.isOk() && renewal.call() > seen) {
         report.violation(
             Check.L4, change.revision(), "a lease that had ended was renewed", renewal);
@@ -77,7 +77,7 @@ final class LeaseCheck {
 
   /** It must live its time from the beginning of the last call that gave it its time. */
   private void checkNotEarly(LeaseId lease, long gone, long revision, Object shown) {
-    report.look(Check.L1);
+    report.check(Check.L1);
     for (Operation renewal : list(renewals, lease)) {
       if (renewal.isOk() && renewal.returned() <= gone && renewal.call() + ttl(renewal) > gone) {
         report.violation(
@@ -105,7 +105,7 @@ final class LeaseCheck {
     for (Operation renewal : list(renewals, lease)) {
       if (renewal.isOk()) {
         latest = Math.max(latest, renewal.returned() + ttl(renewal));
-      } else if (!(renewal.isRefusedFor(Reason.LEASE_NOT_FOUND))) {
+      } else if (!(renewal.isRejectedFor(Reason.LEASE_NOT_FOUND))) {
         return Operation.NEVER;
       }
     }
@@ -115,7 +115,7 @@ final class LeaseCheck {
   private void checkNotLate(LeaseId lease, long seen, long revision) {
     long latest = latestEnd(lease);
     if (latest != Operation.NEVER && isCalm(latest, seen)) {
-      report.look(Check.L2);
+      report.check(Check.L2);
       if (seen > latest + slack.toNanos()) {
         report.violation(
             Check.L2, revision, "lease " + lease + " ended " + millis(seen - latest) + " ms late");
@@ -140,7 +140,7 @@ final class LeaseCheck {
   private void checkRevoked(Operation revocation, State end) {
     LeaseId lease = ((Request.Revoke) revocation.request()).lease();
     Change change = ends.endOf(lease);
-    report.look(Check.L4);
+    report.check(Check.L4);
     if (change != null && !ends.isAmbiguous(lease) && change.revision() > revocation.revision()) {
       report.violation(
           Check.L4, change.revision(), "its keys went after it was revoked", revocation);
@@ -156,7 +156,7 @@ final class LeaseCheck {
     long latest = latestEnd(lease);
     long now = history.ends().isEmpty() ? 0 : history.ends().get(0).time();
     if (latest != Operation.NEVER && latest + slack.toNanos() < now && isCalm(latest, now)) {
-      report.look(Check.L2);
+      report.check(Check.L2);
       if (!end.keysOn(lease).isEmpty()) {
         report.violation(
             Check.L2,

@@ -38,17 +38,17 @@ final class LeaseEnds {
   /**
    * Whether deletes are the end of a lease, and if so, whether it ended as it should.
    *
-   * @param askedFor whether somebody may have asked for these deletes; then it may be either, and
+   * @param requested whether somebody may have asked for these deletes; then it may be either, and
    *     nothing more is said of the lease
    */
-  boolean isEnd(Change change, List<Bytes> keys, State before, boolean askedFor) {
+  boolean isEnd(Change change, List<Bytes> keys, State before, boolean requested) {
     Set<LeaseId> leases = new TreeSet<>();
     for (Bytes key : keys) {
       if (before.get(key) != null && !before.get(key).lease().isNone()) {
         leases.add(before.get(key).lease());
       }
     }
-    if (askedFor) {
+    if (requested) {
       ambiguous.addAll(leases);
       return false;
     }
@@ -71,8 +71,8 @@ final class LeaseEnds {
 
   private void checkKeys(Change change, LeaseId lease, List<Bytes> gone, List<Bytes> attached) {
     long revision = change.revision();
-    report.look(Check.L3);
-    report.look(Check.L5);
+    report.check(Check.L3);
+    report.check(Check.L5);
     List<Bytes> detached = new ArrayList<>(gone);
     detached.removeAll(attached);
     if (!detached.isEmpty()) {

@@ -55,7 +55,7 @@ final class LeaseMutations {
   }
 
   private static Operation grant(Histories h, LeaseId lease) {
-    return h.answered(Request.Grant.class)
+    return h.responded(Request.Grant.class)
         .filter(each -> ((Lease) each.result()).id().equals(lease))
         .findFirst()
         .orElseThrow();
@@ -90,7 +90,7 @@ final class LeaseMutations {
     return h.add(
         h.copy(grant, grant.returned() + 1, grant.returned() + 2)
             .with(new Request.KeepAlive(lease))
-            .with(new Outcome.Refused(Reason.LEASE_NOT_FOUND, "mutation")));
+            .with(new Outcome.Rejected(Reason.LEASE_NOT_FOUND, "mutation")));
   }
 
   private static History keyStays(Histories h) {
@@ -135,7 +135,7 @@ final class LeaseMutations {
   }
 
   private static Stream<Operation> puts(Histories h) {
-    return h.answered(kv -> kv.op() instanceof Op.Put);
+    return h.responded(kv -> kv.op() instanceof Op.Put);
   }
 
   private static History putAfterEnd(Histories h) {

@@ -62,8 +62,8 @@ final class Ledger implements RevisionVisitor {
 
   private void own(Operation operation) {
     long revision = operation.revision();
-    report.look(Check.K1);
-    report.look(Check.K7);
+    report.check(Check.K1);
+    report.check(Check.K7);
     Operation other = owners.put(revision, operation);
     if (other != null) {
       report.violation(Check.K1, revision, "two were told that they made it", other, operation);
@@ -78,7 +78,7 @@ final class Ledger implements RevisionVisitor {
     if (change.events().stream().allMatch(each -> isOfLocks(each.key()))) {
       return;
     }
-    report.look(Check.K8);
+    report.check(Check.K8);
     boolean puts = false;
     for (Event event : change.events()) {
       if (event.type() == Event.Type.PUT) {
@@ -104,7 +104,7 @@ final class Ledger implements RevisionVisitor {
       report.violation(Check.K8, revision, "nobody asked for " + Shown.of(put.keyValue()));
     } else if (owner != null && owner.id() != writer.id()) {
       report.violation(Check.K8, revision, "belongs to one, but is of the other", owner, writer);
-    } else if (owner == null && writer.outcome() instanceof Outcome.Refused) {
+    } else if (owner == null && writer.outcome() instanceof Outcome.Rejected) {
       report.violation(Check.K8, revision, "failed for certain, but was applied", writer);
     } else if (owner == null && (writer.isOk() || found.containsKey(writer.id()))) {
       report.violation(
@@ -115,7 +115,7 @@ final class Ledger implements RevisionVisitor {
   }
 
   private void claim(long revision, Operation writer) {
-    report.look(Check.K9);
+    report.check(Check.K9);
     found.put(writer.id(), revision);
     owners.put(revision, writer);
   }

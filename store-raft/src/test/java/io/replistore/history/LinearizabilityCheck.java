@@ -50,7 +50,7 @@ final class LinearizabilityCheck {
   }
 
   private void check(Bytes key, List<Timed<Operation>> operations) {
-    report.look(Check.LINEARIZABLE);
+    report.check(Check.LINEARIZABLE);
     LinearizationSearch<Operation, Optional<Bytes>> search =
         new LinearizationSearch<>(
             operations, RegisterModel::step, history.origin().valueOf(key), stepsMax);

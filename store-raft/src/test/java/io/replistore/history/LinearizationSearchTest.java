@@ -63,7 +63,7 @@ class LinearizationSearchTest {
   }
 
   @Test
-  void search_writeWithoutAnswer_mayTakeEffectLateOrNever() {
+  void search_writeWithoutResponse_mayTakeEffectLateOrNever() {
     Timed<Access> unknown = write(1, 0, Operation.NEVER);
     assertThat(verdict(List.of(unknown, read(0, 1, 2), read(1, 3, 4))))
         .isEqualTo(Verdict.LINEARIZABLE);
@@ -78,7 +78,7 @@ class LinearizationSearchTest {
   }
 
   @Test
-  void search_notLinearizable_tellsWhatCouldNotBePlaced() {
+  void search_notLinearizable_reportsWhatCouldNotBePlaced() {
     Timed<Access> wrong = read(7, 4, 5);
     LinearizationSearch<Access, Integer> search =
         search(List.of(write(1, 0, 1), read(1, 2, 3), wrong, read(1, 6, 7)), STEPS_MAX);

@@ -45,7 +45,7 @@ final class LockCheck implements RevisionVisitor {
   }
 
   private void checkGuarded(long revision, Event event) {
-    report.look(Check.O4);
+    report.check(Check.O4);
     OptionalLong token = Tags.number(event.keyValue().value());
     if (token.isEmpty()) {
       report.violation(Check.O4, revision, "has no token: " + event.keyValue());
@@ -69,8 +69,8 @@ final class LockCheck implements RevisionVisitor {
   }
 
   private void checkOwned(Holding holding, Timeline timeline) {
-    report.look(Check.O1);
-    report.look(Check.O2);
+    report.check(Check.O1);
+    report.check(Check.O2);
     List<Reign> reigns =
         owners.of(holding.directory()).stream()
             .filter(each -> holding.key().equals(each.key()) && each.token() == holding.token())
@@ -91,16 +91,18 @@ final class LockCheck implements RevisionVisitor {
 
   /** Who asks after another was told gets a larger token. */
   private void checkTokens(List<Holding> holdings) {
-    List<Holding> byAsked = holdings.stream().sorted(Comparator.comparing(Holding::asked)).toList();
-    List<Holding> byTold = holdings.stream().sorted(Comparator.comparing(Holding::from)).toList();
+    List<Holding> byRequested =
+        holdings.stream().sorted(Comparator.comparing(Holding::asked)).toList();
+    List<Holding> byNotified =
+        holdings.stream().sorted(Comparator.comparing(Holding::from)).toList();
     Holding largest = null;
-    int told = 0;
-    for (Holding holding : byAsked) {
-      while (byTold.get(told).from() < holding.asked()) {
-        Holding other = byTold.get(told++);
+    int reported = 0;
+    for (Holding holding : byRequested) {
+      while (byNotified.get(reported).from() < holding.asked()) {
+        Holding other = byNotified.get(reported++);
         largest = largest == null || other.token() > largest.token() ? other : largest;
       }
-      report.look(Check.O3);
+      report.check(Check.O3);
       if (largest != null && holding.token() <= largest.token()) {
         report.violation(
             Check.O3, holding.token(), "follows token " + largest.token(), largest, holding);
@@ -112,7 +114,7 @@ final class LockCheck implements RevisionVisitor {
     List<Holding> byFrom = holdings.stream().sorted(Comparator.comparing(Holding::from)).toList();
     Holding longest = null;
     for (Holding holding : byFrom) {
-      report.look(Check.O5);
+      report.check(Check.O5);
       if (longest != null && holding.from() < longest.until() && holding.from() < holding.until()) {
         report.violation(Check.O5, holding.token(), "two hold it at once", longest, holding);
       }

@@ -85,8 +85,9 @@ public record LockHistory(
     }
 
     /** The same at another time. */
-    public Holding at(long newAsked, long newFrom, long newUntil) {
-      return new Holding(client, incarnation, directory, key, token, newAsked, newFrom, newUntil);
+    public Holding at(long newRequested, long newFrom, long newUntil) {
+      return new Holding(
+          client, incarnation, directory, key, token, newRequested, newFrom, newUntil);
     }
   }
 

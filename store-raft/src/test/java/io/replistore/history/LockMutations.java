@@ -35,7 +35,7 @@ final class LockMutations {
         of("a guarded write has no token", Check.O4, h -> guarded(h, "other")).inTheLog(),
         of("two hold a lock at once", Check.O5, LockMutations::overlap),
         of("an owner that has gone is not followed", Check.O6, LockMutations::notFollowed),
-        of("an owner is told late that it is one", Check.O6, LockMutations::toldLate),
+        of("an owner is told late that it is one", Check.O6, LockMutations::notifiedLate),
         of("another one leads", Check.O7, LockMutations::otherLeader),
         of("a proclamation is lost", Check.O7, LockMutations::lostProclamation));
   }
@@ -91,7 +91,7 @@ final class LockMutations {
   }
 
   /** All should have been told long ago, and nobody left. */
-  private static History toldLate(Histories h) {
+  private static History notifiedLate(Histories h) {
     long never = h.later() + 2 * FAR.toNanos();
     return stays(h, s -> new Stay(s.directory(), s.lease(), FAR.negated(), s.waits(), never));
   }
@@ -104,7 +104,7 @@ final class LockMutations {
   /** The last guarded write has another token. */
   private static History guarded(Histories h, String token) {
     List<Operation> newestFirst =
-        h.answered(Request.Kv::isTxn)
+        h.responded(Request.Kv::isTxn)
             .filter(each -> each.workload().equals("lock"))
             .filter(each -> ((io.replistore.api.kv.TxnResult) each.result()).succeeded())
             .sorted((a, b) -> Long.compare(b.revision(), a.revision()))

@@ -131,7 +131,7 @@ final class LogMutations {
   private static History otherContent(Histories h) {
     Operation put =
         h.oneOf(
-            h.answered(kv -> kv.op() instanceof io.replistore.api.kv.Op.Put)
+            h.responded(kv -> kv.op() instanceof io.replistore.api.kv.Op.Put)
                 .filter(each -> each.workload().equals("txn")));
     return h.withEvents(
         put.revision(), events -> events.stream().map(e -> withValue(e, "phantom")).toList());
@@ -140,7 +140,7 @@ final class LogMutations {
   /** The first of two puts is found a second time, where nobody says that it put something. */
   private static History doneTwice(Histories h) {
     List<Operation> puts =
-        h.answered(kv -> kv.op() instanceof io.replistore.api.kv.Op.Put)
+        h.responded(kv -> kv.op() instanceof io.replistore.api.kv.Op.Put)
             .filter(each -> each.workload().equals("txn"))
             .sorted((a, b) -> Long.compare(a.revision(), b.revision()))
             .toList();

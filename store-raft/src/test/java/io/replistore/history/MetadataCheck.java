@@ -21,7 +21,7 @@ final class MetadataCheck implements RevisionVisitor {
   public void beforeChange(Change change, State before) {
     Set<Bytes> keys = new HashSet<>();
     for (Event event : change.events()) {
-      report.look(Check.K5);
+      report.check(Check.K5);
       if (!keys.add(event.key())) {
         report.violation(Check.K1, change.revision(), "holds " + event.key() + " twice");
       }
@@ -44,7 +44,7 @@ final class MetadataCheck implements RevisionVisitor {
     }
     LeaseId lease = entry.lease();
     if (!lease.isNone()) {
-      report.look(Check.L4);
+      report.check(Check.L4);
       leaseEnds.attached(lease, entry.key());
       Change end = leaseEnds.endOf(lease);
       if (end != null) {

@@ -36,8 +36,8 @@ public record Operation(
     return outcome instanceof Outcome.Unknown;
   }
 
-  boolean isRefusedFor(Outcome.Reason reason) {
-    return outcome instanceof Outcome.Refused refused && refused.reason() == reason;
+  boolean isRejectedFor(Outcome.Reason reason) {
+    return outcome instanceof Outcome.Rejected rejected && rejected.reason() == reason;
   }
 
   /** The answer, if there is one. */

@@ -10,7 +10,7 @@ public sealed interface Outcome {
   record Ok(Result result) implements Outcome {}
 
   /** It was not carried out and never will be. */
-  record Refused(Reason reason, String text) implements Outcome {}
+  record Rejected(Reason reason, String text) implements Outcome {}
 
   /** It may have been carried out, or may be later; {@code appliedAt} if it certainly was. */
   record Unknown(Optional<Revision> appliedAt, String text) implements Outcome {}

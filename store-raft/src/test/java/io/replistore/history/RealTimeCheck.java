@@ -34,7 +34,7 @@ final class RealTimeCheck {
     Operation latest = null;
     for (int i = 0; i < timeline.order().size(); i++) {
       Operation operation = timeline.order().get(i);
-      report.look(Check.K3);
+      report.check(Check.K3);
       if (latest != null && operation.returned() < latest.call()) {
         report.violation(
             Check.K3,
@@ -70,7 +70,7 @@ final class RealTimeCheck {
         Operation done = byReturn.get(returned++);
         newest = newest == null || done.revision() > newest.revision() ? done : newest;
       }
-      report.look(Check.K12);
+      report.check(Check.K12);
       if (newest != null && operation.revision() < newest.revision()) {
         report.violation(
             Timeline.isLocal(operation) ? Check.K12 : Check.K3,

@@ -47,16 +47,16 @@ final class RecipeBugs {
         });
   }
 
-  private static Object wrapped(Object answer, Wrong wrong) {
-    if (answer instanceof Optional<?> optional) {
+  private static Object wrapped(Object response, Wrong wrong) {
+    if (response instanceof Optional<?> optional) {
       return optional.map(each -> wrapped(each, wrong));
     }
     for (Class<?> type : TYPES) {
-      if (type.isInstance(answer)) {
-        return proxy(type, answer, wrong);
+      if (type.isInstance(response)) {
+        return proxy(type, response, wrong);
       }
     }
-    return answer;
+    return response;
   }
 
   private static UnaryOperator<Endpoint> bug(Wrong wrong) {

@@ -24,9 +24,9 @@ import java.util.function.UnaryOperator;
 
 /** A history of clients of a store in memory. */
 final class RecordedHistory {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   // Watchers that fall silent are not waited for in vain for long.
-  private static final Duration SHORT_PATIENCE = Duration.ofMillis(500);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LEASE_TTL = Duration.ofMillis(40);
 
   private RecordedHistory() {}
@@ -42,7 +42,7 @@ final class RecordedHistory {
 
   /** The same with a store that was never used, and stays open. */
   static History of(ReplicatedStore store, long seed, int operations) {
-    return record(store, new Recorder(), seed, operations, PATIENCE, endpoint -> endpoint);
+    return record(store, new Recorder(), seed, operations, TIMEOUT, endpoint -> endpoint);
   }
 
   /**
@@ -50,7 +50,7 @@ final class RecordedHistory {
    */
   static History withBug(long seed, int operations, UnaryOperator<Endpoint> bug) {
     try (ReplicatedStore store = InMemoryStore.create()) {
-      return record(store, new Recorder(), seed, operations, SHORT_PATIENCE, bug);
+      return record(store, new Recorder(), seed, operations, SHORT_TIMEOUT, bug);
     }
   }
 
@@ -67,7 +67,7 @@ final class RecordedHistory {
       for (WatchRecord watch : before.watches()) {
         recorder.resume(restored, watch);
       }
-      return record(store, recorder, seed, operations, PATIENCE, endpoint -> endpoint);
+      return record(store, recorder, seed, operations, TIMEOUT, endpoint -> endpoint);
     }
   }
 
@@ -76,7 +76,7 @@ final class RecordedHistory {
       Recorder recorder,
       long seed,
       int operations,
-      Duration patience,
+      Duration timeout,
       UnaryOperator<Endpoint> bug) {
     try {
       TwoNames members = new TwoNames(store, bug);
@@ -90,10 +90,10 @@ final class RecordedHistory {
       }
       await()
           .pollInterval(Duration.ofMillis(5))
-          .atMost(PATIENCE)
-          .until(() -> recorder.answered() >= operations && recorder.hasHoldings());
+          .atMost(TIMEOUT)
+          .until(() -> recorder.responded() >= operations && recorder.hasHoldings());
       traffic.stop();
-      new Ending(members, recorder, wholeWatches, patience).conclude("end");
+      new Ending(members, recorder, wholeWatches, timeout).conclude("end");
       return recorder.history();
     } catch (InterruptedException e) {
       throw new AssertionError(e);

@@ -20,7 +20,7 @@ final class RefusalCheck {
     this.compactions =
         history.operations().stream()
             .filter(each -> each.request() instanceof Request.Compact)
-            .filter(each -> !(each.outcome() instanceof Outcome.Refused))
+            .filter(each -> !(each.outcome() instanceof Outcome.Rejected))
             .toList();
     this.acknowledged = new ArrayList<>(timeline.order().stream().filter(Operation::isOk).toList());
     acknowledged.sort(Comparator.comparingLong(Operation::returned));
@@ -54,12 +54,12 @@ final class RefusalCheck {
   }
 
   private void checkRead(Operation operation, long revision, boolean local) {
-    report.look(Check.K10);
-    if (operation.isRefusedFor(Reason.FUTURE)) {
+    report.check(Check.K10);
+    if (operation.isRejectedFor(Reason.FUTURE)) {
       if (!local && revision <= newestAcknowledgedBefore(operation.call())) {
         report.violation(Check.K10, revision, "exists, but was called future", operation);
       }
-    } else if (operation.isRefusedFor(Reason.COMPACTED)) {
+    } else if (operation.isRejectedFor(Reason.COMPACTED)) {
       if (!isCompacted(each -> revisionOf(each) > revision && each.call() < operation.returned())) {
         report.violation(Check.K10, revision, "nobody compacted it", operation);
       }
@@ -73,7 +73,7 @@ final class RefusalCheck {
   }
 
   private void checkCompaction(Operation operation, long revision, long newest) {
-    report.look(Check.K11);
+    report.check(Check.K11);
     if (operation.isOk()) {
       if (revision > newest) {
         report.violation(Check.K11, revision, "does not exist, but was compacted", operation);
@@ -86,10 +86,10 @@ final class RefusalCheck {
                   && each.returned() < operation.call())) {
         report.violation(Check.K11, revision, "was compacted again", operation);
       }
-    } else if (operation.isRefusedFor(Reason.FUTURE)
+    } else if (operation.isRejectedFor(Reason.FUTURE)
         && revision <= newestAcknowledgedBefore(operation.call())) {
       report.violation(Check.K11, revision, "exists, but was called future", operation);
-    } else if (operation.isRefusedFor(Reason.COMPACTED)
+    } else if (operation.isRejectedFor(Reason.COMPACTED)
         && !isCompacted(
             each ->
                 each.id() != operation.id()

@@ -12,11 +12,11 @@ public final class Report {
   private static final int SHOWN_PER_CHECK = 5;
 
   private final Map<Check, List<String>> violations = new EnumMap<>(Check.class);
-  private final Map<Check, Long> looks = new EnumMap<>(Check.class);
+  private final Map<Check, Long> checks = new EnumMap<>(Check.class);
 
   /** A check looked at something. */
-  void look(Check check) {
-    looks.merge(check, 1L, Long::sum);
+  void check(Check check) {
+    checks.merge(check, 1L, Long::sum);
   }
 
   /** A check does not hold; {@code where} are operations, changes or watches that show it. */
@@ -34,8 +34,8 @@ public final class Report {
   }
 
   /** How often a check looked at something. */
-  public long looks(Check check) {
-    return looks.getOrDefault(check, 0L);
+  public long checks(Check check) {
+    return checks.getOrDefault(check, 0L);
   }
 
   /** Throws with all of it if a check does not hold. */
@@ -53,6 +53,6 @@ public final class Report {
           text.append(check + " (" + check.meaning() + "): " + found.size() + " times\n");
           found.stream().limit(SHOWN_PER_CHECK).forEach(each -> text.append("  " + each + "\n"));
         });
-    return text.append("looked at " + looks).toString();
+    return text.append("looked at " + checks).toString();
   }
 }

@@ -17,7 +17,7 @@ public final class RestoreCheck {
     long newest = newest(before);
     for (Operation operation : after.operations()) {
       if (operation.isOk()) {
-        report.look(Check.R1);
+        report.check(Check.R1);
         if (operation.revision() <= newest) {
           report.violation(Check.R1, operation.revision(), "follows " + newest, operation);
         }
@@ -25,7 +25,7 @@ public final class RestoreCheck {
     }
     long token = before.locks().holdings().stream().mapToLong(Holding::token).max().orElse(0);
     for (Holding holding : after.locks().holdings()) {
-      report.look(Check.R2);
+      report.check(Check.R2);
       if (holding.token() <= token) {
         report.violation(Check.R2, holding.token(), "follows token " + token, holding);
       }
@@ -34,7 +34,7 @@ public final class RestoreCheck {
 
   /** The newest revision that anybody was told of. */
   private static long newest(History history) {
-    long answered =
+    long responded =
         history.operations().stream()
             .filter(Operation::isOk)
             .mapToLong(Operation::revision)
@@ -45,6 +45,6 @@ public final class RestoreCheck {
         .map(Delivery::signal)
         .flatMap(signal -> signal.events().stream())
         .mapToLong(event -> event.revision().value())
-        .reduce(answered, Math::max);
+        .reduce(responded, Math::max);
   }
 }

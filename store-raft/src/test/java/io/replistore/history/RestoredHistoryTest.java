@@ -40,7 +40,7 @@ class RestoredHistoryTest {
     RestoreCheck.check(before, after, report);
     report.requireNoViolation();
     for (Check check : List.of(Check.R1, Check.R2, Check.R3)) {
-      assertThat(report.looks(check)).as("%s", check).isPositive();
+      assertThat(report.checks(check)).as("%s", check).isPositive();
     }
 
     Report reversed = new Report();

@@ -67,7 +67,7 @@ final class SuccessionCheck {
     if (from == Operation.NEVER) {
       return;
     }
-    report.look(Check.O6);
+    report.check(Check.O6);
     long due = from + stay.ttl().plus(slack).toNanos();
     if (to > due && history.isCalm(from, to)) {
       report.violation(

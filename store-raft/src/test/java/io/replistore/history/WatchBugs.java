@@ -109,7 +109,7 @@ final class WatchBugs {
         });
   }
 
-  static UnaryOperator<Endpoint> tellsWrongPrevious() {
+  static UnaryOperator<Endpoint> reportsWrongPrevious() {
     return events(
         events ->
             events.stream()

@@ -22,7 +22,7 @@ final class WatchCheck {
   private final PreviousEntries previous;
   private final Report report;
 
-  private final Set<RevisionOfKey> told = new HashSet<>();
+  private final Set<RevisionOfKey> reported = new HashSet<>();
   private long lastEvent;
   private long lastProgress;
   private long covered;
@@ -72,7 +72,7 @@ final class WatchCheck {
   private void checkOrigin() {
     boolean isRestored = origin.revision() > History.Origin.EMPTY.revision();
     if (isRestored && watch.firstRequired() < origin.revision() && !watch.deliveries().isEmpty()) {
-      report.look(Check.R3);
+      report.check(Check.R3);
       WatchSignal first = watch.deliveries().get(0).signal();
       if (first instanceof WatchSignal.Events || first instanceof WatchSignal.Progress) {
         violation(Check.R3, origin.revision(), "was told " + Shown.of(first));
@@ -101,7 +101,7 @@ final class WatchCheck {
   }
 
   private void checkFilter(long revision, List<Event> events) {
-    report.look(Check.W1);
+    report.check(Check.W1);
     if (!events.stream().allMatch(watch::wants)) {
       violation(Check.W1, revision, "did not ask for all of " + Shown.of(events));
     }
@@ -109,12 +109,12 @@ final class WatchCheck {
 
   /** Whether the revision comes where it should. */
   private boolean checkPlace(long revision, List<Event> events) {
-    report.look(Check.W2);
-    report.look(Check.W3);
-    report.look(Check.W4);
+    report.check(Check.W2);
+    report.check(Check.W3);
+    report.check(Check.W4);
     boolean repeated = false;
     for (Event event : events) {
-      repeated |= !told.add(new RevisionOfKey(revision, event.key()));
+      repeated |= !reported.add(new RevisionOfKey(revision, event.key()));
     }
     Check violated = null;
     if (revision < watch.firstAllowed()) {
@@ -135,8 +135,8 @@ final class WatchCheck {
   }
 
   private void checkNothingMissed(long revision) {
-    report.look(Check.W6);
-    report.look(Check.W7);
+    report.check(Check.W6);
+    report.check(Check.W7);
     boolean first = lastEvent == 0 && lastProgress == 0;
     if (lastEvent == 0 && revision <= covered) {
       // A watch from now on may begin with any revision that was the newest while it was made.
@@ -160,7 +160,7 @@ final class WatchCheck {
   }
 
   private void checkContent(long revision, List<Event> events) {
-    report.look(Check.W9);
+    report.check(Check.W9);
     List<Event> expected = wanted.get(revision);
     if (expected == null) {
       if (events.stream().allMatch(watch::wants)) {
@@ -178,7 +178,7 @@ final class WatchCheck {
   }
 
   private void checkPrevious(Event event, long time) {
-    report.look(Check.W8);
+    report.check(Check.W8);
     Event.Previous claim = event.previous();
     boolean right;
     if (!watch.options().previous()) {
@@ -199,7 +199,7 @@ final class WatchCheck {
   }
 
   private void checkProgress(long revision) {
-    report.look(Check.W5);
+    report.check(Check.W5);
     if (revision < lastProgress || revision < lastEvent) {
       violation(
           Check.W5,
@@ -211,13 +211,13 @@ final class WatchCheck {
   }
 
   private void checkCompacted(long compactRevision, long time) {
-    report.look(Check.W10);
+    report.check(Check.W10);
     if (!compactions.mayBe(compactRevision, time)) {
       violation(Check.W10, compactRevision, "nobody compacted there");
     }
     // What a watch from now on begins with is known only once it has told something.
-    boolean toldNothing = lastEvent == 0 && lastProgress == 0;
-    long next = toldNothing ? watch.firstAllowed() : covered + 1;
+    boolean notifiedNothing = lastEvent == 0 && lastProgress == 0;
+    long next = notifiedNothing ? watch.firstAllowed() : covered + 1;
     if (next >= compactRevision) {
       violation(Check.W10, compactRevision, "had been told all before " + next);
     }
@@ -225,7 +225,7 @@ final class WatchCheck {
 
   private void checkComplete(long newest) {
     if (watch.open() && watch.firstRequired() <= newest) {
-      report.look(Check.W12);
+      report.check(Check.W12);
       if (covered < newest) {
         violation(Check.W12, newest, "came to " + covered + " alone");
       }

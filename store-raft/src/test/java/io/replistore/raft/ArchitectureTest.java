@@ -139,11 +139,11 @@ class ArchitectureTest {
   }
 
   private static void knownTo(String library, String... packages) {
-    String[] knowing =
+    String[] promotionWaiters =
         List.of(packages).stream().map(name -> INTERNAL + "." + name).toArray(String[]::new);
     noClasses()
         .that()
-        .resideOutsideOfPackages(knowing)
+        .resideOutsideOfPackages(promotionWaiters)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(SHADED + library)

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 /** Clusters that keep the wished number of voters by themselves. */
 class AutopilotClusterTest {
   private static final Duration LONG = Duration.ofSeconds(60);
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private static TestCluster open(int size, int voters) {
-    return open(size, voters, PATIENCE);
+    return open(size, voters, TIMEOUT);
   }
 
   private static TestCluster open(int size, int voters, Duration patience) {
@@ -95,7 +95,7 @@ class AutopilotClusterTest {
 
   @Test
   @Tag("slow")
-  void restart_voterThatWasForgotten_isTakenInAgainWithItsData() {
+  void restart_voterThatWasForgotten_isAdmittedAgainWithItsData() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
@@ -113,7 +113,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void join_onlyAnAddressIsKnown_isTakenIn() {
+  void join_onlyAnAddressIsKnown_isAdmitted() {
     try (TestCluster cluster = open(1, 1)) {
       String address = arrangement(cluster).members().get(0).address();
       TestMember b = cluster.join("b", o -> o.join().discover(() -> List.of(address)));
@@ -148,7 +148,7 @@ class AutopilotClusterTest {
   }
 
   @Test
-  void leave_oneOfTwoVoters_theOtherGoesOn() {
+  void leave_oneOfTwoVoters_theOtherContinues() {
     try (TestCluster cluster = open(2, 3)) {
       TestMember leaving = cluster.followers().get(0);
       leaving.store().cluster().membership().leave(LONG);
@@ -193,7 +193,7 @@ class AutopilotClusterTest {
 
   /** Such as a member that was forgotten, and still runs. */
   @Test
-  void addLearner_instanceOfThatNameRunsElsewhere_isRefused() {
+  void addLearner_instanceOfThatNameRunsElsewhere_isRejected() {
     try (TestCluster cluster = TestCluster.open()) {
       Membership membership = cluster.leader().store().cluster().membership();
       String behindTheName = membership.list().get(0).address().replaceFirst("^[^.]+", "");
@@ -259,7 +259,7 @@ class AutopilotClusterTest {
 
   @Test
   @Tag("slow")
-  void restart_forgottenFounderWithoutItsDisk_isTakenIn() {
+  void restart_forgottenFounderWithoutItsDisk_isAdmitted() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");

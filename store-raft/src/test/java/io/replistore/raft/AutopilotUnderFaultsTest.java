@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AutopilotUnderFaultsTest {
   private static final int SIZE = Boolean.getBoolean("replistore.full") ? 30 : 7;
   private static final Duration LONG = Duration.ofMinutes(3);
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final List<String> acknowledged = new ArrayList<>();
   private volatile boolean isCalm;
@@ -71,7 +71,7 @@ class AutopilotUnderFaultsTest {
                 .config(
                     c ->
                         c.voters(3)
-                            .patience(PATIENCE)
+                            .patience(TIMEOUT)
                             .requestTimeout(Duration.ofSeconds(5))
                             .electionTimeout(Duration.ofMillis(300))));
   }

@@ -71,7 +71,7 @@ class BootstrapClusterTest {
   }
 
   @Test
-  void open_aFounderIsMissing_nothingIsFoundedUntilItComes() {
+  void open_aFounderIsMissing_nothingIsBootstrappedUntilItComes() {
     ReplicatedStore first = start(0);
     ReplicatedStore second = start(1);
     assertThatThrownBy(() -> first.kv().put("a", "1"))
@@ -124,7 +124,7 @@ class BootstrapClusterTest {
   }
 
   @Test
-  void build_foundersThatNobodyCanFind_isRefused() {
+  void build_foundersThatNobodyCanFind_isRejected() {
     assertThatThrownBy(
             () ->
                 RaftStoreConfig.builder()

@@ -90,7 +90,7 @@ public final class ChangingCluster implements AutoCloseable {
   }
 
   /** Opens a member of a cluster of another name at the address that {@code member} would have. */
-  public ReplicatedStore startStranger(String member) {
+  public ReplicatedStore startOutsider(String member) {
     RaftMember opened =
         RaftMember.open(
             config(member).clusterName("strangers").build(),

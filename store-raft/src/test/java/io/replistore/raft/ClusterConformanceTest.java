@@ -45,11 +45,11 @@ class ClusterConformanceTest {
               // Leases are listed from what this member has applied: everything, after this read.
               store.kv().get("any");
             }
-            Object answer = Proxies.call(store, method, args);
+            Object response = Proxies.call(store, method, args);
             if (method.getName().equals("close")) {
               cluster.close();
             }
-            return answer;
+            return response;
           });
     }
   }

@@ -38,16 +38,16 @@ final class ClusterLife {
         TestCluster.open(o -> o.config(c -> c.electionTimeout(electionTimeout)))) {
       TestMember leader = cluster.leader();
       leader.store().kv().put("k", "v");
-      awaitLeadersTold(3);
+      awaitLeadersNotified(3);
       leader.stop();
       cluster.leaderOtherThan(leader).store().kv().put("k", "w");
-      awaitLeadersTold(5);
+      awaitLeadersNotified(5);
     }
     System.out.print(LOGGED.toString(UTF_8));
   }
 
   /** Also those that came late, which have another line. */
-  private static void awaitLeadersTold(int count) {
+  private static void awaitLeadersNotified(int count) {
     while (LOGGED.toString(UTF_8).split(" leader=", -1).length <= count) {
       LockSupport.parkNanos(1_000_000);
     }

@@ -41,7 +41,7 @@ class DiscoveryTest {
   }
 
   @Test
-  void dnsService_noSuchName_saysSo() throws IOException {
+  void dnsService_noSuchName_reportsIt() throws IOException {
     try (SmallNameServer server = new SmallNameServer()) {
       assertThatThrownBy(() -> new ServiceRecords(server.url(), "_raft._tcp.orders.test").find())
           .isInstanceOf(IOException.class)

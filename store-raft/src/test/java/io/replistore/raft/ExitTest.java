@@ -26,7 +26,7 @@ class ExitTest {
   @TempDir Path directory;
 
   @Test
-  void exit_whileWriting_endsAsToldAndKeepsWhatWasAcknowledged() throws Exception {
+  void exit_whileWriting_endsAsNotifiedAndKeepsWhatWasAcknowledged() throws Exception {
     Path output = directory.resolve("output");
     List<Integer> ports = TcpCluster.freePorts(2);
     Process process =

@@ -45,7 +45,7 @@ class HealthTest {
   }
 
   @Test
-  void health_askedOnAFollower_isTheLeadersViewOfAll() {
+  void health_requestedOnAFollower_isTheLeadersViewOfAll() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String follower = cluster.others(leader).get(0);
@@ -74,13 +74,13 @@ class HealthTest {
   }
 
   @Test
-  void health_memberIsGone_isUnreachableAndListenersHearOfIt() {
+  void health_memberIsGone_isUnreachableAndListenersReceiveOfIt() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String gone = cluster.others(leader).get(0);
       ReplicatedStore store = cluster.get(leader);
       awaitHealth(store, ClusterHealth::isHealthy);
-      List<Condition> heard = new CopyOnWriteArrayList<>();
+      List<Condition> received = new CopyOnWriteArrayList<>();
       // On both others: the one that leads hears of it.
       cluster.all().stream()
           .filter(one -> !one.cluster().self().equals(id(gone)))
@@ -91,7 +91,7 @@ class HealthTest {
                           h ->
                               h.members().stream()
                                   .filter(m -> m.member().id().equals(id(gone)))
-                                  .forEach(m -> heard.add(m.condition()))));
+                                  .forEach(m -> received.add(m.condition()))));
       cluster.stop(gone);
 
       ClusterHealth health =
@@ -99,15 +99,15 @@ class HealthTest {
       assertThat(of(health, gone).lastError())
           .hasValueSatisfying(error -> assertThat(error).doesNotContain("io.replistore"));
       assertThat(of(health, gone).report()).as("what it said last").isPresent();
-      await().until(() -> heard.contains(Condition.UNREACHABLE));
+      await().until(() -> received.contains(Condition.UNREACHABLE));
       cluster.start(gone);
       awaitHealth(store, ClusterHealth::isHealthy);
-      await().until(() -> heard.get(heard.size() - 1) == Condition.HEALTHY);
+      await().until(() -> received.get(received.size() - 1) == Condition.HEALTHY);
     }
   }
 
   @Test
-  void health_quorumIsGone_saysWhoIsMissing() {
+  void health_quorumIsGone_reportsWhoIsMissing() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String first = cluster.others(leader).get(0);
@@ -127,7 +127,7 @@ class HealthTest {
   }
 
   @Test
-  void health_notAddedThenRemoved_saysSo() {
+  void health_notAddedThenRemoved_reportsIt() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       cluster.leader();
       ReplicatedStore b = cluster.start("b");

@@ -21,7 +21,7 @@ class HostilePeerTest {
   @TempDir Path root;
 
   @Test
-  void write_oneMemberAnswersWithObjects_isDoneAndNothingIsInstantiated() throws IOException {
+  void write_oneMemberRespondsWithObjects_isDoneAndNothingIsInstantiated() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 3, o -> o.electionTimeout(Duration.ofMillis(200)));
     try (Hostile.Server hostile = new Hostile.Server(port(cluster, "c"), "c");
         cluster) {
@@ -33,7 +33,7 @@ class HostilePeerTest {
           .until(
               () -> {
                 cluster.any().kv().put("k", "v");
-                return hostile.answers() > Hostile.bodies().size();
+                return hostile.responses() > Hostile.bodies().size();
               });
 
       cluster.get(cluster.leader()).kv().put("last", "1");
@@ -43,13 +43,13 @@ class HostilePeerTest {
   }
 
   @Test
-  void request_holdsObject_nothingIsInstantiatedAndTheStoreGoesOn() throws IOException {
+  void request_holdsObject_nothingIsInstantiatedAndTheStoreContinues() throws IOException {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       ReplicatedStore store = cluster.get("a");
       String name = cluster.config("a").build().clusterName();
       int id = 0;
       for (Hostile.Body body : Hostile.bodies()) {
-        send(port(cluster, "a"), Hostile.greeting(name, "b", "a"), Hostile.request(id++, body));
+        send(port(cluster, "a"), Hostile.handshake(name, "b", "a"), Hostile.request(id++, body));
         store.kv().put("k", "v" + id);
       }
       assertThat(store.kv().get("k").utf8()).isEqualTo("v" + id);
@@ -58,10 +58,10 @@ class HostilePeerTest {
   }
 
   /** Sends both, and waits until there is an answer to each, or the connection is closed. */
-  private static void send(int port, byte[] greeting, byte[] frame) throws IOException {
+  private static void send(int port, byte[] handshake, byte[] frame) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         DataInputStream in = new DataInputStream(socket.getInputStream())) {
-      socket.getOutputStream().write(greeting);
+      socket.getOutputStream().write(handshake);
       assertThat(Hostile.read(in)[6]).isZero();
       socket.getOutputStream().write(frame);
       Hostile.read(in);

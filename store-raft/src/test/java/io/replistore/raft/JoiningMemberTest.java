@@ -65,7 +65,7 @@ class JoiningMemberTest {
   /** The first question goes to an address of which nobody knows who is there. */
   @Test
   @Tag("slow")
-  void open_clusterArrangesItselfBehindTls_isTakenInByItself() {
+  void open_clusterArrangesItselfBehindTls_isAdmittedByItself() {
     UnaryOperator<RaftStoreConfig.Builder> options =
         o ->
             o.voters(1)

@@ -67,7 +67,7 @@ class LostDiskTest {
   }
 
   @Test
-  void severalAtOnce_majorityIsGone_nothingIsFounded() {
+  void severalAtOnce_majorityIsGone_nothingIsBootstrapped() {
     put(cluster.leader(), "old");
     cluster.awaitConverged();
     TestMember left = cluster.member("c");
@@ -91,7 +91,7 @@ class LostDiskTest {
   }
 
   @Test
-  void oneIsLostAndOneAway_exceptionSaysWhoIsMissing() {
+  void oneIsLostAndOneAway_exceptionReportsWhoIsMissing() {
     put(cluster.leader(), "old");
     cluster.awaitConverged();
     cluster.member("a").kill();

@@ -32,7 +32,7 @@ class MemberAttributesTest {
   }
 
   @Test
-  void attribute_tooLong_refused() {
+  void attribute_tooLong_rejected() {
     try (TestCluster cluster = TestCluster.open(options -> options.size(1))) {
       Cluster own = cluster.members().get(0).store().cluster();
       assertThatThrownBy(() -> own.setAttribute("a", "x".repeat(5000)))

@@ -112,14 +112,14 @@ class MembershipTest {
   }
 
   @Test
-  void addLearner_severalAtOnce_eachHasAllDataAndHearsOfChanges() {
+  void addLearner_severalAtOnce_eachHasAllDataAndReceivesOfChanges() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       ReplicatedStore a = cluster.get("a");
       a.kv().put("k", "1");
-      Set<String> heard = ConcurrentHashMap.newKeySet();
+      Set<String> received = ConcurrentHashMap.newKeySet();
       for (String name : List.of("b", "c", "d", "e")) {
         ReplicatedStore learner = cluster.start(name);
-        learner.watch().key("k", signal -> signal.events().forEach(event -> heard.add(name)));
+        learner.watch().key("k", signal -> signal.events().forEach(event -> received.add(name)));
         a.cluster().membership().addLearner(id(name), cluster.address(name));
       }
       for (ReplicatedStore store : cluster.all()) {
@@ -127,9 +127,9 @@ class MembershipTest {
         assertThat(store.kv().get("k").utf8()).isEqualTo("1");
       }
 
-      heard.clear();
+      received.clear();
       a.kv().put("k", "2");
-      await().atMost(LONG).until(() -> heard.size() == 4);
+      await().atMost(LONG).until(() -> received.size() == 4);
       cluster.stop("b");
       cluster.stop("c");
       cluster.stop("d");
@@ -138,7 +138,7 @@ class MembershipTest {
   }
 
   @Test
-  void change_badRequests_areRefused_S9_2() {
+  void change_badRequests_areRejected_S9_2() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       var membership = cluster.membership("a");
       MemberId b = id("b");
@@ -162,7 +162,7 @@ class MembershipTest {
   }
 
   @Test
-  void promote_learnerThatDoesNotAnswer_isRefusedAndItStaysALearner_S9_5() {
+  void promote_learnerThatDoesNotRespond_isRejectedAndItStaysALearner_S9_5() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       var membership = cluster.membership("a");
       membership.addLearner(id("b"), cluster.address("b"));
@@ -181,13 +181,13 @@ class MembershipTest {
       String leader = cluster.leader();
       String removed = cluster.others(leader).get(0);
       ReplicatedStore gone = cluster.get(removed);
-      List<List<String>> heard = new CopyOnWriteArrayList<>();
-      gone.cluster().addMembershipListener(members -> heard.add(names(members)));
+      List<List<String>> received = new CopyOnWriteArrayList<>();
+      gone.cluster().addMembershipListener(members -> received.add(names(members)));
       List<Member> after = cluster.membership(leader).remove(id(removed));
 
       assertThat(names(after)).hasSize(2).doesNotContain(removed);
       awaitStopped(gone, removed);
-      await().untilAsserted(() -> assertThat(heard).last().isEqualTo(names(after)));
+      await().untilAsserted(() -> assertThat(received).last().isEqualTo(names(after)));
       assertThatExceptionOfType(MemberRemovedException.class)
           .isThrownBy(() -> cluster.membership(leader).addLearner(id(removed), "127.0.0.1:1"));
       assertThatExceptionOfType(MemberRemovedException.class)
@@ -201,7 +201,7 @@ class MembershipTest {
   }
 
   @Test
-  void remove_leaderByItself_handsOverAndStops_S9_6() {
+  void remove_leaderByItself_transfersAndStops_S9_6() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       ReplicatedStore old = cluster.get(leader);
@@ -218,7 +218,7 @@ class MembershipTest {
   }
 
   @Test
-  void remove_ofTheOneThatTheQuorumNeeds_isRefused_S9_6() {
+  void remove_ofTheOneThatTheQuorumNeeds_isRejected_S9_6() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String dead = cluster.others(leader).get(0);
@@ -269,7 +269,7 @@ class MembershipTest {
   }
 
   @Test
-  void changeAddress_memberMoves_goesOnThere_S9_7() {
+  void changeAddress_memberMoves_continuesThere_S9_7() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String moved = cluster.others(leader).get(0);
@@ -309,22 +309,22 @@ class MembershipTest {
   void add_memberOfAnotherCluster_getsNothingAndIsNotPromoted() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a")) {
       cluster.get("a").kv().put("k", "v");
-      ReplicatedStore stranger = cluster.startStranger("b");
+      ReplicatedStore outsider = cluster.startOutsider("b");
 
       assertThatExceptionOfType(LearnerNotReadyException.class)
           .isThrownBy(
               () ->
                   cluster.membership("a").add(id("b"), cluster.address("b"), Duration.ofMillis(1)));
       assertThat(names(cluster.membership("a").list())).containsExactly("a", "b?");
-      assertThat(stranger.kv().get("k", o -> o.serializable()).exists()).isFalse();
-      assertThat(stranger.status().appliedIndex()).isZero();
+      assertThat(outsider.kv().get("k", o -> o.serializable()).exists()).isFalse();
+      assertThat(outsider.status().appliedIndex()).isZero();
       cluster.membership("a").remove(id("b"));
     }
   }
 
   /** The caller learns that it does not vote, although the time is over before it can answer. */
   @Test
-  void add_memberThatDoesNotAnswer_isNotReady() {
+  void add_memberThatDoesNotRespond_isNotReady() {
     try (ChangingCluster cluster = new ChangingCluster(root, Duration.ofSeconds(2), "a")) {
       cluster.start("b");
       cluster.freeze("b");

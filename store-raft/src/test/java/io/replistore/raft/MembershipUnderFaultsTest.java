@@ -116,21 +116,21 @@ class MembershipUnderFaultsTest {
   void change_leaderIsKilledMeanwhile_isMadeOnceByTheNext() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
-      String asking = cluster.followers().get(0);
+      String querying = cluster.followers().get(0);
       String other = cluster.followers().get(1);
       cluster.start("d");
       CompletableFuture<List<Member>> change =
           CompletableFuture.supplyAsync(
               () ->
                   cluster
-                      .membership(asking)
+                      .membership(querying)
                       .add(id("d"), cluster.address("d"), ChangingCluster.LONG));
-      await().until(() -> cluster.get(asking).cluster().members().size() == 4);
+      await().until(() -> cluster.get(querying).cluster().members().size() == 4);
       cluster.kill(leader);
 
       assertThat(names(change.orTimeout(60, TimeUnit.SECONDS).join()))
           .containsExactly("a", "b", "c", "d");
-      for (String member : List.of(asking, other, "d")) {
+      for (String member : List.of(querying, other, "d")) {
         assertThat(names(cluster.membership(member).list())).containsExactly("a", "b", "c", "d");
       }
       cluster.start(leader);
@@ -139,7 +139,7 @@ class MembershipUnderFaultsTest {
   }
 
   @Test
-  void change_twoAtOnce_oneIsMadeAndTheOtherRefusedOrMadeAfterIt() {
+  void change_twoAtOnce_oneIsMadeAndTheOtherRejectedOrMadeAfterIt() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       cluster.leader();
       List<CompletableFuture<String>> both =
@@ -167,7 +167,7 @@ class MembershipUnderFaultsTest {
 
   @Test
   @Tag("slow")
-  void change_pendingOneCannotBeFinished_othersAreRefused() {
+  void change_pendingOneCannotBeFinished_othersAreRejected() {
     try (ChangingCluster cluster = new ChangingCluster(root, Duration.ofSeconds(5), "a", "b")) {
       String leader = cluster.leader();
       String other = cluster.followers().get(0);
@@ -196,7 +196,7 @@ class MembershipUnderFaultsTest {
   }
 
   @Test
-  void reads_leaderIsCutOffDuringAChange_areNotStale() {
+  void reads_leaderIsPartitionedDuringAChange_areNotStale() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String old = cluster.leader();
       ReplicatedStore oldStore = cluster.get(old);

@@ -86,7 +86,7 @@ class MovedMembersTest {
   }
 
   @Test
-  void open_oneMemberHasMoved_theOthersFindItWithoutBeingToldAnew() {
+  void open_oneMemberHasMoved_theOthersFindItWithoutBeingNotifiedAnew() {
     List<String> all = freeAddresses(4);
     List<String> before = all.subList(0, 3);
     openAll(before);
@@ -152,8 +152,8 @@ class MovedMembersTest {
       present.set(member, free.get(random.nextInt(free.size())));
       stores.set(member, open(member, present));
 
-      ReplicatedStore asked = stores.get(random.nextInt(3));
-      assertThat(asked.kv().get("k", o -> o.timeout(LONG)).utf8()).isEqualTo("" + round);
+      ReplicatedStore requested = stores.get(random.nextInt(3));
+      assertThat(requested.kv().get("k", o -> o.timeout(LONG)).utf8()).isEqualTo("" + round);
       // A member that restarts before it has heard where the others are now cannot find them.
       awaitTable(present);
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class RaftRecipeFaultTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration TTL = Duration.ofMillis(1_500);
   private static final int ATTEMPTS_MAX = 10;
 
@@ -52,16 +52,16 @@ class RaftRecipeFaultTest {
       DoubleBarrier other = staying.doubleBarrier(name, 2);
       staying.queue(name).add("item");
       Claim claim = session.queue(name).consumer().poll().orElseThrow();
-      CompletableFuture<Boolean> entering = OwnThread.call(() -> other.enter(PATIENCE));
-      assertThat(barrier.enter(PATIENCE)).isTrue();
-      assertThat(entering).succeedsWithin(PATIENCE).isEqualTo(true);
+      CompletableFuture<Boolean> entering = OwnThread.call(() -> other.enter(TIMEOUT));
+      assertThat(barrier.enter(TIMEOUT)).isTrue();
+      assertThat(entering).succeedsWithin(TIMEOUT).isEqualTo(true);
       return new Held(name, claim, barrier, other);
     }
 
     void assertLost() {
       assertThat(claim.isHeld()).isFalse();
       assertThatThrownBy(claim::complete).isInstanceOf(HoldLostException.class);
-      assertThatThrownBy(() -> barrier.leave(PATIENCE)).isInstanceOf(HoldLostException.class);
+      assertThatThrownBy(() -> barrier.leave(TIMEOUT)).isInstanceOf(HoldLostException.class);
     }
   }
 
@@ -87,12 +87,12 @@ class RaftRecipeFaultTest {
 
     SharedQueue queue = other.store().coordination().queue(held.name());
     try (QueueConsumer consumer = queue.consumer()) {
-      Claim again = consumer.take(PATIENCE).orElseThrow();
+      Claim again = consumer.take(TIMEOUT).orElseThrow();
       assertThat(again.utf8()).isEqualTo("item");
       assertThat(again.token()).isGreaterThan(held.claim().token());
       again.complete();
     }
-    assertThat(held.other().leave(PATIENCE)).isTrue();
+    assertThat(held.other().leave(TIMEOUT)).isTrue();
     assertThat(queue.size()).isZero();
     return held;
   }
@@ -102,7 +102,7 @@ class RaftRecipeFaultTest {
   }
 
   @Test
-  void killed_othersGoOn() {
+  void killed_othersResume() {
     TestMember victim = follower(0);
 
     Held held = lose(victim, follower(1), victim::kill);
@@ -112,7 +112,7 @@ class RaftRecipeFaultTest {
   }
 
   @Test
-  void leaderPausedBeyondItsTimeToLive_othersGoOn() {
+  void leaderPausedBeyondItsTimeToLive_othersResume() {
     TestMember victim = cluster.leader();
 
     Held held = lose(victim, follower(0), victim::pause);
@@ -122,7 +122,7 @@ class RaftRecipeFaultTest {
   }
 
   @Test
-  void cutOff_othersGoOn() {
+  void partitioned_othersResume() {
     TestMember victim = follower(0);
 
     Held held = lose(victim, follower(1), () -> cluster.network().isolate(victim));

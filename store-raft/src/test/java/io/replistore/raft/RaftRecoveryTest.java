@@ -57,7 +57,7 @@ class RaftRecoveryTest {
     await().ignoreExceptions().until(() -> store.kv().put(key, "1").revision().value() > 0);
   }
 
-  private void assertGoesOn(ReplicatedStore store) {
+  private void assertContinues(ReplicatedStore store) {
     awaitPut(store, "new");
     assertThat(store.kv().get("key-99").value()).hasToString("value-99");
     assertThat(store.status().revision().value()).isGreaterThan(1L << 44);
@@ -80,7 +80,7 @@ class RaftRecoveryTest {
 
   @Test
   @Tag("slow")
-  void foundAnew_majorityIsLost_goesOnWithTheLastAndTakesTheOthersBack() throws IOException {
+  void foundAnew_majorityIsLost_continuesWithTheLastAndTakesTheOthersBack() throws IOException {
     cluster.close();
     loseDirectory("a");
     loseDirectory("b");
@@ -94,7 +94,7 @@ class RaftRecoveryTest {
         .usingRecursiveComparison()
         .ignoringFields("findings")
         .isEqualTo(remains);
-    assertGoesOn(cluster.start("c"));
+    assertContinues(cluster.start("c"));
 
     for (String member : List.of("a", "b")) {
       ReplicatedStore back = cluster.start(member);
@@ -111,7 +111,7 @@ class RaftRecoveryTest {
   }
 
   @Test
-  void foundAnew_othersHaveTheData_isRefused() throws IOException {
+  void foundAnew_othersHaveTheData_isRejected() throws IOException {
     cluster.stop("c");
     Path kept = Files.move(cluster.directory("c"), root.resolve("c-before"));
 
@@ -155,13 +155,13 @@ class RaftRecoveryTest {
       assertThat(RaftStore.findClusterName(cluster.config(member).build())).isPresent();
     }
     cluster.startAll();
-    assertGoesOn(cluster.get("a"));
+    assertContinues(cluster.get("a"));
 
     cluster.stop("c");
     loseDirectory("c");
     Files.move(oldOfC, cluster.directory("c"));
-    ReplicatedStore stranger = cluster.start("c");
-    assertHasNoLeader(stranger, "different cluster ID");
+    ReplicatedStore outsider = cluster.start("c");
+    assertHasNoLeader(outsider, "different cluster ID");
   }
 
   private List<String> addresses() {
@@ -187,7 +187,7 @@ class RaftRecoveryTest {
     }
     cluster.startAll();
 
-    assertGoesOn(cluster.get("a"));
+    assertContinues(cluster.get("a"));
     for (ReplicatedStore each : cluster.all()) {
       await()
           .untilAsserted(
@@ -240,7 +240,7 @@ class RaftRecoveryTest {
         .hasMessageContaining("snapshot metadata");
 
     Files.write(index, content);
-    assertGoesOn(cluster.start("a"));
+    assertContinues(cluster.start("a"));
   }
 
   @Test

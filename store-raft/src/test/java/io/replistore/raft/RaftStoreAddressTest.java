@@ -33,7 +33,7 @@ class RaftStoreAddressTest {
   }
 
   @Test
-  void open_hostCannotBeResolved_saysSo() {
+  void open_hostCannotBeResolved_reportsIt() {
     RaftStoreConfig config =
         config("a", "no-such-host.invalid:7400").allowPlaintextOutsideLoopback().build();
 
@@ -51,7 +51,7 @@ class RaftStoreAddressTest {
 
   /** Members elsewhere might know it from before it lost its disk, so it first listens for them. */
   @Test
-  void open_aloneWhereOthersCanReachIt_foundsWhenNobodyHasAskedForIt() {
+  void open_aloneWhereOthersCanReachIt_bootstrapsWhenNobodyHasRequestedIt() {
     String address = "first.invalid:" + TcpCluster.freePorts(1).get(0);
     RaftStoreConfig.Builder config =
         config("first", address)

@@ -73,7 +73,7 @@ class RaftStoreBackupTest {
   }
 
   @Test
-  void backup_withoutQuorum_isRefused() throws IOException {
+  void backup_withoutQuorum_isRejected() throws IOException {
     try (TestCluster cluster = TestCluster.open()) {
       cluster.leader().store().kv().put("a", "1");
       TestMember alone = cluster.leader();
@@ -116,7 +116,7 @@ class RaftStoreBackupTest {
   /** Two members whose data is in RocksDB, which cannot be replaced while somebody reads it. */
   @Test
   @Tag("slow")
-  void backup_whileTheMemberIsSentASnapshot_givesWay() throws Exception {
+  void backup_whileTheMemberIsSentASnapshot_yields() throws Exception {
     try (TestCluster cluster =
         TestCluster.open(
             o -> o.directory(directory).config(c -> c.snapshotEntries(SNAPSHOT_ENTRIES)))) {
@@ -126,13 +126,13 @@ class RaftStoreBackupTest {
       }
       cluster.awaitConverged();
       TestMember behind = cluster.followers().get(0);
-      CountDownLatch goOn = new CountDownLatch(1);
-      OutputStream blocked = new BlockedStream(goOn);
+      CountDownLatch resume = new CountDownLatch(1);
+      OutputStream blocked = new BlockedStream(resume);
       CompletableFuture<BackupResult> backup =
           CompletableFuture.supplyAsync(
               () -> behind.store().maintenance().backup(blocked, o -> o),
               ForkJoinPool.commonPool());
-      await().until(() -> goOn.getCount() == 1 && ((BlockedStream) blocked).isReached);
+      await().until(() -> resume.getCount() == 1 && ((BlockedStream) blocked).isReached);
 
       cluster.network().isolate(behind);
       long known = behind.store().metrics().log().lastIndex();
@@ -143,7 +143,7 @@ class RaftStoreBackupTest {
       cluster.awaitConverged();
 
       assertThat(behind.store().metrics().snapshots().installed()).isPositive();
-      goOn.countDown();
+      resume.countDown();
       assertThatThrownBy(backup::join)
           .hasCauseInstanceOf(UnavailableException.class)
           .hasMessageContaining("installed a snapshot from the leader");
@@ -157,18 +157,18 @@ class RaftStoreBackupTest {
   }
 
   private static final class BlockedStream extends OutputStream {
-    private final CountDownLatch goOn;
+    private final CountDownLatch resume;
     volatile boolean isReached;
 
-    BlockedStream(CountDownLatch goOn) {
-      this.goOn = goOn;
+    BlockedStream(CountDownLatch resume) {
+      this.resume = resume;
     }
 
     @Override
     public void write(int one) throws IOException {
       isReached = true;
       try {
-        goOn.await();
+        resume.await();
       } catch (InterruptedException e) {
         throw new IOException(e);
       }
@@ -176,7 +176,7 @@ class RaftStoreBackupTest {
   }
 
   @Test
-  void scheduledBackups_goOnWhoeverLeads() {
+  void scheduledBackups_resumeWhoeverLeads() {
     Instant begin = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     BackupTarget target = new BackupFolder(directory);
     try (TestCluster cluster = TestCluster.open()) {

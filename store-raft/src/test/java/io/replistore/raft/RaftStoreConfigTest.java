@@ -23,7 +23,7 @@ class RaftStoreConfigTest {
         .dataDirectory(Path.of("data/a"));
   }
 
-  private static void assertRefused(String option, UnaryOperator<RaftStoreConfig.Builder> change) {
+  private static void assertRejected(String option, UnaryOperator<RaftStoreConfig.Builder> change) {
     assertThatThrownBy(() -> change.apply(valid()).build())
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.option()).isEqualTo(option));
@@ -109,22 +109,22 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_arranging_isOffUntilVotersAreGiven() {
+  void build_autopilot_isOffUntilVotersAreGiven() {
     assertThat(valid().build().voters()).isEmpty();
     assertThat(valid().build().patience()).isEqualTo(Duration.ofMinutes(15));
     assertThat(valid().build().learnersMax()).isEqualTo(100);
     assertThat(valid().voters(3).zone("eu/1").neverVotes().build().voters()).hasValue(3);
 
-    assertRefused("voters", o -> o.voters(2));
-    assertRefused("voters", o -> o.voters(9));
-    assertRefused("voters", o -> o.voters(-1));
-    assertRefused("patience", o -> o.patience(Duration.ofMillis(999)));
-    assertRefused("zone", o -> o.zone("Zürich"));
-    assertRefused("learnersMax", o -> o.learnersMax(101));
+    assertRejected("voters", o -> o.voters(2));
+    assertRejected("voters", o -> o.voters(9));
+    assertRejected("voters", o -> o.voters(-1));
+    assertRejected("patience", o -> o.patience(Duration.ofMillis(999)));
+    assertRejected("zone", o -> o.zone("Zürich"));
+    assertRejected("learnersMax", o -> o.learnersMax(101));
   }
 
   @Test
-  void build_somethingIsMissing_isRefused() {
+  void build_somethingIsMissing_isRejected() {
     assertThatThrownBy(() -> RaftStoreConfig.builder().build())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining("clusterName");
@@ -144,44 +144,45 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_badValue_isRefusedWithTheNameOfTheOption() {
-    assertRefused("clusterName", o -> o.clusterName("1st"));
-    assertRefused("clusterName", o -> o.clusterName("a b"));
-    assertRefused("limits.requestBytesMax", o -> o.limits(requestsOf((8 << 20) + 1)));
-    assertRefused("clusterName", o -> o.clusterName("a".repeat(65)));
-    assertRefused("self", o -> o.self("a", "127.0.0.1"));
-    assertRefused("self", o -> o.self("a", "127.0.0.1:0"));
-    assertRefused("self", o -> o.self("a", "127.0.0.1:65536"));
-    assertRefused("self", o -> o.self("a", ":7400"));
-    assertRefused("member name", o -> o.self("a/b", "127.0.0.1:7400"));
-    assertRefused("electionTimeout", o -> o.electionTimeout(Duration.ofMillis(49)));
-    assertRefused("electionTimeout", o -> o.electionTimeout(Duration.ofMinutes(2)));
-    assertRefused("requestTimeout", o -> o.requestTimeout(Duration.ZERO));
-    assertRefused("snapshotEntries", o -> o.snapshotEntries(0));
-    assertRefused("snapshotLogBytes", o -> o.snapshotLogBytes(-1));
-    assertRefused("corruptionCheckInterval", o -> o.corruptionCheckInterval(Duration.ofMillis(99)));
-    assertRefused("snapshotBytesPerSecond", o -> o.snapshotBytesPerSecond((1 << 20) - 1));
-    assertRefused("rocksDbMemoryBytes", o -> o.rocksDbMemoryBytes(1));
-    assertRefused("cacheBytes", o -> o.cacheBytes(-1));
-    assertRefused("bindPort", o -> o.bindPort(0));
-    assertRefused("bindPort", o -> o.bindPort(65_536));
+  void build_badValue_isRejectedWithTheNameOfTheOption() {
+    assertRejected("clusterName", o -> o.clusterName("1st"));
+    assertRejected("clusterName", o -> o.clusterName("a b"));
+    assertRejected("limits.requestBytesMax", o -> o.limits(requestsOf((8 << 20) + 1)));
+    assertRejected("clusterName", o -> o.clusterName("a".repeat(65)));
+    assertRejected("self", o -> o.self("a", "127.0.0.1"));
+    assertRejected("self", o -> o.self("a", "127.0.0.1:0"));
+    assertRejected("self", o -> o.self("a", "127.0.0.1:65536"));
+    assertRejected("self", o -> o.self("a", ":7400"));
+    assertRejected("member name", o -> o.self("a/b", "127.0.0.1:7400"));
+    assertRejected("electionTimeout", o -> o.electionTimeout(Duration.ofMillis(49)));
+    assertRejected("electionTimeout", o -> o.electionTimeout(Duration.ofMinutes(2)));
+    assertRejected("requestTimeout", o -> o.requestTimeout(Duration.ZERO));
+    assertRejected("snapshotEntries", o -> o.snapshotEntries(0));
+    assertRejected("snapshotLogBytes", o -> o.snapshotLogBytes(-1));
+    assertRejected(
+        "corruptionCheckInterval", o -> o.corruptionCheckInterval(Duration.ofMillis(99)));
+    assertRejected("snapshotBytesPerSecond", o -> o.snapshotBytesPerSecond((1 << 20) - 1));
+    assertRejected("rocksDbMemoryBytes", o -> o.rocksDbMemoryBytes(1));
+    assertRejected("cacheBytes", o -> o.cacheBytes(-1));
+    assertRejected("bindPort", o -> o.bindPort(0));
+    assertRejected("bindPort", o -> o.bindPort(65_536));
   }
 
   @Test
-  void build_badPeers_isRefused() {
-    assertRefused("peers", o -> o.peers("b=127.0.0.1:7401"));
-    assertRefused("peers", o -> o.peers("a=127.0.0.1:7499", "b=127.0.0.1:7401"));
-    assertRefused("peers", o -> o.peers("a=127.0.0.1:7400", "a=127.0.0.1:7401"));
-    assertRefused("peers", o -> o.peers("a=127.0.0.1:7400", "b=127.0.0.1:7400"));
-    assertRefused("peers", o -> o.peers("a=127.0.0.1:7400", "127.0.0.1:7401"));
-    assertRefused("peers", o -> o.peers("a=127.0.0.1:7400", "b=127.0.0.1"));
+  void build_badPeers_isRejected() {
+    assertRejected("peers", o -> o.peers("b=127.0.0.1:7401"));
+    assertRejected("peers", o -> o.peers("a=127.0.0.1:7499", "b=127.0.0.1:7401"));
+    assertRejected("peers", o -> o.peers("a=127.0.0.1:7400", "a=127.0.0.1:7401"));
+    assertRejected("peers", o -> o.peers("a=127.0.0.1:7400", "b=127.0.0.1:7400"));
+    assertRejected("peers", o -> o.peers("a=127.0.0.1:7400", "127.0.0.1:7401"));
+    assertRejected("peers", o -> o.peers("a=127.0.0.1:7400", "b=127.0.0.1"));
   }
 
   @Test
-  void build_reachableByOthersWithoutEncryption_mustBeAskedFor() {
+  void build_reachableByOthersWithoutEncryption_mustBeRequested() {
     UnaryOperator<RaftStoreConfig.Builder> everywhere = o -> o.bindHost("0.0.0.0");
-    assertRefused("bindHost", everywhere);
-    assertRefused("bindHost", o -> o.self("a", "10.0.0.1:7400").peers());
+    assertRejected("bindHost", everywhere);
+    assertRejected("bindHost", o -> o.self("a", "10.0.0.1:7400").peers());
 
     assertThat(everywhere.apply(valid()).allowPlaintextOutsideLoopback().build().bindHost())
         .isEqualTo("0.0.0.0");
@@ -189,14 +190,14 @@ class RaftStoreConfigTest {
 
   /** The others would be told to connect to themselves. */
   @Test
-  void build_addressThatNobodyIsReachedAt_isRefusedWithTheRemedy() {
+  void build_addressThatNobodyIsReachedAt_isRejectedWithTheRemedy() {
     for (String host : List.of("0.0.0.0", "0", "[::]", "[0:0::0]", "[::ffff:0.0.0.0]")) {
       String address = host + ":7400";
       UnaryOperator<RaftStoreConfig.Builder> open =
           o -> o.allowPlaintextOutsideLoopback().peers("a=127.0.0.1:7400", "b=" + address);
-      assertRefused("self", o -> o.allowPlaintextOutsideLoopback().self("a", address).peers());
-      assertRefused("peers", open);
-      assertRefused("join", o -> open.apply(o).peers().join("b=" + address));
+      assertRejected("self", o -> o.allowPlaintextOutsideLoopback().self("a", address).peers());
+      assertRejected("peers", open);
+      assertRejected("join", o -> open.apply(o).peers().join("b=" + address));
       assertThatThrownBy(() -> open.apply(valid()).build()).hasMessageContaining("bindHost");
     }
   }
@@ -214,11 +215,11 @@ class RaftStoreConfigTest {
 
     assertThat(config.peers()).containsEntry(MemberId.of("b"), "[::1]:7401");
     assertThat(config.bindHost()).isEqualTo("[::1]");
-    assertRefused("self", o -> o.self("a", "::1:7400").peers());
-    assertRefused("self", o -> o.self("a", "[::1]").peers());
-    assertRefused("self", o -> o.self("a", "[1:2]:7400").peers());
-    assertRefused("self", o -> o.self("a", "[fe80::1%eth0]:7400").peers());
-    assertRefused("bindHost", o -> o.self("a", "[2001:db8::1]:7400").peers());
+    assertRejected("self", o -> o.self("a", "::1:7400").peers());
+    assertRejected("self", o -> o.self("a", "[::1]").peers());
+    assertRejected("self", o -> o.self("a", "[1:2]:7400").peers());
+    assertRejected("self", o -> o.self("a", "[fe80::1%eth0]:7400").peers());
+    assertRejected("bindHost", o -> o.self("a", "[2001:db8::1]:7400").peers());
   }
 
   @Test
@@ -243,7 +244,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_join_knowsContactsAndFoundsNothing() {
+  void build_join_knowsContactsAndBootstrapsNothing() {
     RaftStoreConfig config =
         RaftStoreConfig.builder()
             .clusterName("c")
@@ -260,7 +261,7 @@ class RaftStoreConfigTest {
   }
 
   @Test
-  void build_joinThatMakesNoSense_isRefused() {
+  void build_joinThatMakesNoSense_isRejected() {
     for (UnaryOperator<RaftStoreConfig.Builder> bad :
         List.<UnaryOperator<RaftStoreConfig.Builder>>of(
             o -> o.join("d=127.0.0.1:9"),

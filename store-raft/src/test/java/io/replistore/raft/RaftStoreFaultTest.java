@@ -55,7 +55,7 @@ class RaftStoreFaultTest {
 
   private final AtomicBoolean over = new AtomicBoolean();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-  private final Set<String> refused = ConcurrentHashMap.newKeySet();
+  private final Set<String> rejected = ConcurrentHashMap.newKeySet();
   private final Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
 
   @Test
@@ -90,7 +90,7 @@ class RaftStoreFaultTest {
       for (TestMember member : cluster.members()) {
         List<KeyValue> all = member.store().kv().range(KeyRange.prefix("w")).keyValues();
         assertThat(all).extracting(KeyValue::keyUtf8).containsAll(acknowledged);
-        assertThat(all).noneMatch(entry -> refused.contains(entry.keyUtf8()));
+        assertThat(all).noneMatch(entry -> rejected.contains(entry.keyUtf8()));
         assertThat(all).allMatch(entry -> entry.version() == 1);
       }
     }
@@ -109,7 +109,7 @@ class RaftStoreFaultTest {
         member.store().kv().put(key, "v");
         acknowledged.add(key);
       } catch (UnavailableException | StoreClosedException e) {
-        refused.add(key);
+        rejected.add(key);
       } catch (MemberStateException e) {
         Thread.onSpinWait(); // It is down.
       } catch (IndeterminateException e) {

@@ -80,7 +80,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_directoryInUse_isRefusedAndTheFirstGoesOn() {
+  void open_directoryInUse_isRejectedAndTheFirstContinues() {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       assertThatThrownBy(() -> RaftStore.open(cluster.config("a").build()))
           .isInstanceOf(DataDirectoryInUseException.class);
@@ -89,7 +89,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_ofAnotherMember_isRefused() {
+  void open_ofAnotherMember_isRejected() {
     try (TcpCluster cluster = TcpCluster.open(root, 1)) {
       cluster.stop("a");
       assertThatThrownBy(() -> RaftStore.open(cluster.config("a").clusterName("other").build()))
@@ -99,7 +99,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_addressInUse_isRefusedAndGivesEverythingBack() throws IOException {
+  void open_addressInUse_isRejectedAndGivesEverythingBack() throws IOException {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     int port = Integer.parseInt(cluster.address("a").split(":")[1]);
     try (cluster) {
@@ -117,7 +117,7 @@ class RaftStoreLifecycleTest {
   }
 
   @Test
-  void open_addressOfAnotherMachine_isRefusedAndGivesEverythingBack() {
+  void open_addressOfAnotherMachine_isRejectedAndGivesEverythingBack() {
     TcpCluster cluster =
         new TcpCluster(root, 1, o -> o.bindHost("192.0.2.1").allowPlaintextOutsideLoopback());
     try (cluster) {

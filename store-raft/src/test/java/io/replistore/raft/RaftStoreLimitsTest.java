@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 /** The limits that depend on the state: all members come to the same, whoever was asked. */
 class RaftStoreLimitsTest {
   private static final long QUOTA = 20_000;
-  private static final int ANSWER = 8_000;
+  private static final int RESPONSE = 8_000;
 
   private static TestCluster open(int size) {
-    StoreLimits limits = StoreLimits.builder().quotaBytes(QUOTA).answerBytesMax(ANSWER).build();
+    StoreLimits limits = StoreLimits.builder().quotaBytes(QUOTA).answerBytesMax(RESPONSE).build();
     return TestCluster.open(o -> o.size(size).config(c -> c.limits(limits)));
   }
 
@@ -97,7 +97,7 @@ class RaftStoreLimitsTest {
   }
 
   @Test
-  void answer_tooLarge_isRefusedOnEachMemberAndChangesNothing() {
+  void response_tooLarge_isRejectedOnEachMemberAndChangesNothing() {
     try (TestCluster cluster = open(3)) {
       ReplicatedStore leader = cluster.leader().store();
       for (int i = 0; i < 10; i++) {
@@ -110,8 +110,8 @@ class RaftStoreLimitsTest {
             .isInstanceOfSatisfying(
                 AnswerTooLargeException.class,
                 e -> {
-                  assertThat(e.maximumBytes()).isEqualTo(ANSWER);
-                  assertThat(e.atLeastBytes()).isBetween((long) ANSWER, ANSWER + 2_000L);
+                  assertThat(e.maximumBytes()).isEqualTo(RESPONSE);
+                  assertThat(e.atLeastBytes()).isBetween((long) RESPONSE, RESPONSE + 2_000L);
                 });
         assertThatThrownBy(() -> store.kv().delete(KeyRange.all(), DeleteOptions::withPrevious))
             .isInstanceOf(AnswerTooLargeException.class);

@@ -72,7 +72,7 @@ class RaftStoreLostDataTest {
     TestFiles.copyAll(root.resolve("older").resolve(member).resolve(part), part(member, part));
   }
 
-  private static void assertRefused(String message) {
+  private static void assertRejected(String message) {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> cluster.start(MEMBER))
           .isInstanceOf(DataLostException.class)
@@ -90,42 +90,42 @@ class RaftStoreLostDataTest {
   }
 
   @Test
-  void open_allButTheIdentityIsGone_isRefused() throws IOException {
+  void open_allButTheIdentityIsGone_isRejected() throws IOException {
     for (String part : List.of("log", "meta", "snapshot", "state")) {
       TestFiles.deleteAll(part(MEMBER, part));
     }
 
-    assertRefused("the Raft log is missing");
+    assertRejected("the Raft log is missing");
   }
 
   @Test
-  void open_voteIsGone_isRefused() throws IOException {
+  void open_voteIsGone_isRejected() throws IOException {
     TestFiles.deleteAll(part(MEMBER, "meta"));
 
-    assertRefused("the vote file is missing");
+    assertRejected("the vote file is missing");
   }
 
   @Test
-  void open_anOlderVote_isRefused() throws IOException {
+  void open_anOlderVote_isRejected() throws IOException {
     replaceByOlder(MEMBER, "meta");
 
-    assertRefused("this member had reached term");
+    assertRejected("this member had reached term");
   }
 
   /** With the data of that time, or the data is ahead of the log as well. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void open_anOlderLog_isRefused(boolean withTheData) throws IOException {
+  void open_anOlderLog_isRejected(boolean withTheData) throws IOException {
     replaceByOlder(MEMBER, "log");
     if (withTheData) {
       replaceByOlder(MEMBER, "state");
     }
 
-    assertRefused("the Raft log ends at");
+    assertRejected("the Raft log ends at");
   }
 
   @Test
-  void open_logCannotBeRead_isRefused() throws IOException {
+  void open_logCannotBeRead_isRejected() throws IOException {
     Path wal = newestWal(MEMBER);
     byte[] bytes = Files.readAllBytes(wal);
     bytes[bytes.length / 2] ^= 1;
@@ -138,7 +138,7 @@ class RaftStoreLostDataTest {
 
   /** What the power failed at was not confirmed, and the data can be made of the log again. */
   @Test
-  void open_logIsTornOrDataIsGone_goesOn() throws IOException {
+  void open_logIsTornOrDataIsGone_continues() throws IOException {
     Path wal = newestWal(MEMBER);
     byte[] bytes = Files.readAllBytes(wal);
     byte[] torn = Arrays.copyOf(bytes, bytes.length + 3);

@@ -42,7 +42,7 @@ class RaftStoreLostFilesTest {
   }
 
   /** A member that has forgotten entries which it acknowledged must not take part again. */
-  private void assertRefusedWithout(String name, String message) throws IOException {
+  private void assertRejectedWithout(String name, String message) throws IOException {
     Path kept = root.resolve("kept");
     Files.move(part(name), kept);
     for (int i = 0; i < 2; i++) {
@@ -57,12 +57,12 @@ class RaftStoreLostFilesTest {
   }
 
   @Test
-  void open_logIsGone_isRefused() throws IOException {
-    assertRefusedWithout("log", "the Raft log is missing");
+  void open_logIsGone_isRejected() throws IOException {
+    assertRejectedWithout("log", "the Raft log is missing");
   }
 
   @Test
-  void open_anOlderLog_isRefused() throws IOException {
+  void open_anOlderLog_isRejected() throws IOException {
     Path older = root.resolve("older");
     Files.move(part("log"), older);
     TcpCluster other = new TcpCluster(root.resolve("other"), 1, o -> o);
@@ -81,7 +81,7 @@ class RaftStoreLostFilesTest {
   }
 
   @Test
-  void open_termAndVoteAreGone_isRefused() throws IOException {
-    assertRefusedWithout("meta", "the vote file is missing");
+  void open_termAndVoteAreGone_isRejected() throws IOException {
+    assertRejectedWithout("meta", "the vote file is missing");
   }
 }

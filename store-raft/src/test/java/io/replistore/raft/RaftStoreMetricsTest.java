@@ -23,20 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RaftStoreMetricsTest {
   private static final int ENTRIES = 200;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Bytes KEY = Bytes.utf8("k");
 
   @TempDir Path root;
 
   /** The first leader stays, however busy the machine is. */
   private static RaftStoreConfig.Builder calm(RaftStoreConfig.Builder options) {
-    return options.electionTimeout(Duration.ofSeconds(10)).requestTimeout(PATIENCE);
+    return options.electionTimeout(Duration.ofSeconds(10)).requestTimeout(TIMEOUT);
   }
 
   @Test
-  void metrics_memberFallsBehindAndComesBack_tellSo() {
+  void metrics_memberFallsBehindAndComesBack_notifySo() {
     try (TcpCluster cluster =
-        TcpCluster.open(root, 3, o -> o.snapshotEntries(20).requestTimeout(PATIENCE))) {
+        TcpCluster.open(root, 3, o -> o.snapshotEntries(20).requestTimeout(TIMEOUT))) {
       String late = cluster.follower();
       cluster.any().kv().put("first", "1");
       cluster.stop(late);
@@ -69,7 +69,7 @@ class RaftStoreMetricsTest {
   }
 
   @Test
-  void metrics_ofAFollower_tellWhatIsThere() {
+  void metrics_ofAFollower_notifyWhatIsThere() {
     try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreMetricsTest::calm)) {
       ReplicatedStore follower = cluster.get(cluster.follower());
       follower.watch().prefix("", signal -> {});
@@ -109,9 +109,9 @@ class RaftStoreMetricsTest {
   }
 
   @Test
-  void monitoring_leader_hearsWhichMembersAnswer() {
+  void monitoring_leader_receivesWhichMembersResponse() {
     try (TcpCluster cluster = TcpCluster.open(root, 3, RaftStoreMetricsTest::calm)) {
-      Set<String> answered = ConcurrentHashMap.newKeySet();
+      Set<String> responded = ConcurrentHashMap.newKeySet();
       Set<String> silent = ConcurrentHashMap.newKeySet();
       String leader = cluster.leader();
       String follower = cluster.follower();
@@ -121,12 +121,12 @@ class RaftStoreMetricsTest {
           .addTimingListener(
               new TimingListener() {
                 @Override
-                public void onRoundTrip(MemberId other, boolean isAnswered, long nanos) {
-                  (isAnswered ? answered : silent).add(other.name());
+                public void onRoundTrip(MemberId other, boolean getsAResponse, long nanos) {
+                  (getsAResponse ? responded : silent).add(other.name());
                 }
               });
-      await().until(() -> answered.size() == 2);
-      assertThat(answered).contains(follower).doesNotContain(leader);
+      await().until(() -> responded.size() == 2);
+      assertThat(responded).contains(follower).doesNotContain(leader);
 
       cluster.stop(follower);
 
@@ -149,7 +149,7 @@ class RaftStoreMetricsTest {
 
   @Test
   void metrics_withoutQuorum_countWhatWaits() {
-    TcpCluster cluster = new TcpCluster(root, 3, o -> o.requestTimeout(PATIENCE));
+    TcpCluster cluster = new TcpCluster(root, 3, o -> o.requestTimeout(TIMEOUT));
     ReplicatedStore alone = cluster.start("a");
     var change = alone.async().kv().put("k", "v");
     var read = alone.async().kv().get("k");

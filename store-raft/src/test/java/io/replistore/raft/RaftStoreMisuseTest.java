@@ -42,7 +42,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void revoke_noneOnLeaderAndFollower_isRefusedAndNoMemberStops() {
+  void revoke_noneOnLeaderAndFollower_isRejectedAndNoMemberStops() {
     try (TestCluster cluster = TestCluster.open()) {
       List<ReplicatedStore> stores = cluster.members().stream().map(TestMember::store).toList();
       for (ReplicatedStore store : stores) {
@@ -59,7 +59,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void put_optionsThatCannotBe_isRefusedAndNoMemberStops() {
+  void put_optionsThatCannotBe_isRejectedAndNoMemberStops() {
     try (TestCluster cluster = alone()) {
       ReplicatedStore store = cluster.leader().store();
       for (PutOptions.LeaseMode mode : PutOptions.LeaseMode.values()) {
@@ -77,7 +77,7 @@ class RaftStoreMisuseTest {
 
   @Test
   @SuppressWarnings("NullAway") // what a caller without such checks does
-  void put_null_isRefusedAndNotTakenForATouch() {
+  void put_null_isRejectedAndNotTakenForATouch() {
     try (TestCluster cluster = alone()) {
       ReplicatedStore store = cluster.leader().store();
       store.kv().put("k", "v");
@@ -214,7 +214,7 @@ class RaftStoreMisuseTest {
   }
 
   @Test
-  void open_interrupted_saysSoAndGivesEverythingBack() {
+  void open_interrupted_reportsItAndGivesEverythingBack() {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     Thread.currentThread().interrupt();
 
@@ -230,7 +230,7 @@ class RaftStoreMisuseTest {
 
   @Test
   @SuppressWarnings("NullAway") // what a caller without such checks does
-  void addListener_null_isRefused() {
+  void addListener_null_isRejected() {
     try (TestCluster cluster = alone()) {
       assertThatThrownBy(() -> cluster.leader().store().cluster().addListener(null))
           .isInstanceOf(NullPointerException.class)

@@ -112,7 +112,7 @@ class RaftStoreReadsTest {
   }
 
   @Test
-  void get_withoutQuorum_isAnsweredOnlyIfSerializable() {
+  void get_withoutQuorum_getsAResponseOnlyIfSerializable() {
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.requestTimeout(Duration.ofMillis(300)))) {
       String leader = cluster.leader();
@@ -133,7 +133,7 @@ class RaftStoreReadsTest {
 
   @Test
   @Tag("slow")
-  void get_byLeaseOfALeaderThatIsCutOff_isNotAnsweredLater() {
+  void get_byLeaseOfALeaderThatIsPartitioned_getsNoResponseLater() {
     Duration election = Duration.ofSeconds(1);
     try (TcpCluster cluster =
         TcpCluster.open(root, 3, o -> o.leaderLeaseReads().requestTimeout(election))) {
@@ -142,10 +142,10 @@ class RaftStoreReadsTest {
       store.kv().put("k", "v", o -> o.timeout(Duration.ofSeconds(20)));
       assertThat(store.kv().get("k", o -> o.timeout(Duration.ofSeconds(20))).utf8()).isEqualTo("v");
       cluster.names().stream().filter(name -> !name.equals(leader)).forEach(cluster::stop);
-      long cutOff = System.nanoTime();
+      long partitioned = System.nanoTime();
 
       // Within the lease it may answer. After it, never: no round can succeed any more.
-      await().until(() -> System.nanoTime() - cutOff > election.toNanos());
+      await().until(() -> System.nanoTime() - partitioned > election.toNanos());
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> store.kv().get("k")).isInstanceOf(UnavailableException.class);
       }

@@ -35,7 +35,7 @@ class RaftStoreRetryTest {
   private static final String SHARED = "shared";
 
   private final Queue<Throwable> surprises = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger answers = new AtomicInteger();
+  private final AtomicInteger responses = new AtomicInteger();
   private final AtomicInteger sharedIncrements = new AtomicInteger();
   private final AtomicInteger keys = new AtomicInteger();
 
@@ -57,7 +57,7 @@ class RaftStoreRetryTest {
         while (!over.get()) {
           incrementOwn();
           incrementShared();
-          answers.incrementAndGet();
+          responses.incrementAndGet();
         }
       } catch (RuntimeException | Error e) {
         surprises.add(e);
@@ -93,25 +93,25 @@ class RaftStoreRetryTest {
   }
 
   @Test
-  void leadershipMovesAndEndsUnderLoad_callersGetTheAnswersOfChangesMadeOnce() throws Exception {
+  void leadershipMovesAndEndsUnderLoad_callersGetTheResponsesOfChangesMadeOnce() throws Exception {
     try (TestCluster cluster =
         TestCluster.open(
             o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(60)).snapshotEntries(500)))) {
       List<Client> clients = new ArrayList<>();
       cluster.members().forEach(member -> clients.addAll(startClients(member)));
       for (int i = 0; i < MOVES; i++) {
-        awaitMoreAnswers();
+        awaitMoreResponses();
         String target = cluster.followers().get(0).name();
         cluster.leader().store().cluster().transferLeadership(MemberId.of(target));
       }
-      awaitMoreAnswers();
+      awaitMoreResponses();
       for (int i = 0; i < STOPS; i++) {
         TestMember leader = cluster.leader();
         // Those at the member that ends would be told so.
         end(clients.stream().filter(c -> c.key.startsWith(leader.name())).toList());
-        awaitMoreAnswers();
+        awaitMoreResponses();
         endMember(leader, i);
-        awaitMoreAnswers();
+        awaitMoreResponses();
         leader.restart();
         clients.addAll(startClients(leader));
       }
@@ -124,21 +124,21 @@ class RaftStoreRetryTest {
    * only. When it wakes up, another member leads.
    */
   @Test
-  void leadersStandStillUnderLoad_theirCallersGetTheAnswersOfChangesMadeOnceToo() throws Exception {
+  void leadersStallUnderLoad_theirCallersGetTheResponsesOfChangesMadeOnceToo() throws Exception {
     try (TestCluster cluster =
         TestCluster.open(
             o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(60)).snapshotEntries(500)))) {
       List<Client> clients = new ArrayList<>();
       cluster.members().forEach(member -> clients.addAll(startClients(member)));
       for (int i = 0; i < PAUSES; i++) {
-        awaitMoreAnswers();
+        awaitMoreResponses();
         TestMember leader = cluster.leader();
         leader.pause();
         // From the others, once one of them leads.
-        awaitMoreAnswers();
+        awaitMoreResponses();
         leader.resume();
       }
-      awaitMoreAnswers();
+      awaitMoreResponses();
       assertCountedOnce(cluster, clients);
     }
   }
@@ -188,10 +188,10 @@ class RaftStoreRetryTest {
     }
   }
 
-  private void awaitMoreAnswers() {
-    int before = answers.get();
+  private void awaitMoreResponses() {
+    int before = responses.get();
     await()
         .pollInterval(Duration.ofMillis(5))
-        .until(() -> answers.get() >= before + 300 || !surprises.isEmpty());
+        .until(() -> responses.get() >= before + 300 || !surprises.isEmpty());
   }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RaftStoreSnapshotCrashTest {
   private static final int SNAPSHOT_ENTRIES = 40;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final List<String> OF_ANOTHER = List.of("VERIFY", "RESTORE", "RESTORED");
 
   @TempDir Path root;
@@ -56,8 +56,7 @@ class RaftStoreSnapshotCrashTest {
   @Tag("slow")
   void open_killedWhileItSavedASnapshot_hasAllThatWasAcknowledged(String step) throws Exception {
     try (TcpCluster cluster =
-        new TcpCluster(
-            root, 1, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(PATIENCE))) {
+        new TcpCluster(root, 1, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT))) {
       runUntilItDies(cluster.config("a").build(), step);
       int acknowledged = DyingProcess.acknowledged(root.resolve("notes"));
       assertThat(acknowledged).isPositive();
@@ -81,7 +80,7 @@ class RaftStoreSnapshotCrashTest {
   @Tag("slow")
   void open_killedWhileItGotASnapshot_isBroughtUpToDate(String step) throws Exception {
     TcpCluster cluster =
-        new TcpCluster(root, 3, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(PATIENCE));
+        new TcpCluster(root, 3, o -> o.snapshotEntries(SNAPSHOT_ENTRIES).requestTimeout(TIMEOUT));
     try (cluster) {
       cluster.start("a");
       cluster.start("b");

@@ -179,7 +179,7 @@ class RaftStoreSnapshotTest {
   }
 
   @Test
-  void open_snapshotIsNotAsItWasWritten_isRefused() throws IOException {
+  void open_snapshotIsNotAsItWasWritten_isRejected() throws IOException {
     try (TcpCluster cluster = newCluster(root, 1)) {
       ReplicatedStore store = cluster.start("a");
       for (int i = 0; i < 2 * SNAPSHOT_ENTRIES; i++) {

@@ -53,7 +53,7 @@ class RaftStoreTcpTest {
 
   /** The thread of the network handles the short ones itself, and leaves the others to pools. */
   @Test
-  void put_shortAndLongAtAllMembersAtOnce_eachIsMadeOnceAndHasItsOwnAnswer() {
+  void put_shortAndLongAtAllMembersAtOnce_eachIsMadeOnceAndHasItsOwnResponse() {
     try (TcpCluster cluster = TcpCluster.open(root, 3)) {
       Map<String, CompletableFuture<PutResult>> puts = new HashMap<>();
       for (int i = 0; i < 90; i++) {
@@ -101,17 +101,17 @@ class RaftStoreTcpTest {
 
   /** One of them may have lost its disk, and not know yet what the cluster is called. */
   @Test
-  void findClusterName_membersTellDifferentOnes_isRefused() {
+  void findClusterName_membersNotifyDifferentOnes_isRejected() {
     List<Integer> ports = TcpCluster.freePorts(3);
     List<ReplicatedStore> others = new ArrayList<>();
-    RaftStoreConfig.Builder asks = member("c", ports.get(2));
+    RaftStoreConfig.Builder queries = member("c", ports.get(2));
     String[] peers = {"a=127.0.0.1:" + ports.get(0), "b=127.0.0.1:" + ports.get(1)};
     try {
       others.add(RaftStore.open(member("a", ports.get(0)).clusterName("old").build()));
       others.add(RaftStore.open(member("b", ports.get(1)).clusterName("new").build()));
-      asks.peers("c=127.0.0.1:" + ports.get(2), peers[0], peers[1]);
+      queries.peers("c=127.0.0.1:" + ports.get(2), peers[0], peers[1]);
 
-      assertThatThrownBy(() -> RaftStore.findClusterName(asks.build()))
+      assertThatThrownBy(() -> RaftStore.findClusterName(queries.build()))
           .isInstanceOf(InvalidConfigException.class)
           .hasMessageContaining("old, new");
     } finally {

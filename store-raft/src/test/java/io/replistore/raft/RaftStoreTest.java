@@ -50,7 +50,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void commit_onAFollower_answersAsOnTheLeader() {
+  void commit_onAFollower_respondsAsOnTheLeader() {
     try (TestCluster cluster = calm()) {
       ReplicatedStore follower = cluster.followers().get(0).store();
 
@@ -92,7 +92,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void close_ofTheLeader_writesGoOnAndItCatchesUpLater() {
+  void close_ofTheLeader_writesResumeAndItCatchesUpLater() {
     try (TestCluster cluster = calm()) {
       TestMember first = cluster.leader();
       first.store().kv().put("before", "1");
@@ -187,24 +187,28 @@ class RaftStoreTest {
   }
 
   @Test
-  void transferLeadership_fromAFollower_arrivesAndListenersHearOfIt() {
+  void transferLeadership_fromAFollower_arrivesAndListenersReceiveOfIt() {
     try (TestCluster cluster = calm()) {
       TestMember leader = cluster.leader();
       leader.store().kv().put("k", "v");
-      ReplicatedStore asking = cluster.followers().get(0).store();
+      ReplicatedStore querying = cluster.followers().get(0).store();
       TestMember target = cluster.followers().get(1);
-      List<Optional<MemberId>> heard = new CopyOnWriteArrayList<>();
-      asking.cluster().addListener((who, term) -> heard.add(who));
-      await().until(() -> !heard.isEmpty());
+      List<Optional<MemberId>> received = new CopyOnWriteArrayList<>();
+      querying.cluster().addListener((who, term) -> received.add(who));
+      await().until(() -> !received.isEmpty());
 
-      asking.cluster().transferLeadership(MemberId.of(target.name()));
+      querying.cluster().transferLeadership(MemberId.of(target.name()));
 
       assertThat(cluster.leader()).isEqualTo(target);
-      assertThat(heard.get(0)).contains(MemberId.of(leader.name()));
+      assertThat(received.get(0)).contains(MemberId.of(leader.name()));
       await()
-          .until(() -> heard.get(heard.size() - 1).equals(Optional.of(MemberId.of(target.name()))));
-      asking.kv().put("k", "w");
-      assertThatThrownBy(() -> asking.cluster().transferLeadership(MemberId.of("stranger")))
+          .until(
+              () ->
+                  received
+                      .get(received.size() - 1)
+                      .equals(Optional.of(MemberId.of(target.name()))));
+      querying.kv().put("k", "w");
+      assertThatThrownBy(() -> querying.cluster().transferLeadership(MemberId.of("stranger")))
           .isInstanceOf(InvalidConfigException.class);
     }
   }
@@ -226,7 +230,7 @@ class RaftStoreTest {
   }
 
   @Test
-  void close_requestsAfterwards_areRefused() {
+  void close_requestsAfterwards_areRejected() {
     TestCluster cluster = TestCluster.open(o -> o.size(1));
     ReplicatedStore store = cluster.leader().store();
     store.kv().put("k", "v");

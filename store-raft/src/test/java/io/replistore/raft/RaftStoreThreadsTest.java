@@ -25,7 +25,7 @@ class RaftStoreThreadsTest {
   private static final int ROUNDS = Boolean.getBoolean("replistore.full") ? 200 : 12;
 
   /** Far more than a round takes on a machine that does other things as well. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** Daemons that all stores of the JVM share: pools of a bounded size, and one timer. */
   private static final String OF_THE_JVM =
@@ -77,7 +77,7 @@ class RaftStoreThreadsTest {
       cluster.startAll();
       for (ReplicatedStore store : cluster.all()) {
         store.watch().prefix("", signal -> {});
-        store.coordination().lock("l").lock(PATIENCE).close();
+        store.coordination().lock("l").lock(TIMEOUT).close();
       }
       Set<String> names =
           threads().stream()
@@ -105,7 +105,7 @@ class RaftStoreThreadsTest {
     return new TcpCluster(
         root.resolve("of" + size),
         size,
-        o -> o.electionTimeout(Duration.ofMillis(300)).requestTimeout(PATIENCE));
+        o -> o.electionTimeout(Duration.ofMillis(300)).requestTimeout(TIMEOUT));
   }
 
   private static void openAndClose(TcpCluster cluster) {

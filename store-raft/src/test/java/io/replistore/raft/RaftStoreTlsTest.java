@@ -40,7 +40,7 @@ class RaftStoreTlsTest {
       int number = 0;
       for (Hostile.Body body : Hostile.bodies()) {
         String member = cluster.names().get(number % 3);
-        send(cluster.address(member), Hostile.greeting(name, "b", member), body);
+        send(cluster.address(member), Hostile.handshake(name, "b", member), body);
         cluster.get(member).kv().put("k" + number % 3, "v" + number);
         number++;
       }
@@ -51,10 +51,10 @@ class RaftStoreTlsTest {
   }
 
   /** What would be understood if nothing were encrypted. */
-  private static void send(String address, byte[] greeting, Hostile.Body body) throws IOException {
+  private static void send(String address, byte[] handshake, Hostile.Body body) throws IOException {
     int port = Integer.parseInt(address.split(":")[1]);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.getOutputStream().write(greeting);
+      socket.getOutputStream().write(handshake);
       socket.getOutputStream().write(Hostile.request(1, body));
       assertThat(socket.getInputStream().read()).isIn(CLOSED, TLS_ALERT);
     } catch (IOException e) {
@@ -96,7 +96,7 @@ class RaftStoreTlsTest {
   }
 
   @Test
-  void open_certificateCannotBeUsed_saysSoAndTakesNothing() {
+  void open_certificateCannotBeUsed_reportsItAndTakesNothing() {
     TcpCluster cluster = new TcpCluster(root, 1, o -> o);
     TlsConfig mixed =
         TlsConfig.pemFiles(

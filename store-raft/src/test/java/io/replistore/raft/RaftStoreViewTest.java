@@ -25,11 +25,11 @@ import org.junit.jupiter.api.Test;
 
 /** Views, namespaces, and compaction by itself, on the members of a cluster. */
 class RaftStoreViewTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final KeyRange RANGE = KeyRange.prefix("/a/");
 
   private static TestCluster open() {
-    return TestCluster.open(o -> o.config(c -> c.requestTimeout(PATIENCE)));
+    return TestCluster.open(o -> o.config(c -> c.requestTimeout(TIMEOUT)));
   }
 
   @Test
@@ -42,14 +42,14 @@ class RaftStoreViewTest {
         views.add(member.store().watch().view(RANGE));
       }
       LiveView onLeader = first.store().watch().view(RANGE);
-      assertThat(onLeader.ready()).succeedsWithin(PATIENCE);
+      assertThat(onLeader.ready()).succeedsWithin(TIMEOUT);
       first.stop();
       assertThat(onLeader.state()).isEqualTo(State.CLOSED);
       assertThat(onLeader.get("/a/1")).isPresent();
       Revision written = cluster.leader().store().kv().put("/a/2", "y").revision();
 
       for (LiveView view : views) {
-        assertThat(view.await(written)).succeedsWithin(PATIENCE);
+        assertThat(view.await(written)).succeedsWithin(TIMEOUT);
         assertThat(view.snapshot()).extracting(KeyValue::keyUtf8).containsExactly("/a/1", "/a/2");
       }
     }
@@ -61,14 +61,14 @@ class RaftStoreViewTest {
         TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofMillis(200))))) {
       cluster.members().forEach(TestMember::kill);
       LiveView view = cluster.member("a").restart().watch().view(RANGE);
-      await().atMost(PATIENCE).until(() -> view.failure().isPresent());
+      await().atMost(TIMEOUT).until(() -> view.failure().isPresent());
       assertThat(view.state()).isEqualTo(State.STARTING);
       assertThat(view.ready()).isNotDone();
 
       cluster.member("b").restart();
       cluster.member("c").restart();
 
-      assertThat(view.ready()).succeedsWithin(PATIENCE);
+      assertThat(view.ready()).succeedsWithin(TIMEOUT);
       assertThat(view.state()).isEqualTo(State.LIVE);
       assertThat(view.failure()).isEmpty();
     }
@@ -81,7 +81,7 @@ class RaftStoreViewTest {
       Revision written = cluster.leader().store().kv().put("/a/1", "x").revision();
       ReplicatedStore last = cluster.member("c").store();
       LiveView view = last.watch().view(RANGE);
-      assertThat(view.await(written)).succeedsWithin(PATIENCE);
+      assertThat(view.await(written)).succeedsWithin(TIMEOUT);
       cluster.member("a").kill();
       cluster.member("b").kill();
       List<String> seen = new CopyOnWriteArrayList<>();
@@ -91,7 +91,7 @@ class RaftStoreViewTest {
               o -> o.from(Revision.ZERO),
               signal -> signal.events().forEach(event -> seen.add(event.key().utf8())));
 
-      await().atMost(PATIENCE).untilAsserted(() -> assertThat(seen).containsExactly("/a/1"));
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(seen).containsExactly("/a/1"));
       assertThat(view.state()).isEqualTo(State.LIVE);
       assertThat(view.get("/a/1")).isPresent();
     }
@@ -101,7 +101,7 @@ class RaftStoreViewTest {
   void autoCompaction_compactsTheSameOnAllMembers_alsoAfterAChangeOfLeader() {
     AutoCompaction rule = AutoCompaction.keepFor(Duration.ofMillis(300));
     try (TestCluster cluster =
-        TestCluster.open(o -> o.config(c -> c.autoCompaction(rule).requestTimeout(PATIENCE)))) {
+        TestCluster.open(o -> o.config(c -> c.autoCompaction(rule).requestTimeout(TIMEOUT)))) {
       awaitCompactionOf(cluster);
       cluster.leader().stop();
       awaitCompactionOf(cluster);
@@ -113,7 +113,7 @@ class RaftStoreViewTest {
   void namespaces_onEveryMember_areOfTheSameKeys() {
     try (TestCluster cluster = open()) {
       ReplicatedStore leader = cluster.leader().store();
-      LeaseId lease = leader.leases().grant(PATIENCE).id();
+      LeaseId lease = leader.leases().grant(TIMEOUT).id();
       leader.kv().put("/b", "outside", o -> o.lease(lease));
       int number = 0;
       for (ReplicatedStore member : stores(cluster)) {
@@ -142,7 +142,7 @@ class RaftStoreViewTest {
     Revision written = cluster.leader().store().kv().put("/a/1", "x").revision();
     for (ReplicatedStore member : stores(cluster)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> member.status().compactRevision().equals(Optional.of(written)));
       assertThat(member.kv().get("/a/1").exists()).isTrue();
     }

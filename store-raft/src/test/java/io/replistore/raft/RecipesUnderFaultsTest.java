@@ -59,7 +59,7 @@ class RecipesUnderFaultsTest {
         member.resume();
       }
     },
-    CUT_OFF {
+    PARTITIONED {
       @Override
       void begin(TestCluster cluster, TestMember member) {
         cluster.network().isolate(member);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An application that is deployed in a server, and stopped while the server goes on. */
 class RedeployTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path directory;
 
@@ -31,7 +31,7 @@ class RedeployTest {
 
     runInLoaderOfItsOwn(Neighbour.class);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               System.gc();

@@ -28,8 +28,8 @@ class ReusedAddressTest {
     cluster.close();
   }
 
-  private void open(Duration patience) {
-    cluster = TcpCluster.open(root, 3, o -> o.voters(3).patience(patience));
+  private void open(Duration timeout) {
+    cluster = TcpCluster.open(root, 3, o -> o.voters(3).patience(timeout));
   }
 
   /** Opens {@code name}, which knows a and b, where c was at first. */
@@ -64,7 +64,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void join_whereASilentVoterWas_isTakenInAndTheVoterKeepsItsVote() {
+  void join_whereASilentVoterWas_isAdmittedAndTheVoterKeepsItsVote() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
 
@@ -92,7 +92,7 @@ class ReusedAddressTest {
 
   @Test
   @Tag("slow")
-  void join_whereASilentLearnerWas_isTakenIn() {
+  void join_whereASilentLearnerWas_isAdmitted() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
     newcomer = joinAsLearner("d");

@@ -37,7 +37,7 @@ class ScaleDownClusterTest {
     return "127.0.0.1:" + ports.get(ordinal);
   }
 
-  private void start(int ordinal, Duration patience) {
+  private void start(int ordinal, Duration timeout) {
     String[] founders =
         Stream.of(0, 3, 4).map(one -> "n-" + one + "=" + address(one)).toArray(String[]::new);
     RaftStoreConfig.Builder config =
@@ -47,14 +47,14 @@ class ScaleDownClusterTest {
             .dataDirectory(root.resolve("n-" + ordinal))
             .zone(ordinal < 3 ? "a" : "z" + ordinal)
             .voters(3)
-            .patience(patience);
+            .patience(timeout);
     boolean joins = ordinal == 1 || ordinal == 2;
     stores.put(
         ordinal, RaftStore.open((joins ? config.join(founders) : config.peers(founders)).build()));
   }
 
-  private void startAll(Duration patience) {
-    List.of(0, 3, 4, 1, 2).forEach(ordinal -> start(ordinal, patience));
+  private void startAll(Duration timeout) {
+    List.of(0, 3, 4, 1, 2).forEach(ordinal -> start(ordinal, timeout));
     stores.values().forEach(store -> store.cluster().awaitReady(LONG));
   }
 
@@ -87,12 +87,12 @@ class ScaleDownClusterTest {
 
   @Test
   void close_voterReturns_theVotesSpreadAgain() {
-    Duration patience = Duration.ofSeconds(3);
-    startAll(patience);
+    Duration timeout = Duration.ofSeconds(3);
+    startAll(timeout);
 
     close(4);
     await().atMost(LONG).untilAsserted(() -> assertThat(voters()).doesNotContain("n-4"));
-    start(4, patience);
+    start(4, timeout);
 
     await()
         .atMost(LONG)

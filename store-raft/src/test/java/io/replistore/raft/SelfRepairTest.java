@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Member c has damaged data, and replaces it without an operator. */
 class SelfRepairTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Bytes LARGE = Bytes.utf8("/large");
 
   @TempDir Path root;
@@ -107,9 +107,9 @@ class SelfRepairTest {
   }
 
   private void awaitRepaired(ReplicatedStore store) {
-    await().atMost(PATIENCE).until(() -> store.monitoring().repairs() == 1);
+    await().atMost(TIMEOUT).until(() -> store.monitoring().repairs() == 1);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 store.cluster().localHealth().healthy()
@@ -131,7 +131,7 @@ class SelfRepairTest {
     open(o -> o);
     flipBit("state/.*sst");
     ReplicatedStore store = start(cluster.config("c"));
-    store.cluster().awaitReady(PATIENCE);
+    store.cluster().awaitReady(TIMEOUT);
     store.cluster().transferLeadership(MemberId.of("c"));
     KeyValueStore namespace = store.namespace("/app/").kv();
     Membership membership = store.cluster().membership();
@@ -141,8 +141,8 @@ class SelfRepairTest {
     store.watch().prefix("/app/", signals::add);
     Queue<List<Member>> memberLists = new ConcurrentLinkedQueue<>();
     store.cluster().addMembershipListener(memberLists::add);
-    Session session = store.coordination().openSession(o -> o.ttl(PATIENCE));
-    HeldLock lock = session.lock("job").lock(PATIENCE);
+    Session session = store.coordination().openSession(o -> o.ttl(TIMEOUT));
+    HeldLock lock = session.lock("job").lock(TIMEOUT);
     Topic<String> topic = store.coordination().topic("news", Codec.utf8());
     Queue<String> news = new ConcurrentLinkedQueue<>();
     topic.subscribe(TopicStart.oldest(), collecting(news));
@@ -233,7 +233,7 @@ class SelfRepairTest {
     open(o -> o);
     Path old = Files.move(cluster.directory("c"), root.resolve("old"));
     ReplicatedStore newer = cluster.start("c");
-    await().atMost(PATIENCE).until(() -> newer.status().role() == Role.FOLLOWER);
+    await().atMost(TIMEOUT).until(() -> newer.status().role() == Role.FOLLOWER);
     newer.kv().put("price", "2000");
     cluster.stop("c");
 
@@ -255,11 +255,11 @@ class SelfRepairTest {
                 .config("c")
                 .self("c", elsewhere)
                 .peers("a=" + cluster.address("a"), "b=" + cluster.address("b"), "c=" + elsewhere));
-    await().atMost(PATIENCE).until(() -> newer.status().role() == Role.FOLLOWER);
+    await().atMost(TIMEOUT).until(() -> newer.status().role() == Role.FOLLOWER);
 
     ReplicatedStore obsolete = start(cluster.config("c").dataDirectory(old));
 
-    await().atMost(PATIENCE).until(() -> obsolete.status().failure().isPresent());
+    await().atMost(TIMEOUT).until(() -> obsolete.status().failure().isPresent());
     assertThat(obsolete.status().failure()).containsInstanceOf(MemberRemovedException.class);
     newer.kv().put("price", "2000");
     obsolete.close();
@@ -325,14 +325,14 @@ class SelfRepairTest {
                 .voters(1)
                 .neverVotes()
                 .dataDirectory(root.resolve("reader")));
-    learner.cluster().awaitReady(PATIENCE);
+    learner.cluster().awaitReady(TIMEOUT);
     cluster.any().maintenance().backup(root.resolve("backup"));
     cluster.stop("a");
     RaftRecovery.restore(voter, root.resolve("backup"));
 
     start(cluster.config("a").dataDirectory(voter.dataDirectory())).kv().put("price", "2000");
 
-    await().atMost(PATIENCE).until(() -> learner.monitoring().repairs() == 1);
+    await().atMost(TIMEOUT).until(() -> learner.monitoring().repairs() == 1);
     assertThat(learner.kv().get("price").utf8()).isEqualTo("2000");
   }
 
@@ -358,7 +358,7 @@ class SelfRepairTest {
     try {
       for (Harm harm : harms) {
         ReplicatedStore running = store;
-        await().atMost(PATIENCE).until(() -> hasSnapshot(running));
+        await().atMost(TIMEOUT).until(() -> hasSnapshot(running));
         store.close();
         harm.apply();
         store = start(cluster.config("c"));

@@ -12,7 +12,7 @@ final class SmallNameServer implements AutoCloseable {
   private static final short SRV = 33;
   private static final short INTERNET = 1;
   private static final int HEADER = 12;
-  private static final short ANSWER = (short) 0x8400;
+  private static final short RESPONSE = (short) 0x8400;
   private static final short NO_SUCH_NAME = (short) 0x8403;
 
   private final DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
@@ -35,22 +35,22 @@ final class SmallNameServer implements AutoCloseable {
       while (true) {
         DatagramPacket question = new DatagramPacket(bytes, bytes.length);
         socket.receive(question);
-        byte[] answer = answer(ByteBuffer.wrap(bytes, 0, question.getLength()));
-        socket.send(new DatagramPacket(answer, answer.length, question.getSocketAddress()));
+        byte[] response = response(ByteBuffer.wrap(bytes, 0, question.getLength()));
+        socket.send(new DatagramPacket(response, response.length, question.getSocketAddress()));
       }
     } catch (IOException e) {
       // The test is over.
     }
   }
 
-  private byte[] answer(ByteBuffer question) {
+  private byte[] response(ByteBuffer question) {
     int end = HEADER;
     while (question.get(end) != 0) {
       end += 1 + question.get(end);
     }
     end += 5; // the root, type and class
     ByteBuffer out = ByteBuffer.allocate(512);
-    out.putShort(question.getShort(0)).putShort(hostsAndPorts.length > 0 ? ANSWER : NO_SUCH_NAME);
+    out.putShort(question.getShort(0)).putShort(hostsAndPorts.length > 0 ? RESPONSE : NO_SUCH_NAME);
     out.putShort((short) 1).putShort((short) hostsAndPorts.length).putInt(0);
     out.put(question.array(), HEADER, end - HEADER);
     for (String one : hostsAndPorts) {

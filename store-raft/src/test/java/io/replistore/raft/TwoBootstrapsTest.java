@@ -66,7 +66,7 @@ class TwoBootstrapsTest {
   }
 
   /** Each time, but a member that has just not heard from the others cannot say why. */
-  private static void assertRefused(ThrowingCallable request) {
+  private static void assertRejected(ThrowingCallable request) {
     await()
         .until(
             () -> catchThrowableOfType(NoLeaderException.class, request).getMessage(),
@@ -80,8 +80,8 @@ class TwoBootstrapsTest {
     awaitHealth(a, health -> health.leader().isPresent());
     awaitHealth(b, health -> true);
 
-    assertRefused(() -> c.store().kv().put("x", "1", o -> o.timeout(SHORT)));
-    assertRefused(() -> c.store().kv().get("old", o -> o.timeout(SHORT)));
+    assertRejected(() -> c.store().kv().put("x", "1", o -> o.timeout(SHORT)));
+    assertRejected(() -> c.store().kv().get("old", o -> o.timeout(SHORT)));
     assertThat(c.store().kv().get("old", r -> r.serializable()).exists()).isTrue();
     assertThat(c.store().kv().get("new", r -> r.serializable()).exists()).isFalse();
     for (TestMember member : List.of(a, b)) {

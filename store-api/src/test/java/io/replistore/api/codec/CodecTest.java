@@ -25,7 +25,7 @@ class CodecTest {
   }
 
   @Test
-  void utf8_halfAPair_isRefused() {
+  void utf8_halfAPair_isRejected() {
     assertThatThrownBy(() -> Codec.utf8().encode("\ud83d"))
         .isInstanceOf(InvalidArgumentException.class);
   }
@@ -52,7 +52,7 @@ class CodecTest {
   }
 
   @Test
-  void decode_randomBytes_givesWhatIsEncodedToThemOrRefuses() {
+  void decode_randomBytes_givesWhatIsEncodedToThemOrRejects() {
     for (int i = 0; i < 5_000; i++) {
       byte[] random = new byte[RANDOM.nextInt(10)];
       RANDOM.nextBytes(random);

@@ -22,12 +22,12 @@ class OpTest {
 
   /** Inside, no value means the one that is there; nobody must get that by accident. */
   @Test
-  void put_nullValue_isRefused() {
+  void put_nullValue_isRejected() {
     assertThatThrownBy(() -> Op.put(KEY, null)).isInstanceOf(NullPointerException.class);
   }
 
   @Test
-  void putAndTouch_emptyKey_areRefused() {
+  void putAndTouch_emptyKey_areRejected() {
     assertThatThrownBy(() -> Op.put("", "v")).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> Op.touch(Bytes.empty(), o -> o)).isInstanceOf(EmptyKeyException.class);
   }

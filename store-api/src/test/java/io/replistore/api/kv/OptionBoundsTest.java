@@ -31,31 +31,31 @@ class OptionBoundsTest {
   }
 
   @Test
-  void timeout_beyondItsBounds_isRefused() {
+  void timeout_beyondItsBounds_isRejected() {
     for (Consumer<Duration> timeout : TIMEOUTS) {
-      assertRefused(timeout, Duration.ZERO);
-      assertRefused(timeout, Duration.ofNanos(-1));
-      assertRefused(timeout, Duration.ofDays(1).plusNanos(1));
+      assertRejected(timeout, Duration.ZERO);
+      assertRejected(timeout, Duration.ofNanos(-1));
+      assertRejected(timeout, Duration.ofDays(1).plusNanos(1));
     }
   }
 
   @Test
-  void progressInterval_beyondItsBounds_isRaisedOrRefused() {
+  void progressInterval_beyondItsBounds_isRaisedOrRejected() {
     assertThat(WatchOptions.DEFAULT.progressEvery(Duration.ofNanos(1)).progressInterval())
         .contains(WatchOptions.PROGRESS_INTERVAL_MIN);
-    assertRefused(WatchOptions.DEFAULT::progressEvery, Duration.ZERO);
-    assertRefused(
+    assertRejected(WatchOptions.DEFAULT::progressEvery, Duration.ZERO);
+    assertRejected(
         WatchOptions.DEFAULT::progressEvery, WatchOptions.PROGRESS_INTERVAL_MAX.plusNanos(1));
   }
 
-  private static void assertRefused(Consumer<Duration> option, Duration value) {
+  private static void assertRejected(Consumer<Duration> option, Duration value) {
     assertThatThrownBy(() -> option.accept(value))
         .isInstanceOfSatisfying(
             InvalidDurationException.class, e -> assertThat(e.actual()).isEqualTo(value));
   }
 
   @Test
-  void limit_notPositive_isRefusedByItsValue() {
+  void limit_notPositive_isRejectedByItsValue() {
     assertThatThrownBy(() -> RangeOptions.DEFAULT.limit(0))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("at least 1: 0");

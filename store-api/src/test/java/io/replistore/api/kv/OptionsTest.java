@@ -23,7 +23,7 @@ class OptionsTest {
   private static final Duration LONGEST = Duration.ofDays(1);
 
   @Test
-  void timeout_notPositiveOrTooLong_isRefused() {
+  void timeout_notPositiveOrTooLong_isRejected() {
     List<Consumer<Duration>> makers =
         List.of(
             PutOptions.DEFAULT::timeout,
@@ -50,7 +50,7 @@ class OptionsTest {
   }
 
   @Test
-  void put_leaseWithoutAttaching_isRefused() {
+  void put_leaseWithoutAttaching_isRejected() {
     LeaseId lease = LeaseId.of(7);
 
     assertThatThrownBy(() -> new PutOptions(LeaseMode.DETACH, lease, false, Optional.empty()))
@@ -71,7 +71,7 @@ class OptionsTest {
   }
 
   @Test
-  void range_limitBelowOne_isRefused() {
+  void range_limitBelowOne_isRejected() {
     assertThat(RangeOptions.DEFAULT.limit(1).limit()).isEqualTo(1);
     for (long bad : List.of(0L, -1L, Long.MIN_VALUE)) {
       assertThatThrownBy(() -> RangeOptions.DEFAULT.limit(bad))
@@ -129,7 +129,7 @@ class OptionsTest {
   }
 
   @Test
-  void put_emptyKey_isRefusedWhereItIsMade() {
+  void put_emptyKey_isRejectedWhereItIsMade() {
     assertThatThrownBy(() -> Op.put("", "v")).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> Op.touch(Bytes.empty(), o -> o)).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> Op.get("")).isInstanceOf(EmptyKeyException.class);
@@ -145,7 +145,7 @@ class OptionsTest {
   }
 
   @Test
-  void compare_operators_holdAsTheirNamesSay() {
+  void compare_operators_holdAsTheirNamesReport() {
     assertThat(Compare.Operator.EQUAL.holds(0)).isTrue();
     assertThat(Compare.Operator.EQUAL.holds(1)).isFalse();
     assertThat(Compare.Operator.NOT_EQUAL.holds(-1)).isTrue();

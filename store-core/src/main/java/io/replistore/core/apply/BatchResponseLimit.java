@@ -30,7 +30,7 @@ final class BatchResponseLimit {
     }
     long size = size(done.result());
     if (size > 0 && bytes > 0 && bytes + size > bytesMax) {
-      return new Outcome.AnswerLost(done.result().header());
+      return new Outcome.ResponseLost(done.result().header());
     }
     bytes += size;
     return outcome;

@@ -51,14 +51,14 @@ final class CommandApplier {
   Outcome apply() {
     try {
       Result result = apply(entry.command());
-      space.lookForRoom();
+      space.clearAlarmIfSpace();
       return new Outcome.Done(entry.awaited() ? result : acknowledged());
     } catch (RequestException
         | NoSpaceException
         | MembershipChangeInProgressException
         | QuorumAtRiskException e) {
       // All checks precede the first change, so there is nothing to roll back.
-      return new Outcome.Refused(e);
+      return new Outcome.Rejected(e);
     }
   }
 

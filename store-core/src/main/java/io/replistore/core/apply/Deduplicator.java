@@ -35,10 +35,10 @@ import java.util.function.Supplier;
  */
 final class Deduplicator {
   private final OutcomeTable table;
-  private final ResponseReplayer duplicateAnswers;
+  private final ResponseReplayer duplicateResponses;
 
-  Deduplicator(MvccStore store, ResponseReplayer duplicateAnswers, int outcomesMax) {
-    this.duplicateAnswers = duplicateAnswers;
+  Deduplicator(MvccStore store, ResponseReplayer duplicateResponses, int outcomesMax) {
+    this.duplicateResponses = duplicateResponses;
     try (ReadView view = store.read()) {
       this.table = new OutcomeTable(view, outcomesMax);
     }
@@ -55,7 +55,7 @@ final class Deduplicator {
   }
 
   /** Whether a response will be rebuilt, which requires all earlier changes to be committed. */
-  boolean willRetell(LogEntry entry) {
+  boolean willReplay(LogEntry entry) {
     RequestId origin = entry.origin();
     return origin != null && entry.awaited() && table.get(id(origin)) != null;
   }
@@ -64,22 +64,22 @@ final class Deduplicator {
    * Applies {@code entry}, unless an earlier copy was or may have been applied.
    *
    * @param writer the writer that the command changes
-   * @param carryOut applies or rejects the command
+   * @param execute applies or rejects the command
    */
-  Outcome apply(LogEntry entry, MvccWriter writer, Supplier<Outcome> carryOut) {
+  Outcome apply(LogEntry entry, MvccWriter writer, Supplier<Outcome> execute) {
     RequestId origin = entry.origin();
     if (origin == null) {
-      return carryOut.get();
+      return execute.get();
     }
     RememberedOutcome then = table.get(id(origin));
     if (then != null) {
-      return duplicateAnswers.tell(entry, then);
+      return duplicateResponses.replay(entry, then);
     }
     if (mayBeForgotten(origin, entry)) {
       return new Outcome.Forgotten(entry.index());
     }
     long before = writer.revision();
-    Outcome outcome = carryOut.get();
+    Outcome outcome = execute.get();
     table.add(remember(entry, origin, outcome, before, writer.revision()));
     return outcome;
   }
@@ -95,8 +95,8 @@ final class Deduplicator {
 
   private static RememberedOutcome remember(
       LogEntry entry, RequestId origin, Outcome outcome, long before, long after) {
-    if (outcome instanceof Outcome.Refused refused) {
-      return RejectionCodec.remember(id(origin), entry, after, refused.reason());
+    if (outcome instanceof Outcome.Rejected rejected) {
+      return RejectionCodec.remember(id(origin), entry, after, rejected.reason());
     }
     Kind kind = after > before ? Kind.CHANGED : Kind.UNCHANGED;
     return new RememberedOutcome(id(origin), entry.index(), entry.term(), after, kind);

@@ -59,9 +59,9 @@ final class LeaseApplier {
     writer.addLease(id, lease);
     leases.put(id, lease);
     GrantedLease granted = new GrantedLease(id, index);
-    Runnable told = () -> listener.onGranted(granted, ttlMillis);
-    news.add(told);
-    grants.put(id, told);
+    Runnable reported = () -> listener.onGranted(granted, ttlMillis);
+    news.add(reported);
+    grants.put(id, reported);
   }
 
   void revoke(MvccWriter writer, LeaseId id, KeyRange within) {
@@ -106,13 +106,13 @@ final class LeaseApplier {
         });
     writer.deleteLease(id);
     leases.remove(id);
-    Runnable untold = grants.remove(id);
-    if (untold == null) {
+    Runnable unreported = grants.remove(id);
+    if (unreported == null) {
       news.add(() -> listener.onEnded(id));
     } else {
       // The same log entry may grant the ID again, and the two leases would be indistinguishable.
       // So the listener must not learn of the ended one, or it would propose its expiry.
-      news.remove(untold);
+      news.remove(unreported);
     }
   }
 

@@ -9,7 +9,7 @@ import io.replistore.core.mvcc.ReadView;
 
 /** Updates the member table and publishes it after the commit. Apply thread only. */
 final class MemberApplier {
-  private final MemberTableHolder book;
+  private final MemberTableHolder holder;
 
   /** Includes the changes of the current batch. */
   private MemberTable table;
@@ -20,17 +20,17 @@ final class MemberApplier {
     try (ReadView view = store.read()) {
       this.table = view.members();
     }
-    this.book = new MemberTableHolder(table);
+    this.holder = new MemberTableHolder(table);
   }
 
-  MemberTableHolder book() {
-    return book;
+  MemberTableHolder holder() {
+    return holder;
   }
 
   /** Replaces the table with the one in {@code view}. */
   void reload(ReadView view) {
     table = view.members();
-    book.publish(table);
+    holder.publish(table);
   }
 
   void begin(long number, MemberChange change) {
@@ -56,6 +56,6 @@ final class MemberApplier {
 
   /** Publishes the committed table. */
   void publish() {
-    book.publish(table);
+    holder.publish(table);
   }
 }

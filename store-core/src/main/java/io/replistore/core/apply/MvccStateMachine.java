@@ -62,17 +62,17 @@ public final class MvccStateMachine implements StateMachine {
     this.deduplicator = new Deduplicator(store, new ResponseReplayer(self, store), outcomesMax);
     this.compactor = compactor;
     this.answerBytesMax = answerBytesMax;
-    goOnAt(store.meta());
+    resumeAt(store.meta());
   }
 
-  private void goOnAt(StoreMeta meta) {
+  private void resumeAt(StoreMeta meta) {
     appliedIndex = meta.appliedIndex();
     appliedTerm = meta.appliedTerm();
   }
 
   /** The cluster's members. */
   public MemberTableHolder members() {
-    return members.book();
+    return members.holder();
   }
 
   @Override
@@ -97,7 +97,7 @@ public final class MvccStateMachine implements StateMachine {
       store.jumpTo(JumpTarget.at(entries.get(0).term(), store.revision()));
     }
     List<Outcome> outcomes = new ArrayList<>(entries.size());
-    BatchResponseLimit answers = new BatchResponseLimit(answerBytesMax);
+    BatchResponseLimit responses = new BatchResponseLimit(answerBytesMax);
     MvccWriter writer = store.newWriter();
     try {
       for (int i = 0; i < entries.size(); i++) {
@@ -107,7 +107,7 @@ public final class MvccStateMachine implements StateMachine {
           writer = store.newWriter();
         }
         CommandApplier applier = new CommandApplier(self, writer, leases, members, entry);
-        outcomes.add(answers.fit(deduplicator.apply(entry, writer, applier::apply)));
+        outcomes.add(responses.fit(deduplicator.apply(entry, writer, applier::apply)));
         writer.endRequest();
         if (i + 1 == entries.size() || entries.get(i + 1).index() > entry.index()) {
           // After a commit in mid-entry the entry counts as unapplied, so all its commands may be
@@ -146,7 +146,7 @@ public final class MvccStateMachine implements StateMachine {
    */
   private boolean readsCommitted(LogEntry entry, MvccWriter writer) {
     Command command = entry.command().unconditional();
-    return deduplicator.willRetell(entry)
+    return deduplicator.willReplay(entry)
         || (entry.command() instanceof Command.Conditional conditional
             && conditional.condition().leases().stream().anyMatch(writer::hasMovedKeys))
         || command instanceof Command.Compact
@@ -200,7 +200,7 @@ public final class MvccStateMachine implements StateMachine {
         deduplicator.reload(view);
         members.reload(view);
       }
-      goOnAt(store.meta());
+      resumeAt(store.meta());
     } finally {
       compactor.resume();
     }

@@ -46,7 +46,7 @@ final class QuotaGuard {
   }
 
   /** Clears the alarm if the applied request was admitted or has freed enough space. */
-  void lookForRoom() {
+  void clearAlarmIfSpace() {
     long quotaBytes = writer.alarmQuotaBytes();
     if (quotaBytes != 0
         && (admitted || writer.size().liveBytes() <= StoreSize.lowWater(quotaBytes))) {

@@ -22,36 +22,36 @@ final class RejectionCodec {
   static RememberedOutcome remember(
       RememberedOutcome.Id id, LogEntry entry, long revision, StoreException reason) {
     if (reason instanceof KeyNotFoundException) {
-      return refusal(id, entry, revision, Kind.KEY_NOT_FOUND, 0, 0);
+      return rejection(id, entry, revision, Kind.KEY_NOT_FOUND, 0, 0);
     }
     if (reason instanceof LeaseNotFoundException e) {
-      return refusal(id, entry, revision, Kind.LEASE_NOT_FOUND, e.lease().value(), 0);
+      return rejection(id, entry, revision, Kind.LEASE_NOT_FOUND, e.lease().value(), 0);
     }
     if (reason instanceof LeaseExistsException e) {
-      return refusal(id, entry, revision, Kind.LEASE_EXISTS, e.lease().value(), 0);
+      return rejection(id, entry, revision, Kind.LEASE_EXISTS, e.lease().value(), 0);
     }
     if (reason instanceof CompactedException e) {
       long compacted = e.compactRevision().value();
-      return refusal(id, entry, revision, Kind.COMPACTED, e.requested().value(), compacted);
+      return rejection(id, entry, revision, Kind.COMPACTED, e.requested().value(), compacted);
     }
     if (reason instanceof FutureRevisionException e) {
       long current = e.current().value();
-      return refusal(id, entry, revision, Kind.FUTURE_REVISION, e.requested().value(), current);
+      return rejection(id, entry, revision, Kind.FUTURE_REVISION, e.requested().value(), current);
     }
     if (reason instanceof AnswerTooLargeException e) {
       long atLeast = e.atLeastBytes();
-      return refusal(id, entry, revision, Kind.ANSWER_TOO_LARGE, e.maximumBytes(), atLeast);
+      return rejection(id, entry, revision, Kind.ANSWER_TOO_LARGE, e.maximumBytes(), atLeast);
     }
     if (reason instanceof NoSpaceException e) {
-      return refusal(id, entry, revision, Kind.NO_SPACE, e.usedBytes(), e.quotaBytes());
+      return rejection(id, entry, revision, Kind.NO_SPACE, e.usedBytes(), e.quotaBytes());
     }
     if (reason instanceof ConditionFailedException) {
-      return refusal(id, entry, revision, Kind.CONDITION_FAILED, 0, 0);
+      return rejection(id, entry, revision, Kind.CONDITION_FAILED, 0, 0);
     }
-    return refusal(id, entry, revision, Kind.REFUSED, 0, 0);
+    return rejection(id, entry, revision, Kind.REJECTED, 0, 0);
   }
 
-  private static RememberedOutcome refusal(
+  private static RememberedOutcome rejection(
       RememberedOutcome.Id id, LogEntry entry, long revision, Kind kind, long first, long second) {
     return new RememberedOutcome(id, entry.index(), entry.term(), revision, kind, first, second);
   }
@@ -68,7 +68,7 @@ final class RejectionCodec {
       case ANSWER_TOO_LARGE -> new AnswerTooLargeException(first, second);
       case NO_SPACE -> new NoSpaceException(first, second);
       case CONDITION_FAILED -> new ConditionFailedException();
-      case KEY_NOT_FOUND, REFUSED ->
+      case KEY_NOT_FOUND, REJECTED ->
           new UnavailableException("the write was rejected, but the reason is no longer known");
       case CHANGED, UNCHANGED -> throw new IllegalStateException("the outcome is not a rejection");
     };

@@ -132,10 +132,10 @@ final class RequestApplier extends TxnRunner {
       long count = writer.delete(delete.range());
       return new DeleteResult(header(), count, List.of());
     }
-    boolean told = awaited && delete.options().previous();
-    List<Found> found = writer.find(delete.range(), told, meter);
+    boolean reported = awaited && delete.options().previous();
+    List<Found> found = writer.find(delete.range(), reported, meter);
     List<KeyValue> previous = new ArrayList<>();
-    if (told) {
+    if (reported) {
       found.forEach(each -> previous.add(writer.keyValue(each)));
     }
     writer.delete(found);

@@ -36,14 +36,14 @@ final class ResponseReplayer {
   }
 
   /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
-  Outcome tell(LogEntry copy, RememberedOutcome then) {
+  Outcome replay(LogEntry copy, RememberedOutcome then) {
     Command command = copy.command().unconditional();
     Header header = header(then.revision(), then);
     if (then.kind() == Kind.KEY_NOT_FOUND && copy.awaited()) {
-      return rehearse(command, then, new Outcome.Refused(RejectionCodec.reason(then)));
+      return dryRun(command, then, new Outcome.Rejected(RejectionCodec.reason(then)));
     }
     if (!then.kind().isDone()) {
-      return new Outcome.Refused(RejectionCodec.reason(then));
+      return new Outcome.Rejected(RejectionCodec.reason(then));
     }
     if (!copy.awaited()) {
       return new Outcome.Done(new Outcome.Acknowledged(header));
@@ -51,7 +51,7 @@ final class ResponseReplayer {
     Result known = knownResult(command, header);
     return known != null
         ? new Outcome.Done(known)
-        : rehearse(command, then, new Outcome.AnswerLost(header));
+        : dryRun(command, then, new Outcome.ResponseLost(header));
   }
 
   private Header header(long revision, RememberedOutcome then) {
@@ -76,21 +76,21 @@ final class ResponseReplayer {
   }
 
   /** Replays {@code command} on the preceding state; {@code otherwise} if that is compacted. */
-  private Outcome rehearse(Command command, RememberedOutcome then, Outcome otherwise) {
+  private Outcome dryRun(Command command, RememberedOutcome then, Outcome otherwise) {
     long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
-    try (DryRun past = store.rehearse(before)) {
+    try (DryRun past = store.dryRun(before)) {
       // The leases at that time are unknown but irrelevant: the original passed that check.
       RequestApplier requests =
           new RequestApplier(past, lease -> true, revision -> header(revision, then), true);
-      return new Outcome.Done(carryOut(command, requests));
+      return new Outcome.Done(execute(command, requests));
     } catch (KeyNotFoundException e) {
-      return new Outcome.Refused(e);
+      return new Outcome.Rejected(e);
     } catch (RequestException e) {
       return otherwise;
     }
   }
 
-  private static Result carryOut(Command command, RequestApplier requests) {
+  private static Result execute(Command command, RequestApplier requests) {
     if (command instanceof Command.Put put) {
       return requests.put(put.op());
     }

@@ -53,7 +53,7 @@ final class ResponseSizer {
   private static boolean isAtMostOneEntry(List<Op> ops) {
     boolean one = false;
     for (Op op : ops) {
-      if (tells(op)) {
+      if (isReturned(op)) {
         if (one || !isSingle(op)) {
           return false;
         }
@@ -64,7 +64,7 @@ final class ResponseSizer {
   }
 
   /** Whether the response to {@code op} may contain an entry, or executing it reads a value. */
-  private static boolean tells(Op op) {
+  private static boolean isReturned(Op op) {
     if (op instanceof Op.Put put) {
       return put.options().previous() || put.value() == null;
     }
@@ -84,11 +84,11 @@ final class ResponseSizer {
     if (op instanceof Op.Put put) {
       addPut(put);
     } else if (op instanceof Op.Delete delete) {
-      if (tells(op)) {
+      if (isReturned(op)) {
         meter.addRange(writer, delete.range(), RangeOptions.DEFAULT, this::isUnchanged);
       }
       addDeleted(delete.range());
-    } else if (op instanceof Op.Range range && tells(op)) {
+    } else if (op instanceof Op.Range range && isReturned(op)) {
       addRead(range);
     }
   }
@@ -114,7 +114,7 @@ final class ResponseSizer {
 
   private void addPut(Op.Put put) {
     Bytes value = put.value();
-    IndexEntry previous = tells(put) ? writer.latest(put.key()) : null;
+    IndexEntry previous = isReturned(put) ? writer.latest(put.key()) : null;
     if (previous != null) {
       meter.add(put.key().length(), previous.valueLength());
     }

@@ -45,7 +45,7 @@ public final class MembersCodec {
   private static final byte[] KEY = "members".getBytes(UTF_8);
 
   /** The first version with a cluster ID. */
-  private static final byte FOUNDED_VERSION = 2;
+  private static final byte CLUSTER_ID_VERSION = 2;
 
   /** The first version with incarnations. */
   private static final byte INCARNATIONS_VERSION = 3;
@@ -89,8 +89,8 @@ public final class MembersCodec {
     for (Settled settled : table.settled()) {
       putFlag(out.putLong(settled.number()), settled.done());
     }
-    if (table.founding() != 0) {
-      out.putLong(table.founding());
+    if (table.clusterId() != 0) {
+      out.putLong(table.clusterId());
       putIncarnations(out, table);
       putFlag(out, table.heldBy().isPresent());
       table.heldBy().ifPresent(id -> putText(out, id.name()));
@@ -191,7 +191,7 @@ public final class MembersCodec {
               takeRemoved(in),
               takePending(in),
               takeSettled(in),
-              version < FOUNDED_VERSION ? 0 : takeFounding(in));
+              version < CLUSTER_ID_VERSION ? 0 : takeClusterId(in));
       if (version >= INCARNATIONS_VERSION) {
         table =
             takeIncarnations(
@@ -257,12 +257,12 @@ public final class MembersCodec {
     return settled;
   }
 
-  private static long takeFounding(ByteBuffer in) {
-    long founding = in.getLong();
-    if (founding == 0) {
+  private static long takeClusterId(ByteBuffer in) {
+    long clusterId = in.getLong();
+    if (clusterId == 0) {
       throw malformed(null);
     }
-    return founding;
+    return clusterId;
   }
 
   private static MemberTable takeIncarnations(
@@ -282,7 +282,7 @@ public final class MembersCodec {
         table.removed(),
         table.pending(),
         table.settled(),
-        table.founding(),
+        table.clusterId(),
         heldBy,
         replaced,
         version);

@@ -126,8 +126,8 @@ public final class RecordCodec {
     }
     Layout.checkLength(record.length, header, "a revision record");
     int length = BigEndian.getInt(record, header - 4);
-    int room = record.length - header;
-    if (length < 1 || length > room || (tombstone && length != room)) {
+    int space = record.length - header;
+    if (length < 1 || length > space || (tombstone && length != space)) {
       throw new CorruptionException(
           "a revision record has key length " + length + " in " + record.length + " bytes");
     }

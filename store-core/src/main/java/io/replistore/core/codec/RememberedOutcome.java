@@ -37,7 +37,7 @@ public record RememberedOutcome(
     /** Applied without creating a revision. */
     UNCHANGED(2, false),
     /** Rejected for a reason that is not recorded. */
-    REFUSED(3, false),
+    REJECTED(3, false),
     /** A key did not exist. */
     KEY_NOT_FOUND(4, false),
     /** A lease did not exist. Detail: its ID. */

@@ -21,7 +21,7 @@ public sealed interface Outcome {
    *
    * @param reason the exception to throw to the caller
    */
-  record Refused(StoreException reason) implements Outcome {}
+  record Rejected(StoreException reason) implements Outcome {}
 
   /**
    * The command was applied, but its response is unavailable: either this is a duplicate and the
@@ -30,7 +30,7 @@ public sealed interface Outcome {
    *
    * @param header the header of the lost response
    */
-  record AnswerLost(Header header) implements Outcome {}
+  record ResponseLost(Header header) implements Outcome {}
 
   /**
    * This copy was skipped and changed nothing, because an earlier copy may have been applied so

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 /** The lease calls, blocking on the caller's thread. */
 final class EngineLeases implements Leases {
   /** How long a confirmed renewal waits for this member to apply the preceding writes. */
-  private static final Duration RENEWAL_PATIENCE = Duration.ofMillis(200);
+  private static final Duration RENEWAL_TIMEOUT = Duration.ofMillis(200);
 
   private final LocalState state;
   private final LocalReader reader;
@@ -111,24 +111,24 @@ final class EngineLeases implements Leases {
   }
 
   private CompletableFuture<Lease> renew(LeaseId id) {
-    StoreException refusal = state.serving().refusal();
-    return refusal == null
+    StoreException rejection = state.serving().rejection();
+    return rejection == null
         ? measured(
             Operation.LEASE_KEEP_ALIVE,
             admissions.renewals,
-            () -> readYourWrites.renewal(authority.keepAlive(id, timeout), RENEWAL_PATIENCE))
-        : CompletableFuture.failedFuture(refusal);
+            () -> readYourWrites.renewal(authority.keepAlive(id, timeout), RENEWAL_TIMEOUT))
+        : CompletableFuture.failedFuture(rejection);
   }
 
   /** Queries the lease authority, unless the store has stopped serving. */
-  private <T extends Result> CompletableFuture<T> ask(Supplier<CompletableFuture<T>> question) {
-    StoreException refusal = state.serving().refusal();
-    return refusal == null
+  private <T extends Result> CompletableFuture<T> query(Supplier<CompletableFuture<T>> question) {
+    StoreException rejection = state.serving().rejection();
+    return rejection == null
         ? measured(
             Operation.LEASE_TIME_TO_LIVE,
             admissions.questions,
             () -> readYourWrites.result(question.get(), timeout))
-        : CompletableFuture.failedFuture(refusal);
+        : CompletableFuture.failedFuture(rejection);
   }
 
   private <T> CompletableFuture<T> measured(
@@ -139,7 +139,7 @@ final class EngineLeases implements Leases {
   @Override
   public LeaseStatus timeToLive(LeaseId id) {
     Objects.requireNonNull(id, "id");
-    return BlockingCalls.forRead(ask(() -> authority.timeToLive(id, timeout)), timeout);
+    return BlockingCalls.forRead(query(() -> authority.timeToLive(id, timeout)), timeout);
   }
 
   /** Every member has the keys of all leases, so this needs no request to the leader. */
@@ -230,7 +230,7 @@ final class EngineLeases implements Leases {
     public CompletableFuture<LeaseStatus> timeToLive(LeaseId id) {
       Objects.requireNonNull(id, "id");
       return callbacks.after(
-          () -> ask(() -> authority.timeToLive(id, timeout)), Function.identity());
+          () -> query(() -> authority.timeToLive(id, timeout)), Function.identity());
     }
 
     @Override

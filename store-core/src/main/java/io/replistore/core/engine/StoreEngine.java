@@ -157,7 +157,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     this.recipes = new Recipes(sessions);
     this.closing =
         new CloseOnce(
-            this::end, () -> state.hub().isInsideTurn() || seams.isWaitedFor().getAsBoolean());
+            this::end, () -> state.hub().isInsideListener() || seams.isWaitedFor().getAsBoolean());
   }
 
   private InternalStore newInner(

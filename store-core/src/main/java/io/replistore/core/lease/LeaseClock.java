@@ -149,20 +149,20 @@ final class LeaseClock {
 
   /** Handles everything that is due. Returns the actions that complete waiting renewals. */
   List<Runnable> wake() {
-    List<Runnable> answers = new ArrayList<>();
+    List<Runnable> responses = new ArrayList<>();
     long tick = nowNanos / tickNanos;
     for (TimerWheel.Node node = wheel.poll(tick); node != null; node = wheel.poll(tick)) {
       if (node instanceof LeaseEntry entry) {
         wake(entry);
       } else if (node instanceof Proposal proposal) {
-        answers.addAll(
+        responses.addAll(
             settle(
                 proposal,
                 new IndeterminateException(
                     "the lease proposal timed out; its outcome is unknown")));
       }
     }
-    return answers;
+    return responses;
   }
 
   private void wake(LeaseEntry entry) {
@@ -219,21 +219,21 @@ final class LeaseClock {
   }
 
   private List<Runnable> settleResets(List<LeaseEntry> entries, @Nullable Throwable failure) {
-    List<Runnable> answers = new ArrayList<>();
+    List<Runnable> responses = new ArrayList<>();
     for (LeaseEntry entry : entries) {
       entry.resetPending = false;
       if (failure != null) {
-        entry.takeWaiting().forEach(r -> answers.add(() -> r.completeExceptionally(failure)));
+        entry.takeWaiting().forEach(r -> responses.add(() -> r.completeExceptionally(failure)));
         continue;
       }
       entry.shortened = false;
       if (!entry.ended && !entry.isOver(nowNanos)) {
         // The full TTL starts with the response, not with the request.
         refresh(entry);
-        entry.takeWaiting().forEach(r -> answers.add(() -> r.complete(entry.ttlMillis)));
+        entry.takeWaiting().forEach(r -> responses.add(() -> r.complete(entry.ttlMillis)));
       }
     }
-    return answers;
+    return responses;
   }
 
   /** Returns all waiting renewals, because this member is no longer the leader. */

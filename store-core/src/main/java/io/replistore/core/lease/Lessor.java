@@ -245,26 +245,26 @@ public final class Lessor implements AutoCloseable {
 
   private void wake() {
     long now = timer.nanos();
-    List<Runnable> answers = List.of();
+    List<Runnable> responses = List.of();
     lock.lock();
     try {
       if (clock != null) {
         clock.observe(now);
-        answers = clock.wake();
+        responses = clock.wake();
       }
     } finally {
       lock.unlock();
     }
-    followUp(answers);
+    followUp(responses);
   }
 
   /**
    * Acts on the results of a change, without the lock: completes futures, sets the timer, and sends
    * proposals.
    */
-  private void followUp(List<Runnable> answers) {
+  private void followUp(List<Runnable> responses) {
     try {
-      answers.forEach(Runnable::run);
+      responses.forEach(Runnable::run);
       pump.run();
     } finally {
       timer.set();
@@ -284,17 +284,17 @@ public final class Lessor implements AutoCloseable {
 
   private void settle(LeaseClock from, Proposal proposal, @Nullable Throwable failure) {
     long now = timer.nanos();
-    List<Runnable> answers;
+    List<Runnable> responses;
     lock.lock();
     try {
       if (clock != from) {
         return;
       }
       from.observe(now);
-      answers = from.settle(proposal, failure);
+      responses = from.settle(proposal, failure);
     } finally {
       lock.unlock();
     }
-    followUp(answers);
+    followUp(responses);
   }
 }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** A change to the member table. */
 public sealed interface MemberChange {
-  /** The affected member; for {@link Found}, the first one. */
+  /** The affected member; for {@link Bootstrap}, the first one. */
   MemberId member();
 
   /**
@@ -16,14 +16,14 @@ public sealed interface MemberChange {
    * they are kept: the ID is set if it is missing, and the version is raised.
    *
    * @param members at least one
-   * @param founding a random cluster ID, or 0 for none, as in older releases
+   * @param clusterId a random cluster ID, or 0 for none, as in older releases
    * @param version the release that all members run; 0.1.0 exactly if there is no cluster ID
    */
-  record Found(List<MemberEntry> members, long founding, ClusterVersion version)
+  record Bootstrap(List<MemberEntry> members, long clusterId, ClusterVersion version)
       implements MemberChange {
     /** Copies {@code members}. */
-    public Found {
-      version = founding == 0 ? ClusterVersion.V0_1 : version.orLater(ClusterVersion.V0_2);
+    public Bootstrap {
+      version = clusterId == 0 ? ClusterVersion.V0_1 : version.orLater(ClusterVersion.V0_2);
       members = List.copyOf(members);
       if (members.isEmpty()) {
         throw new IllegalArgumentException("a cluster needs at least one member");
@@ -31,12 +31,12 @@ public sealed interface MemberChange {
     }
 
     /** A bootstrap as 0.2.0 proposes it. */
-    public Found(List<MemberEntry> members, long founding) {
-      this(members, founding, ClusterVersion.V0_2);
+    public Bootstrap(List<MemberEntry> members, long clusterId) {
+      this(members, clusterId, ClusterVersion.V0_2);
     }
 
     /** A bootstrap without a cluster ID. */
-    public Found(List<MemberEntry> members) {
+    public Bootstrap(List<MemberEntry> members) {
       this(members, 0);
     }
 

@@ -45,7 +45,7 @@ import java.util.TreeSet;
  * @param removed the sorted names of removed members, which cannot be reused
  * @param pending the change in progress
  * @param settled the most recent changes, oldest first
- * @param founding the random cluster ID; 0 if the cluster has none yet because an older release
+ * @param clusterId the random cluster ID; 0 if the cluster has none yet because an older release
  *     bootstrapped it
  * @param heldBy the member that paused autopilot; empty if it is not paused
  * @param replaced the most recently replaced incarnations, oldest first
@@ -56,7 +56,7 @@ public record MemberTable(
     Set<MemberId> removed,
     Optional<Pending> pending,
     List<Settled> settled,
-    long founding,
+    long clusterId,
     Optional<MemberId> heldBy,
     List<Incarnation> replaced,
     ClusterVersion version) {
@@ -88,7 +88,7 @@ public record MemberTable(
     removed = Collections.unmodifiableSet(new TreeSet<>(removed));
     settled = List.copyOf(settled);
     replaced = List.copyOf(replaced);
-    version = founding == 0 ? ClusterVersion.V0_1 : version.orLater(ClusterVersion.V0_2);
+    version = clusterId == 0 ? ClusterVersion.V0_1 : version.orLater(ClusterVersion.V0_2);
   }
 
   /** A table of a cluster in which no member has lost its data. */
@@ -97,13 +97,13 @@ public record MemberTable(
       Set<MemberId> removed,
       Optional<Pending> pending,
       List<Settled> settled,
-      long founding) {
+      long clusterId) {
     this(
         members,
         removed,
         pending,
         settled,
-        founding,
+        clusterId,
         Optional.empty(),
         List.of(),
         ClusterVersion.V0_1);
@@ -175,12 +175,12 @@ public record MemberTable(
     if (isPending(number) || settled(number).isPresent()) {
       return this;
     }
-    if (change instanceof MemberChange.Found found) {
-      return found(found).map(founded -> founded.over(number, true)).orElse(this);
+    if (change instanceof MemberChange.Bootstrap bootstrap) {
+      return bootstrap(bootstrap).map(bootstrapped -> bootstrapped.over(number, true)).orElse(this);
     }
     if (change instanceof MemberChange.Hold hold) {
-      Optional<MemberId> by = Optional.of(hold.by()).filter(id -> hold.isHeld() && founding != 0);
-      return new MemberTable(members, removed, pending, settled, founding, by, replaced, version)
+      Optional<MemberId> by = Optional.of(hold.by()).filter(id -> hold.isHeld() && clusterId != 0);
+      return new MemberTable(members, removed, pending, settled, clusterId, by, replaced, version)
           .over(number, true);
     }
     check(change);
@@ -192,18 +192,19 @@ public record MemberTable(
         change instanceof MemberChange.AddLearner add ? with(plus(add), removed) : this;
     Pending next = new Pending(number, change);
     return new MemberTable(
-        begun.members, removed, Optional.of(next), settled, founding, heldBy, replaced, version);
+        begun.members, removed, Optional.of(next), settled, clusterId, heldBy, replaced, version);
   }
 
-  /** The table after {@code found}; empty if that changes nothing. */
-  private Optional<MemberTable> found(MemberChange.Found found) {
-    if (!isEmpty() && !version.isBefore(found.version())) {
+  /** The table after {@code bootstrap}; empty if that changes nothing. */
+  private Optional<MemberTable> bootstrap(MemberChange.Bootstrap bootstrap) {
+    if (!isEmpty() && !version.isBefore(bootstrap.version())) {
       return Optional.empty();
     }
-    List<MemberEntry> present = isEmpty() ? found.members() : members;
-    long id = founding == 0 ? found.founding() : founding;
+    List<MemberEntry> present = isEmpty() ? bootstrap.members() : members;
+    long id = clusterId == 0 ? bootstrap.clusterId() : clusterId;
     return Optional.of(
-        new MemberTable(present, removed, pending, settled, id, heldBy, replaced, found.version()));
+        new MemberTable(
+            present, removed, pending, settled, id, heldBy, replaced, bootstrap.version()));
   }
 
   /** Throws if {@code change} cannot begin in this state. */
@@ -220,7 +221,7 @@ public record MemberTable(
     if (change instanceof MemberChange.AddLearner add) {
       checkFree(add.id(), add.address());
       long learners = members.stream().filter(member -> !member.voter()).count();
-      int max = founding == 0 ? LEARNERS_MAX_WITH_OLDER_RELEASES : LEARNERS_MAX;
+      int max = clusterId == 0 ? LEARNERS_MAX_WITH_OLDER_RELEASES : LEARNERS_MAX;
       if (learners >= max) {
         throw new LimitExceededException("learnersMax", learners + 1, max);
       }
@@ -233,7 +234,7 @@ public record MemberTable(
       moved.forEach(after::checkAddress);
     } else if (change instanceof MemberChange.Promote && entry.voter()) {
       throw new NotLearnerException(entry.id());
-    } else if (change instanceof MemberChange.Renew renew && !isNews(renew, entry)) {
+    } else if (change instanceof MemberChange.Renew renew && !isChange(renew, entry)) {
       throw new MemberExistsException(entry.toMember());
     } else if (!(change instanceof MemberChange.Promote) && isLastVoter(entry)) {
       throw new QuorumAtRiskException(1, Set.of(), Set.of());
@@ -257,7 +258,7 @@ public record MemberTable(
     }
   }
 
-  private boolean isNews(MemberChange.Renew renew, MemberEntry entry) {
+  private boolean isChange(MemberChange.Renew renew, MemberEntry entry) {
     Incarnation next = new Incarnation(renew.id(), renew.incarnation());
     return !next.equals(entry.present()) && !replaced.contains(next);
   }
@@ -303,7 +304,7 @@ public record MemberTable(
 
   private MemberTable with(List<MemberEntry> newMembers, Set<MemberId> newRemoved) {
     return new MemberTable(
-        newMembers, newRemoved, pending, settled, founding, heldBy, replaced, version);
+        newMembers, newRemoved, pending, settled, clusterId, heldBy, replaced, version);
   }
 
   /**
@@ -347,7 +348,7 @@ public record MemberTable(
         removed,
         pending,
         settled,
-        founding,
+        clusterId,
         heldBy,
         known,
         version);
@@ -357,7 +358,7 @@ public record MemberTable(
   private MemberTable over(long number, boolean done) {
     Optional<Pending> other = pending.filter(one -> one.number() != number);
     List<Settled> kept = newest(settled, new Settled(number, done), SETTLED_MAX);
-    return new MemberTable(members, removed, other, kept, founding, heldBy, replaced, version);
+    return new MemberTable(members, removed, other, kept, clusterId, heldBy, replaced, version);
   }
 
   private static <T> List<T> newest(List<T> before, T added, int max) {

@@ -88,11 +88,11 @@ public final class EventReader {
       long bytesBefore = 0;
       long passed = 0; // bytes of skipped records
       boolean mayHaveFew = true;
-      for (int looked = 0; records.isValid(); records.next(), looked++) {
+      for (int checked = 0; records.isValid(); records.next(), checked++) {
         long main = RevisionCodec.main(records.key());
         if (main != last) {
           if (events.size() >= eventsMax
-              || looked >= RECORDS_MAX
+              || checked >= RECORDS_MAX
               || bytes >= BYTES_MAX
               || passed >= PASSED_BYTES_MAX) {
             return new Page(events, main);
@@ -101,7 +101,7 @@ public final class EventReader {
           before = events.size();
           bytesBefore = bytes;
         }
-        if (mayHaveFew && (looked >= VERSIONS_MAX || passed >= BYTES_MAX)) {
+        if (mayHaveFew && (checked >= VERSIONS_MAX || passed >= BYTES_MAX)) {
           Versions few = fewVersions(view, selection.range(), from);
           if (few != null) {
             return readVersions(view, selection, few, eventsMax);
@@ -157,11 +157,11 @@ public final class EventReader {
     byte[] end = HistoryCodec.end(range.endExclusive());
     long bytes = 0;
     try (StorageIterator all = view.snapshot().iterator(Table.INDEX, start, end)) {
-      for (int looked = 0; all.isValid(); all.next(), looked++) {
+      for (int checked = 0; all.isValid(); all.next(), checked++) {
         byte[] key = all.key();
         IndexEntry version = HistoryCodec.decode(all.value(), HistoryCodec.mod(key));
         bytes += key.length + version.valueLength();
-        if (looked == VERSIONS_MAX || bytes > BYTES_MAX) {
+        if (checked == VERSIONS_MAX || bytes > BYTES_MAX) {
           return null;
         }
         if (version.mod() >= from) {

@@ -203,7 +203,7 @@ public final class MvccStore implements AutoCloseable {
    * @throws io.replistore.api.error.CompactedException if that revision is compacted
    * @throws io.replistore.api.error.FutureRevisionException if that revision does not exist yet
    */
-  public DryRun rehearse(long revision) {
+  public DryRun dryRun(long revision) {
     ReadView newest = read();
     try {
       newest.checkReadable(revision);
@@ -255,7 +255,7 @@ public final class MvccStore implements AutoCloseable {
    */
   boolean mayWriteParts() {
     byte[] members = storage.get(Table.META, MembersCodec.key());
-    return members == null || MembersCodec.decode(members).founding() != 0;
+    return members == null || MembersCodec.decode(members).clusterId() != 0;
   }
 
   /**

@@ -127,12 +127,12 @@ final class PublishedView {
       gaps.clear(storedMeta(storage.get()).revision());
       view = newest();
     } catch (RuntimeException | Error e) {
-      goOnWithOldContent(e);
+      keepOldContent(e);
       throw e;
     }
   }
 
-  private void goOnWithOldContent(Throwable failure) {
+  private void keepOldContent(Throwable failure) {
     try {
       view = newest();
     } catch (RuntimeException | Error e) {

@@ -110,7 +110,7 @@ final class SingleMemberCluster implements ClusterState {
 
   @Override
   public ClusterHealth health() {
-    if (state.serving().refusal() instanceof StoreClosedException closed) {
+    if (state.serving().rejection() instanceof StoreClosedException closed) {
       throw closed;
     }
     return currentHealth();
@@ -154,13 +154,13 @@ final class SingleMemberCluster implements ClusterState {
   @Override
   public Subscription addListener(LeadershipListener listener) {
     Objects.requireNonNull(listener, "listener");
-    return tellOnce(() -> listener.onLeaderChanged(leader(), term()));
+    return notifyOnce(() -> listener.onLeaderChanged(leader(), term()));
   }
 
   @Override
   public Subscription addMembershipListener(MembershipListener listener) {
     Objects.requireNonNull(listener, "listener");
-    return tellOnce(() -> listener.onMembersChanged(members()));
+    return notifyOnce(() -> listener.onMembersChanged(members()));
   }
 
   @Override
@@ -196,7 +196,7 @@ final class SingleMemberCluster implements ClusterState {
       HealthSnapshot now = new HealthSnapshot(currentHealth(), isReady());
       if (last == null || !last.isSameAs(now)) {
         last = now;
-        tell(() -> listener.onHealthChanged(now.cluster()));
+        report(() -> listener.onHealthChanged(now.cluster()));
       }
       if (now.isReady()) { // a member that has stopped stays so
         state.ticker().schedule(HEALTH_INTERVAL, this::soon);
@@ -210,13 +210,13 @@ final class SingleMemberCluster implements ClusterState {
   }
 
   /** Calls a listener once with the current state, which never changes. */
-  private Subscription tellOnce(Runnable call) {
+  private Subscription notifyOnce(Runnable call) {
     AtomicBoolean ended = new AtomicBoolean();
     try {
       callbacks.execute(
           () -> {
-            if (!ended.get() && state.serving().refusal() == null) {
-              tell(call);
+            if (!ended.get() && state.serving().rejection() == null) {
+              report(call);
             }
           });
     } catch (RejectedExecutionException e) {
@@ -225,7 +225,7 @@ final class SingleMemberCluster implements ClusterState {
     return () -> ended.set(true);
   }
 
-  private static void tell(Runnable call) {
+  private static void report(Runnable call) {
     ListenerCall.run("a listener of the cluster", call);
   }
 
@@ -235,39 +235,39 @@ final class SingleMemberCluster implements ClusterState {
    * @param list the members
    */
   private record FixedMembership(List<Member> list) implements Membership {
-    private static InvalidArgumentException refusal(MemberId id) {
+    private static InvalidArgumentException rejection(MemberId id) {
       return new InvalidArgumentException(
           "member", id.name(), "cannot be changed in a store that is not replicated");
     }
 
     @Override
     public List<Member> addLearner(MemberId id, String address) {
-      throw refusal(id);
+      throw rejection(id);
     }
 
     @Override
     public List<Member> promote(MemberId id) {
-      throw refusal(id);
+      throw rejection(id);
     }
 
     @Override
     public List<Member> add(MemberId id, String address, Duration timeout) {
-      throw refusal(id);
+      throw rejection(id);
     }
 
     @Override
     public List<Member> remove(MemberId id) {
-      throw refusal(id);
+      throw rejection(id);
     }
 
     @Override
     public List<Member> replace(MemberId lost, MemberId id, String address, Duration timeout) {
-      throw refusal(lost);
+      throw rejection(lost);
     }
 
     @Override
     public List<Member> changeAddress(MemberId id, String address) {
-      throw refusal(id);
+      throw rejection(id);
     }
   }
 }

@@ -12,7 +12,7 @@ public final class CoalescingTask {
   private final Executor executor;
   private final Runnable task;
 
-  /** The calls of {@link #notifyNews} since the current run began; zero if no run is pending. */
+  /** The calls of {@link #signal} since the current run began; zero if no run is pending. */
   private final AtomicInteger news = new AtomicInteger();
 
   /** Runs {@code task}, which must not throw, on {@code executor}. */
@@ -25,7 +25,7 @@ public final class CoalescingTask {
    * Requests a run. If the executor rejects it because the store is closing, the task runs on this
    * thread. The caller must not hold a lock.
    */
-  public void notifyNews() {
+  public void signal() {
     if (news.getAndIncrement() == 0) {
       Tasks.executeOrRun(executor, this::run);
     }

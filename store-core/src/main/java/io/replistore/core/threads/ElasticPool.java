@@ -58,7 +58,7 @@ public final class ElasticPool extends DaemonPool {
    */
   static final int REPORTS_MAX = 3;
 
-  private static final long CLOSE_LOOK_MILLIS = 20;
+  private static final long CLOSE_CHECK_MILLIS = 20;
 
   private final int size;
   private final Ticker ticker;
@@ -114,7 +114,7 @@ public final class ElasticPool extends DaemonPool {
       }
     }
     if (!isLookingSoon) {
-      lookSoon();
+      checkSoon();
     }
   }
 
@@ -137,7 +137,7 @@ public final class ElasticPool extends DaemonPool {
     CallTracker.end();
   }
 
-  private void lookSoon() {
+  private void checkSoon() {
     lock.lock();
     try {
       if (!isLookingSoon) {
@@ -153,10 +153,10 @@ public final class ElasticPool extends DaemonPool {
       timer.cancel();
     }
     isLookingSoon = SOON.equals(delay);
-    timer = delay == null ? null : ticker.schedule(delay, this::look);
+    timer = delay == null ? null : ticker.schedule(delay, this::check);
   }
 
-  private void look() {
+  private void check() {
     List<Worker> slow = new ArrayList<>(0);
     lock.lock();
     try {
@@ -187,7 +187,7 @@ public final class ElasticPool extends DaemonPool {
     int blocked = 0;
     boolean mayReport = mayReport(now);
     for (Worker worker : workers()) {
-      long nanos = worker.progress().lookAt(now, LONG_NANOS);
+      long nanos = worker.progress().check(now, LONG_NANOS);
       busy += worker.progress().isBusy() ? 1 : 0;
       blocked += isBlocked(worker, nanos, now) ? 1 : 0;
       if (mayReport && worker.progress().takeReport(nanos)) {
@@ -279,13 +279,13 @@ public final class ElasticPool extends DaemonPool {
     boolean isGivenUp = false;
     while (!ended && !isGivenUp) {
       try {
-        ended = awaitTermination(CLOSE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        ended = awaitTermination(CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
         isGivenUp = System.nanoTime() - endNanos >= 0 || isOnlyExiting();
       } catch (InterruptedException e) {
         interrupted = true;
       }
       if (!ended) {
-        look(); // the ticker may have stopped
+        check(); // the ticker may have stopped
       }
     }
     if (interrupted) {

@@ -19,22 +19,22 @@ public abstract class ListenerNotifier implements AutoCloseable {
   @SuppressWarnings("this-escape") // The turn does not run before the first notification.
   protected ListenerNotifier(String listener, Executor executor) {
     this.listener = listener;
-    this.turn = new CoalescingTask(executor, this::tellUnlessEnded);
+    this.turn = new CoalescingTask(executor, this::notifyUnlessEnded);
   }
 
   /** Signals that the state may have changed. The caller must not hold a lock. */
-  public final void notifyNews() {
-    turn.notifyNews();
+  public final void signal() {
+    turn.signal();
   }
 
-  private void tellUnlessEnded() {
+  private void notifyUnlessEnded() {
     if (!ended) {
-      tell();
+      report();
     }
   }
 
   /** Reads the newest state and makes a {@link #call} for each change the listener has not seen. */
-  protected abstract void tell();
+  protected abstract void report();
 
   /** Runs {@code call} unless this turn is closed. */
   protected final void call(Runnable call) {

@@ -49,7 +49,7 @@ final class ThreadActivity {
    *
    * @param reportNanosMin the duration at which a call is first reported
    */
-  long lookAt(long now, long reportNanosMin) {
+  long check(long now, long reportNanosMin) {
     long current = steps.get();
     if (current != seenSteps) {
       seenSteps = current;

@@ -54,7 +54,7 @@ public final class OpenRequests<T extends OpenRequests.Request> {
 
   public void add(T request) {
     open.add(request);
-    lookAt(endOf(request));
+    expireIfDue(endOf(request));
   }
 
   private long endOf(Request request) {
@@ -74,11 +74,11 @@ public final class OpenRequests<T extends OpenRequests.Request> {
     return open.isEmpty();
   }
 
-  private void lookAt(long nanos) {
+  private void expireIfDue(long nanos) {
     if (nanos < due.get() && due.getAndAccumulate(nanos, Math::min) > nanos) {
       try {
         Duration left = Duration.ofNanos(Math.max(0, nanos - ticker.nanos()));
-        ticker.schedule(left, () -> look(nanos));
+        ticker.schedule(left, () -> check(nanos));
       } catch (RuntimeException | Error e) {
         // Out of memory or stack. Later requests must not rely on this timer.
         due.compareAndSet(nanos, NEVER);
@@ -87,7 +87,7 @@ public final class OpenRequests<T extends OpenRequests.Request> {
     }
   }
 
-  private void look(long planned) {
+  private void check(long planned) {
     // Reset before scanning, so that a request added later sets its own timer. A leftover timer
     // also scans if no other could be set.
     if (!due.compareAndSet(planned, NEVER) && due.get() != NEVER) {
@@ -101,7 +101,7 @@ public final class OpenRequests<T extends OpenRequests.Request> {
       open.stream()
           .mapToLong(this::endOf)
           .min()
-          .ifPresent(first -> lookAt(Math.max(first, now + pauseNanos)));
+          .ifPresent(first -> expireIfDue(Math.max(first, now + pauseNanos)));
     }
   }
 

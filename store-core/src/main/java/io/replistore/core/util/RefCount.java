@@ -54,10 +54,10 @@ public final class RefCount {
     }
   }
 
-  /** Waits up to {@code patience} and returns whether the memory was freed. */
-  public boolean awaitFreed(Duration patience) {
+  /** Waits up to {@code timeout} and returns whether the memory was freed. */
+  public boolean awaitFreed(Duration timeout) {
     try {
-      return freed.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return freed.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return freed.getCount() == 0;

@@ -30,7 +30,7 @@ final class CatchUpBudget {
 
   /** Reserves budget for a page. Returns false if there is not enough. */
   synchronized boolean take() {
-    if (!hasRoom()) {
+    if (!hasSpace()) {
       return false;
     }
     taken += UNREAD_BYTES;
@@ -38,19 +38,19 @@ final class CatchUpBudget {
   }
 
   /** A single page is always allowed. */
-  private boolean hasRoom() {
+  private boolean hasSpace() {
     return taken == 0 || taken + UNREAD_BYTES <= bytesMax;
   }
 
   /** Schedules another turn for {@code watcher}, whose turn has ended, once budget is available. */
   void await(HubWatcher watcher) {
     synchronized (this) {
-      if (!hasRoom()) {
+      if (!hasSpace()) {
         waiting.add(watcher);
         return;
       }
     }
-    watcher.takeTurn();
+    watcher.runTask();
   }
 
   /** Changes a page's reservation from {@code before} to {@code now} bytes; 0 releases it. */
@@ -69,7 +69,7 @@ final class CatchUpBudget {
         }
       }
     }
-    next.forEach(HubWatcher::takeTurn);
+    next.forEach(HubWatcher::runTask);
   }
 
   /** The size of a page that was read. */

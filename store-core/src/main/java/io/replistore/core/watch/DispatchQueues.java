@@ -23,7 +23,7 @@ final class DispatchQueues {
    */
   private static final long NEAR_REVISIONS = 256;
 
-  private final List<TurnQueue> queues;
+  private final List<DispatchQueue> queues;
   private final Lane own;
   private final Lane listeners;
   private final boolean callerRuns;
@@ -33,18 +33,18 @@ final class DispatchQueues {
    *
    * @param near for watchers that are synced or nearly so
    * @param far for watchers that are far behind
-   * @param room the budget for their history pages
+   * @param space the budget for their history pages
    */
-  record Lane(TurnQueue near, TurnQueue far, CatchUpBudget room) {
+  record Lane(DispatchQueue near, DispatchQueue far, CatchUpBudget space) {
     /** The queue for a watcher that is {@code revisions} behind. */
-    TurnQueue at(long revisions) {
+    DispatchQueue at(long revisions) {
       return revisions > NEAR_REVISIONS ? far : near;
     }
   }
 
   /** Creates queues in which application listeners may hold {@code pageBytesMax} of history. */
   DispatchQueues(WatchThreads threads, Ticker ticker, long pageBytesMax) {
-    IdentityHashMap<Executor, TurnQueue> made = new IdentityHashMap<>();
+    IdentityHashMap<Executor, DispatchQueue> made = new IdentityHashMap<>();
     // Library handlers do not block, so few run at a time. They must not wait for application
     // listeners, which may be waiting for them.
     CatchUpBudget unlimited = new CatchUpBudget(Long.MAX_VALUE);
@@ -58,13 +58,13 @@ final class DispatchQueues {
   private static Lane lane(
       Executor near,
       Executor far,
-      CatchUpBudget room,
+      CatchUpBudget space,
       Ticker ticker,
-      IdentityHashMap<Executor, TurnQueue> made) {
+      IdentityHashMap<Executor, DispatchQueue> made) {
     return new Lane(
-        made.computeIfAbsent(near, executor -> new TurnQueue(executor, ticker)),
-        made.computeIfAbsent(far, executor -> new TurnQueue(executor, ticker)),
-        room);
+        made.computeIfAbsent(near, executor -> new DispatchQueue(executor, ticker)),
+        made.computeIfAbsent(far, executor -> new DispatchQueue(executor, ticker)),
+        space);
   }
 
   /** For handlers of the library. */
@@ -85,22 +85,24 @@ final class DispatchQueues {
   }
 
   /** Whether the caller is inside a turn, and so perhaps inside a listener. */
-  boolean isInsideTurn() {
-    return queues.stream().anyMatch(TurnQueue::isInsideTurn);
+  boolean isInsideListener() {
+    return queues.stream().anyMatch(DispatchQueue::isInsideListener);
   }
 
   void beginClosing() {
-    queues.forEach(TurnQueue::beginClosing);
+    queues.forEach(DispatchQueue::beginClosing);
   }
 
   /** Runs, on the calling thread, the turns that no other thread will run. */
-  void takeLeftTurns() {
-    queues.stream().filter(queue -> callerRuns || queue.isRefused()).forEach(TurnQueue::takeTurns);
+  void runRemainingTasks() {
+    queues.stream()
+        .filter(queue -> callerRuns || queue.isRejected())
+        .forEach(DispatchQueue::runTasks);
   }
 
   /** The number of turns that are exiting the JVM and so cannot end before the store is closed. */
   int exitingCount() {
-    return queues.stream().mapToInt(TurnQueue::exitingCount).sum();
+    return queues.stream().mapToInt(DispatchQueue::exitingCount).sum();
   }
 
   /**
@@ -113,14 +115,14 @@ final class DispatchQueues {
    *
    * <p>Holds each watcher at most once, so the number of watchers bounds it. Thread-safe.
    */
-  static final class TurnQueue {
+  static final class DispatchQueue {
     /** How many turns a task runs before it lets other tasks of the dispatcher use the thread. */
-    private static final int TURNS_PER_TASK_MAX = 64;
+    private static final int TASKS_PER_RUN_MAX = 64;
 
     /** The retry delay after the dispatcher rejected a task or the history was unreadable. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-    private static final Logger log = LoggerFactory.getLogger(TurnQueue.class);
+    private static final Logger log = LoggerFactory.getLogger(DispatchQueue.class);
 
     private final Executor dispatcher;
     private final Ticker ticker;
@@ -131,9 +133,9 @@ final class DispatchQueues {
     private volatile boolean closing;
 
     /** Whether a task was rejected while closing, so no other thread will run the turns. */
-    private volatile boolean refused;
+    private volatile boolean rejected;
 
-    TurnQueue(Executor dispatcher, Ticker ticker) {
+    DispatchQueue(Executor dispatcher, Ticker ticker) {
       this.dispatcher = dispatcher;
       this.ticker = ticker;
     }
@@ -169,7 +171,7 @@ final class DispatchQueues {
      * runs the turns instead.
      */
     private void retryLater() {
-      refused = closing;
+      rejected = closing;
       if (!closing) {
         later(this::dispatch);
       }
@@ -186,23 +188,23 @@ final class DispatchQueues {
 
     private void runTask() {
       taskWaits.set(false);
-      takeTurns();
+      runTasks();
       dispatch();
     }
 
     /** Runs turns on this thread: a limited number, or all that are ready while closing. */
-    void takeTurns() {
+    void runTasks() {
       // Not the outermost call if a listener itself runs tasks of the dispatcher while it waits for
       // something.
       boolean outermost = busyThreads.add(Thread.currentThread());
       try {
-        for (int turns = 0; closing || turns < TURNS_PER_TASK_MAX; turns++) {
+        for (int turns = 0; closing || turns < TASKS_PER_RUN_MAX; turns++) {
           HubWatcher watcher = ready.poll();
           if (watcher == null) {
             return;
           }
           dispatch();
-          watcher.turn().take(this);
+          watcher.task().take(this);
         }
       } finally {
         if (outermost) {
@@ -212,8 +214,8 @@ final class DispatchQueues {
     }
 
     /** Whether only the closing thread still runs this queue's turns. */
-    boolean isRefused() {
-      return refused;
+    boolean isRejected() {
+      return rejected;
     }
 
     /** The number of turns inside a listener that is exiting the JVM. */
@@ -222,11 +224,11 @@ final class DispatchQueues {
     }
 
     /** Whether the caller is inside a turn, and so perhaps inside a listener. */
-    boolean isInsideTurn() {
+    boolean isInsideListener() {
       return busyThreads.contains(Thread.currentThread());
     }
 
-    /** From now on rejected tasks are not retried, and {@link #takeTurns} drains the queue. */
+    /** From now on rejected tasks are not retried, and {@link #runTasks} drains the queue. */
     void beginClosing() {
       closing = true;
     }

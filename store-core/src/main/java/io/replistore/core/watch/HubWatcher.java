@@ -8,7 +8,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.WatchSignal.Events;
 import io.replistore.api.watch.Watcher;
-import io.replistore.core.watch.DispatchQueues.TurnQueue;
+import io.replistore.core.watch.DispatchQueues.DispatchQueue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class HubWatcher implements Watcher {
   private final WatchHub hub;
   private final KeyRange range;
   private final EventFilter filter;
-  private final WatcherTask turn;
+  private final WatcherTask task;
   private final DispatchQueues.Lane lane;
 
   /** A private monitor, because the application holds the watcher and could synchronize on it. */
@@ -73,7 +73,7 @@ final class HubWatcher implements Watcher {
     this.lane = lane;
     this.range = range;
     this.filter = EventFilter.of(options);
-    this.turn = new WatcherTask(hub, this, lane.room(), options, listener);
+    this.task = new WatcherTask(hub, this, lane.space(), options, listener);
     this.backlog = new Backlog(hub.backlogEventsMax());
     this.next = next;
   }
@@ -87,8 +87,8 @@ final class HubWatcher implements Watcher {
     return filter;
   }
 
-  WatcherTask turn() {
-    return turn;
+  WatcherTask task() {
+    return task;
   }
 
   @Override
@@ -103,14 +103,14 @@ final class HubWatcher implements Watcher {
 
   @Override
   public void requestProgress() {
-    if (!hub.isAskedByNextCommit(this)) {
-      tellProgress();
+    if (!hub.isRequestedByNextCommit(this)) {
+      notifyProgress();
       hub.dispatch();
     }
   }
 
   /** Sends a progress signal, or defers the request until the watcher has caught up. */
-  void tellProgress() {
+  void notifyProgress() {
     synchronized (lock) {
       // Read under the lock, or a signal with a later revision could overtake this one.
       long head = hub.head();
@@ -275,12 +275,12 @@ final class HubWatcher implements Watcher {
   }
 
   /** The queue for its next turn. Guarded by lock. */
-  private TurnQueue queue() {
+  private DispatchQueue queue() {
     return lane.at(syncState == SyncState.UNSYNCED && last == null ? hub.head() - next : 0);
   }
 
   /** Schedules another turn after the current one. */
-  void goOn() {
+  void continueAfter() {
     synchronized (lock) {
       queue().add(this);
     }
@@ -360,10 +360,10 @@ final class HubWatcher implements Watcher {
     synchronized (lock) {
       suspended = false;
     }
-    takeTurn();
+    runTask();
   }
 
-  /** Ends a turn with work remaining; {@link #takeTurn} starts the next one. */
+  /** Ends a turn with work remaining; {@link #runTask} starts the next one. */
   void pause() {
     synchronized (lock) {
       scheduled = false;
@@ -375,7 +375,7 @@ final class HubWatcher implements Watcher {
   }
 
   /** Schedules a turn, unless one is already scheduled or there is nothing to do. */
-  void takeTurn() {
+  void runTask() {
     synchronized (lock) {
       schedule();
     }

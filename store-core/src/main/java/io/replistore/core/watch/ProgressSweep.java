@@ -53,7 +53,7 @@ final class ProgressSweep {
   void add(HubWatcher watcher) {
     lock.lock();
     try {
-      put(watcher, ticker.nanos() + watcher.turn().progressIntervalNanos());
+      put(watcher, ticker.nanos() + watcher.task().progressIntervalNanos());
       setTimer();
     } finally {
       lock.unlock();
@@ -90,9 +90,9 @@ final class ProgressSweep {
       List<HubWatcher> idle = new ArrayList<>();
       while (!order.isEmpty() && order.first().nanos - now <= 0) {
         HubWatcher watcher = order.pollFirst().watcher;
-        long idleAt = watcher.turn().lastSentNanos() + watcher.turn().progressIntervalNanos();
+        long idleAt = watcher.task().lastSentNanos() + watcher.task().progressIntervalNanos();
         boolean isIdle = idleAt - now <= 0;
-        put(watcher, isIdle ? now + watcher.turn().progressIntervalNanos() : idleAt);
+        put(watcher, isIdle ? now + watcher.task().progressIntervalNanos() : idleAt);
         if (isIdle) {
           idle.add(watcher);
         }

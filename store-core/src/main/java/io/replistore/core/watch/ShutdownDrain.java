@@ -43,14 +43,14 @@ final class ShutdownDrain {
    * Waits until all calls have returned, for at most {@link #WAIT_MAX}. Uninterruptible; the
    * interrupt flag is preserved.
    *
-   * @param takeTurns runs the calls that no other thread will run
+   * @param runTasks runs the calls that no other thread will run
    * @param endless the number of calls that cannot return before this method does
    */
-  void await(Runnable takeTurns, IntSupplier endless) {
+  void await(Runnable runTasks, IntSupplier endless) {
     boolean interrupted = false;
     long nanosLeft = WAIT_MAX.toNanos();
     while (true) {
-      takeTurns.run();
+      runTasks.run();
       int endlessCount = endless.getAsInt();
       lock.lock();
       try {

@@ -142,7 +142,7 @@ public final class WatchHub implements AutoCloseable {
       long start = options.start().map(Revision::value).orElse(current + 1);
       watcher = new HubWatcher(this, range, options, listener, lane, start);
       registry.add(watcher, current);
-      if (watcher.turn().progressIntervalNanos() > 0) {
+      if (watcher.task().progressIntervalNanos() > 0) {
         sweep.add(watcher);
       }
     } finally {
@@ -197,14 +197,14 @@ public final class WatchHub implements AutoCloseable {
    * Defers a progress request to the next commit if that commit is already readable but has not
    * reached the hub. Returns whether the request was deferred.
    */
-  boolean isAskedByNextCommit(HubWatcher watcher) {
+  boolean isRequestedByNextCommit(HubWatcher watcher) {
     long readable = history.currentRevision();
     if (readable <= registry.head()) {
       return false; // common case: skip the lock
     }
     lock.lock();
     try {
-      return registry.askWithNextCommit(watcher, readable);
+      return registry.queryWithNextCommit(watcher, readable);
     } finally {
       lock.unlock();
     }
@@ -281,14 +281,14 @@ public final class WatchHub implements AutoCloseable {
   public void close() {
     lanes.beginClosing();
     endAll(new StoreClosedException(), () -> new Closed(null));
-    if (!lanes.isInsideTurn()) {
-      lastCalls.await(lanes::takeLeftTurns, lanes::exitingCount);
+    if (!lanes.isInsideListener()) {
+      lastCalls.await(lanes::runRemainingTasks, lanes::exitingCount);
     }
   }
 
   /** Whether the caller is inside a turn of a watcher, so that closing waits for it. */
-  public boolean isInsideTurn() {
-    return lanes.isInsideTurn();
+  public boolean isInsideListener() {
+    return lanes.isInsideListener();
   }
 
   private void endAll(StoreException reason, Supplier<Closed> last) {
@@ -313,7 +313,7 @@ public final class WatchHub implements AutoCloseable {
    * because a thread waiting for it here would be counted as blocked by a listener and replaced.
    */
   void forget(HubWatcher watcher) {
-    if (watcher.turn().progressIntervalNanos() > 0) {
+    if (watcher.task().progressIntervalNanos() > 0) {
       sweep.remove(watcher);
     }
     registry.remove(watcher);

@@ -33,7 +33,7 @@ final class WatcherRegistry {
   private final FanOut fanOut;
 
   /** The watchers that get a progress signal once the head has moved. */
-  private final Set<HubWatcher> toAsk = new LinkedHashSet<>();
+  private final Set<HubWatcher> toQuery = new LinkedHashSet<>();
 
   private int liveCount;
   private int previousCount;
@@ -217,19 +217,19 @@ final class WatcherRegistry {
         watcher.fallBehind(watcher.next());
       }
     }
-    toAsk.forEach(HubWatcher::tellProgress);
-    toAsk.clear();
+    toQuery.forEach(HubWatcher::notifyProgress);
+    toQuery.clear();
   }
 
   /**
    * If {@code readable} is above the head, defers the progress request of {@code watcher} to the
    * next commit, which delivers that revision. Returns false if it can be served now.
    */
-  boolean askWithNextCommit(HubWatcher watcher, long readable) {
+  boolean queryWithNextCommit(HubWatcher watcher, long readable) {
     if (readable <= head) {
       return false;
     }
-    toAsk.add(watcher);
+    toQuery.add(watcher);
     return true;
   }
 

@@ -12,7 +12,7 @@ import io.replistore.api.watch.WatchSignal.Closed;
 import io.replistore.api.watch.WatchSignal.Compacted;
 import io.replistore.api.watch.WatchSignal.Events;
 import io.replistore.core.threads.CallTracker;
-import io.replistore.core.watch.DispatchQueues.TurnQueue;
+import io.replistore.core.watch.DispatchQueues.DispatchQueue;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WatcherTask implements CallTracker.Caller {
   /** How many signals a turn delivers before other watchers get the thread. */
-  private static final int SIGNALS_PER_TURN_MAX = 64;
+  private static final int SIGNALS_PER_TASK_MAX = 64;
 
   /**
    * The approximate number of events in a page of the history. A watcher that is far behind has
@@ -40,7 +40,7 @@ final class WatcherTask implements CallTracker.Caller {
 
   private final WatchHub hub;
   private final HubWatcher watcher;
-  private final CatchUpBudget room;
+  private final CatchUpBudget space;
   private final WatchListener listener;
   private final long progressIntervalNanos;
   // Written by the thread that has the turn.
@@ -57,12 +57,12 @@ final class WatcherTask implements CallTracker.Caller {
   WatcherTask(
       WatchHub hub,
       HubWatcher watcher,
-      CatchUpBudget room,
+      CatchUpBudget space,
       WatchOptions options,
       WatchListener listener) {
     this.hub = hub;
     this.watcher = watcher;
-    this.room = room;
+    this.space = space;
     this.listener = listener;
     this.progressIntervalNanos = options.progressInterval().map(WatcherTask::nanos).orElse(0L);
     this.lastSentNanos = hub.nanos();
@@ -90,8 +90,8 @@ final class WatcherTask implements CallTracker.Caller {
    *
    * @param present the queue that the turn was taken from
    */
-  void take(TurnQueue present) {
-    for (int count = 0; count < SIGNALS_PER_TURN_MAX; count++) {
+  void take(DispatchQueue present) {
+    for (int count = 0; count < SIGNALS_PER_TASK_MAX; count++) {
       Todo todo = watcher.takeTodo();
       if (todo == null) {
         return;
@@ -107,7 +107,7 @@ final class WatcherTask implements CallTracker.Caller {
         return;
       }
     }
-    watcher.goOn();
+    watcher.continueAfter();
   }
 
   private static boolean isLast(WatchSignal signal) {
@@ -152,10 +152,10 @@ final class WatcherTask implements CallTracker.Caller {
     return watcher.waiting();
   }
 
-  private void readPage(long from, TurnQueue present) {
-    if (!room.take()) {
+  private void readPage(long from, DispatchQueue present) {
+    if (!space.take()) {
       watcher.pause();
-      room.await(watcher);
+      space.await(watcher);
       return;
     }
     long held = CatchUpBudget.UNREAD_BYTES;
@@ -163,14 +163,14 @@ final class WatcherTask implements CallTracker.Caller {
       EventHistory.Page page =
           hub.history().read(watcher.range(), from, watcher.filter(), PAGE_EVENTS_MAX);
       long bytes = CatchUpBudget.bytes(page.events());
-      room.resize(held, bytes);
+      space.resize(held, bytes);
       held = bytes;
       finishPage(page);
     } catch (CompactedException e) {
       hub.end(watcher, new Compacted(Revision.of(from), e.compactRevision()));
     } catch (UnavailableException e) {
       watcher.pause();
-      present.later(watcher::takeTurn);
+      present.later(watcher::runTask);
       return;
     } catch (RuntimeException | Error e) {
       // Errors too, such as OutOfMemoryError, because a watcher must never end without a last
@@ -179,9 +179,9 @@ final class WatcherTask implements CallTracker.Caller {
         hub.end(watcher, new Closed(StoreException.unexpected("the history cannot be read", e)));
       }
     } finally {
-      room.resize(held, 0);
+      space.resize(held, 0);
     }
-    watcher.goOn();
+    watcher.continueAfter();
   }
 
   private void finishPage(EventHistory.Page page) {

@@ -38,39 +38,39 @@ class AwaitedTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void apply_awaitedOrNot_comesToTheSameState(long seed) {
-    try (OneMember asked = new OneMember(new InMemoryStorage());
+    try (OneMember requested = new OneMember(new InMemoryStorage());
         OneMember other =
             new OneMember(RocksDbStorage.open(directory.resolve("db"), RocksDbOptions.DEFAULT))) {
       RandomCommands commands = new RandomCommands(seed, 60_000);
       Random sizes = new Random(seed);
-      int refused = 0;
+      int rejected = 0;
       for (int i = 0; i < 150; i++) {
         List<Command> batch = new ArrayList<>();
         for (int size = 1 + sizes.nextInt(6); size > 0; size--) {
-          batch.add(commands.next(asked.store.revision()));
+          batch.add(commands.next(requested.store.revision()));
         }
-        List<Outcome> answers = asked.apply(batch, true);
+        List<Outcome> responses = requested.apply(batch, true);
         List<Outcome> outcomes = other.apply(batch, false);
 
         for (int k = 0; k < batch.size(); k++) {
           String where = "seed " + seed + " batch " + i + " command " + k + ": " + batch.get(k);
-          if (answers.get(k) instanceof Outcome.Refused answer) {
-            refused++;
+          if (responses.get(k) instanceof Outcome.Rejected response) {
+            rejected++;
             assertThat(outcomes.get(k))
                 .as(where)
                 .isInstanceOfSatisfying(
-                    Outcome.Refused.class,
-                    o -> assertThat(o.reason()).hasToString(answer.reason().toString()));
+                    Outcome.Rejected.class,
+                    o -> assertThat(o.reason()).hasToString(response.reason().toString()));
           } else {
             assertThat(outcomes.get(k))
                 .as(where)
-                .isEqualTo(acknowledgedAs((Outcome.Done) answers.get(k)));
+                .isEqualTo(acknowledgedAs((Outcome.Done) responses.get(k)));
           }
         }
-        assertThat(other.meta()).as("seed %d batch %d", seed, i).isEqualTo(asked.meta());
-        assertThat(other.hash()).as("seed %d batch %d", seed, i).isEqualTo(asked.hash());
+        assertThat(other.meta()).as("seed %d batch %d", seed, i).isEqualTo(requested.meta());
+        assertThat(other.hash()).as("seed %d batch %d", seed, i).isEqualTo(requested.hash());
       }
-      assertThat(refused).isBetween(20, 400);
+      assertThat(rejected).isBetween(20, 400);
     }
   }
 

@@ -31,7 +31,7 @@ class BatchResponseLimitTest {
   }
 
   @Test
-  void apply_answersTooLargeTogether_changesAreMade_notAllAreTold() {
+  void apply_respondsTooLargeTogether_changesAreMade_notAllAreNotified() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       member.apply(put("large", Bytes.of(new byte[OneMember.ANSWER_BYTES_MAX / 2])));
       List<Outcome> outcomes =
@@ -41,10 +41,10 @@ class BatchResponseLimitTest {
       assertThat(outcomes.get(0)).isInstanceOf(Outcome.Done.class);
       assertThat(outcomes.get(1))
           .isInstanceOfSatisfying(
-              Outcome.AnswerLost.class,
+              Outcome.ResponseLost.class,
               lost -> assertThat(lost.header().revision().value()).isEqualTo(4));
       assertThat(outcomes.get(2)).isInstanceOf(Outcome.Done.class);
-      assertThat(outcomes.get(3)).isInstanceOf(Outcome.AnswerLost.class);
+      assertThat(outcomes.get(3)).isInstanceOf(Outcome.ResponseLost.class);
       assertThat(member.store.revision()).isEqualTo(6);
     }
   }

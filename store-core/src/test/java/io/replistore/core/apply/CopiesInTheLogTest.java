@@ -77,7 +77,7 @@ class CopiesInTheLogTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void apply_copiesAnywhere_eachIsCarriedOutOnceAndAllMembersAgree(long seed) {
+  void apply_copiesAnywhere_eachIsExecutedOnceAndAllMembersAgree(long seed) {
     List<LogEntry> log = log(new Random(seed));
     List<String> outcomes = new ArrayList<>();
     OrderedStorage storage = new InMemoryStorage();
@@ -132,7 +132,7 @@ class CopiesInTheLogTest {
       } else if (original != null) {
         retold++;
         assertThat(original).as(where).doesNotStartWith("Forgotten");
-        if (!(outcome instanceof Outcome.AnswerLost)
+        if (!(outcome instanceof Outcome.ResponseLost)
             && !outcome.toString().contains("no longer known")) {
           assertThat(outcome).as(where).hasToString(original);
         }
@@ -168,10 +168,12 @@ class CopiesInTheLogTest {
       for (LogEntry e : log.subList(at, end)) {
         batch.add(new LogEntry(e.index(), e.term(), e.command(), e.origin(), awaited));
       }
-      List<Outcome> told = member.machine.apply(batch);
-      for (int i = 0; i < told.size(); i++) {
+      List<Outcome> reported = member.machine.apply(batch);
+      for (int i = 0; i < reported.size(); i++) {
         if (awaited) {
-          assertThat(told.get(i)).as("%s index %d", what, at + i).hasToString(outcomes.get(at + i));
+          assertThat(reported.get(i))
+              .as("%s index %d", what, at + i)
+              .hasToString(outcomes.get(at + i));
         }
       }
       at = end;

@@ -167,7 +167,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_firstCopyAwaitedNowhere_theSecondHasTheAnswer() {
+  void apply_firstCopyAwaitedNowhere_theSecondHasTheResponse() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       member.apply(put("a", "0"));
       Command delete =
@@ -192,7 +192,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_answerCompactedSince_saysThatItWasCarriedOutAndWhere() {
+  void apply_responseCompactedSince_reportsThatItWasExecutedAndWhere() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       member.apply(put("a", "0"));
       Command delete =
@@ -202,14 +202,14 @@ class DeduplicatorTest {
 
       assertThat(apply(member, delete, origin(1, 0)))
           .isInstanceOfSatisfying(
-              Outcome.AnswerLost.class,
+              Outcome.ResponseLost.class,
               lost -> assertThat(lost.header().revision().value()).isEqualTo(3));
       assertThat(member.store.revision()).isEqualTo(3);
     }
   }
 
   @Test
-  void apply_reasonCompactedSince_isStillARefusal() {
+  void apply_reasonCompactedSince_isStillARejection() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       Command keeps = new Command.Put(new Op.Put(Bytes.utf8("none"), null, PutOptions.DEFAULT), 0);
       apply(member, keeps, origin(1, 0));
@@ -218,13 +218,13 @@ class DeduplicatorTest {
 
       assertThat(apply(member, keeps, origin(1, 0)))
           .isInstanceOfSatisfying(
-              Outcome.Refused.class,
+              Outcome.Rejected.class,
               r -> assertThat(r.reason()).isInstanceOf(UnavailableException.class));
     }
   }
 
   @Test
-  void apply_copyOfWhatIsForgotten_isNotCarriedOut() {
+  void apply_copyOfWhatIsForgotten_isNotExecuted() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
         apply(member, put("k" + i, "v"), origin(i, i));
@@ -238,7 +238,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_newCommandMadeBeforeWhatIsForgotten_isNotCarriedOutUntilMadeAnew() {
+  void apply_newCommandMadeBeforeWhatIsForgotten_isNotExecutedUntilMadeAnew() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
         apply(member, put("k" + i, "v"), origin(i, i));
@@ -251,7 +251,7 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_copyThatClaimsToLieBeforeItself_isNotCarriedOut() {
+  void apply_copyThatClaimsToLieBeforeItself_isNotExecuted() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       assertThat(apply(member, put("a", "1"), origin(1, 1))).isEqualTo(new Outcome.Forgotten(1));
       assertThat(apply(member, put("a", "1"), origin(1, Long.MAX_VALUE)))
@@ -275,22 +275,22 @@ class DeduplicatorTest {
   }
 
   @Test
-  void restart_refusedAlone_isRememberedToo() {
-    Command refused =
+  void restart_rejectedAlone_isRememberedToo() {
+    Command rejected =
         new Command.Delete(new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT.withPrevious()), 1);
     try (OneMember member = new OneMember(open("db"))) {
       member.apply(put("a", "1"));
       member.apply(put("b", "1"));
-      apply(member, refused, origin(1, 1));
+      apply(member, rejected, origin(1, 1));
       member.machine.flush();
     }
     try (OneMember member = new OneMember(open("db"))) {
       assertThat(member.machine.appliedIndex()).isEqualTo(3);
       member.apply(
           new Command.Delete(new Op.Delete(KeyRange.single("a"), DeleteOptions.DEFAULT), 1));
-      assertThat(apply(member, refused, origin(1, 1)))
+      assertThat(apply(member, rejected, origin(1, 1)))
           .isInstanceOfSatisfying(
-              Outcome.Refused.class,
+              Outcome.Rejected.class,
               r -> assertThat(r.reason()).isInstanceOf(AnswerTooLargeException.class));
     }
   }
@@ -328,7 +328,7 @@ class DeduplicatorTest {
    * stops between two commits, and gets the whole entry again.
    */
   @Test
-  void apply_stopsWithinAnEntry_eachCommandOfItIsCarriedOutOnce() {
+  void apply_stopsWithinAnEntry_eachCommandOfItIsExecutedOnce() {
     Command.Delete deleteAll =
         new Command.Delete(new Op.Delete(KeyRange.prefix("a"), DeleteOptions.DEFAULT), MIB);
     List<LogEntry> entries =
@@ -346,12 +346,12 @@ class DeduplicatorTest {
       List<Outcome> outcomes = whole.machine.apply(entries);
       assertThat(outcomes.get(7)).isEqualTo(outcomes.get(3));
       for (int commits = 1; commits <= 2; commits++) {
-        assertGoesOnAfter(commits, entries, outcomes, whole);
+        assertContinuesAfter(commits, entries, outcomes, whole);
       }
     }
   }
 
-  private static void assertGoesOnAfter(
+  private static void assertContinuesAfter(
       int commits, List<LogEntry> entries, List<Outcome> outcomes, OneMember whole) {
     FailingStorage storage = new FailingStorage(new InMemoryStorage());
     storage.failAfter(commits);
@@ -377,13 +377,13 @@ class DeduplicatorTest {
   }
 
   @Test
-  void apply_keyNotFound_tellsTheKeyAgain() {
+  void apply_keyNotFound_reportsTheKeyAgain() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       Command keeps = new Command.Put(new Op.Put(Bytes.utf8("none"), null, PutOptions.DEFAULT), 0);
       apply(member, keeps, origin(1, 0));
       member.apply(put("none", "1"));
 
-      Outcome.Refused again = (Outcome.Refused) apply(member, keeps, origin(1, 0));
+      Outcome.Rejected again = (Outcome.Rejected) apply(member, keeps, origin(1, 0));
       assertThat(((KeyNotFoundException) again.reason()).key()).isEqualTo(Bytes.utf8("none"));
     }
   }

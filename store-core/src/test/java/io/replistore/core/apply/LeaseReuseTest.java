@@ -122,7 +122,7 @@ class LeaseReuseTest {
 
   /** Both grants have the same index, so whoever knew of the first could end the second. */
   @Test
-  void grant_twiceInOneEntry_onlyTheLastIsTold() {
+  void grant_twiceInOneEntry_onlyTheLastIsNotified() {
     apply(new Command.LeaseGrant(ID, 9000, 0)); // 1
     news.clear();
 

@@ -25,7 +25,7 @@ class StoreSizeTest {
   private static final int BATCHES = 120;
 
   @TempDir Path directory;
-  private int refused;
+  private int rejected;
   private int raised;
   private int ended;
 
@@ -42,7 +42,7 @@ class StoreSizeTest {
         for (int size = 1 + random.nextInt(5); size > 0; size--) {
           Command command = commands.next(inMemory.store.revision());
           batch.add(command);
-          applyAndLook(inMemory, command);
+          applyAndCheck(inMemory, command);
         }
         onDisk.apply(batch, false);
         if (random.nextInt(20) == 0) {
@@ -72,7 +72,7 @@ class StoreSizeTest {
       onDisk.close();
       third.close();
     }
-    assertThat(refused).isGreaterThan(5);
+    assertThat(rejected).isGreaterThan(5);
     assertThat(raised).isPositive();
     assertThat(ended).isPositive();
   }
@@ -81,11 +81,11 @@ class StoreSizeTest {
     return new OneMember(RocksDbStorage.open(directory.resolve("db"), RocksDbOptions.DEFAULT));
   }
 
-  private void applyAndLook(OneMember member, Command command) {
+  private void applyAndCheck(OneMember member, Command command) {
     boolean before = isFull(member);
     Outcome outcome = member.apply(command);
-    if (outcome instanceof Outcome.Refused no && no.reason() instanceof NoSpaceException) {
-      refused++;
+    if (outcome instanceof Outcome.Rejected no && no.reason() instanceof NoSpaceException) {
+      rejected++;
       assertThat(isFull(member)).as("%s", command).isTrue();
     }
     raised += !before && isFull(member) ? 1 : 0;

@@ -27,7 +27,7 @@ class BackupFileTest {
   @Test
   void write_directoriesAreNeverSynced_isAsSafeAsItCanBe() throws IOException {
     write(
-        refused -> {
+        rejected -> {
           throw new IOException("Invalid argument");
         });
 

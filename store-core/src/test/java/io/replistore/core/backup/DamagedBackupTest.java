@@ -49,7 +49,7 @@ class DamagedBackupTest {
     }
   }
 
-  private InvalidBackupException refusal(byte[] bytes) throws Exception {
+  private InvalidBackupException rejection(byte[] bytes) throws Exception {
     Path file = directory.resolve("backup");
     Files.write(file, bytes);
     InvalidBackupException ofFile =
@@ -71,21 +71,21 @@ class DamagedBackupTest {
   }
 
   @Test
-  void backup_cutOffAnywhere_isRefused() throws Exception {
+  void backup_partitionedAnywhere_isRejected() throws Exception {
     for (int length = 0; length < good.length; length++) {
-      assertThat(refusal(Arrays.copyOf(good, length)).problem())
+      assertThat(rejection(Arrays.copyOf(good, length)).problem())
           .as("the first %d bytes", length)
           .isEqualTo(Problem.CUT_OFF);
     }
   }
 
   @Test
-  void backup_withAnyByteChanged_isRefused() throws Exception {
+  void backup_withAnyByteChanged_isRejected() throws Exception {
     int firstLine = "replistore-backup\n".length();
     for (int at = 0; at < good.length; at++) {
       byte[] changed = good.clone();
       changed[at] ^= 0x10;
-      Problem problem = refusal(changed).problem();
+      Problem problem = rejection(changed).problem();
       assertThat(problem)
           .as("byte %d", at)
           .isIn(at < firstLine ? Problem.NO_BACKUP : Problem.CHANGED, Problem.CUT_OFF);
@@ -98,9 +98,9 @@ class DamagedBackupTest {
       byte[] changed = good.clone();
       changed[at] ^= 0x10;
       AtomicInteger open = new AtomicInteger();
-      InvalidBackupException refusal =
+      InvalidBackupException rejection =
           catchThrowableOfType(InvalidBackupException.class, () -> compare(changed, open));
-      assertThat(open).as("byte %d: %s", at, refusal).hasValue(0);
+      assertThat(open).as("byte %d: %s", at, rejection).hasValue(0);
     }
   }
 
@@ -123,8 +123,9 @@ class DamagedBackupTest {
   }
 
   @Test
-  void backup_longerThanWritten_isRefused() throws Exception {
-    assertThat(refusal(Arrays.copyOf(good, good.length + 1)).problem()).isEqualTo(Problem.CHANGED);
+  void backup_longerThanWritten_isRejected() throws Exception {
+    assertThat(rejection(Arrays.copyOf(good, good.length + 1)).problem())
+        .isEqualTo(Problem.CHANGED);
   }
 
   @Test
@@ -147,7 +148,7 @@ class DamagedBackupTest {
   }
 
   @Test
-  void open_sourceFailsInAWayOfItsOwn_saysWhich() {
+  void open_sourceFailsInAWayOfItsOwn_reportsWhich() {
     InputStream failing =
         new InputStream() {
           @Override
@@ -162,29 +163,29 @@ class DamagedBackupTest {
   }
 
   @Test
-  void backup_ofNewerRelease_isRefused() throws Exception {
+  void backup_ofNewerRelease_isRejected() throws Exception {
     String text = new String(good, StandardCharsets.ISO_8859_1);
     byte[] newer = text.replace("format=1", "format=2").getBytes(StandardCharsets.ISO_8859_1);
 
-    InvalidBackupException refusal = refusal(newer);
+    InvalidBackupException rejection = rejection(newer);
 
-    assertThat(refusal.problem()).isEqualTo(Problem.NEWER);
-    assertThat(refusal)
+    assertThat(rejection.problem()).isEqualTo(Problem.NEWER);
+    assertThat(rejection)
         .hasMessageEndingWith(
             "backup was written by a newer release: it has format 2, but this release reads formats up to 1");
   }
 
   @Test
-  void backup_copiedAsText_isRefused() throws Exception {
+  void backup_copiedAsText_isRejected() throws Exception {
     String text = new String(good, StandardCharsets.ISO_8859_1);
     byte[] copied = text.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1);
 
-    assertThat(refusal(copied)).hasMessageContaining("copy it as binary data");
+    assertThat(rejection(copied)).hasMessageContaining("copy it as binary data");
   }
 
   @Test
   void otherFile_isNoBackup() throws Exception {
-    assertThat(refusal("hello, this is a text".getBytes(StandardCharsets.UTF_8)).problem())
+    assertThat(rejection("hello, this is a text".getBytes(StandardCharsets.UTF_8)).problem())
         .isEqualTo(Problem.NO_BACKUP);
     assertThatThrownBy(() -> Backup.open(directory.resolve("missing")))
         .isInstanceOf(StorageException.class)

@@ -60,7 +60,7 @@ class RevisionJumpTest {
   }
 
   @Test
-  void make_dataOfAMember_goesOnWithAllOfIt() {
+  void make_dataOfAMember_continuesWithAllOfIt() {
     InMemoryStorage storage = new InMemoryStorage();
     InMemoryStorage left;
     List<KeyValue> before;

@@ -36,7 +36,7 @@ class StoredVersionsTest {
 
   /** Closing a store, and replacing its data, can only wait for seconds until nobody reads it. */
   @Test
-  void backup_thatMustEnd_doesNotLookForOldValuesFirst() {
+  void backup_thatMustEnd_doesNotCheckForOldValuesFirst() {
     InMemoryStorage storage = new InMemoryStorage();
     try (ReplicatedStore store =
         LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(new ManualTicker()))) {

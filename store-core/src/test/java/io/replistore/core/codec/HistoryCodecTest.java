@@ -184,7 +184,7 @@ class HistoryCodecTest {
   }
 
   @Test
-  void decode_newerLayout_isRefused() {
+  void decode_newerLayout_isRejected() {
     byte[] value = Hex.bytes("02 50" + FIELDS);
 
     assertThatThrownBy(() -> HistoryCodec.decode(value, 1))

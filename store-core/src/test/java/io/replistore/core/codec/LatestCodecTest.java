@@ -86,7 +86,7 @@ class LatestCodecTest {
   }
 
   @Test
-  void decode_newerLayout_isRefused() {
+  void decode_newerLayout_isRejected() {
     assertThatThrownBy(() -> decode(Hex.bytes("02 01" + FIELDS + "00000000")))
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessageContaining("format version 2");

@@ -69,7 +69,7 @@ class LeaseCodecTest {
   }
 
   @Test
-  void decode_newerLayout_isRefused() {
+  void decode_newerLayout_isRejected() {
     assertThatThrownBy(() -> LeaseCodec.decode(Hex.bytes("02" + VALUE.substring(2))))
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessageContaining("format version 2");

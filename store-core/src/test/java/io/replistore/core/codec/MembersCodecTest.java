@@ -59,7 +59,8 @@ class MembersCodecTest {
   @Test
   void encode_upgradedCluster_isOfVersion4() {
     MemberTable upgraded =
-        MemberTable.EMPTY.begin(1, new MemberChange.Found(TABLE.members(), 7, ClusterVersion.V0_3));
+        MemberTable.EMPTY.begin(
+            1, new MemberChange.Bootstrap(TABLE.members(), 7, ClusterVersion.V0_3));
 
     byte[] value = MembersCodec.encode(upgraded);
 
@@ -68,8 +69,8 @@ class MembersCodecTest {
   }
 
   @Test
-  void encode_withAFounding_isOfVersion3() {
-    MemberTable founded =
+  void encode_withABootstrap_isOfVersion3() {
+    MemberTable bootstrapped =
         new MemberTable(
             List.of(
                 new MemberEntry(MemberId.of("a"), "h:1", true),
@@ -83,7 +84,7 @@ class MembersCodecTest {
             ClusterVersion.V0_2);
     String before = HexFormat.of().formatHex(MembersCodec.encode(TABLE));
 
-    byte[] value = MembersCodec.encode(founded);
+    byte[] value = MembersCodec.encode(bootstrapped);
     assertThat(HexFormat.of().formatHex(value))
         .isEqualTo(
             "03"
@@ -98,7 +99,7 @@ class MembersCodecTest {
                 + "00000001"
                 + "01"
                 + "000161");
-    assertThat(MembersCodec.decode(value)).isEqualTo(founded);
+    assertThat(MembersCodec.decode(value)).isEqualTo(bootstrapped);
     value[0] = 5;
     assertThatThrownBy(() -> MembersCodec.decode(value))
         .isInstanceOf(UnsupportedFormatException.class);
@@ -108,11 +109,11 @@ class MembersCodecTest {
   void decode_version2_hasNoIncarnations() {
     String before = HexFormat.of().formatHex(MembersCodec.encode(TABLE));
 
-    MemberTable founded =
+    MemberTable bootstrapped =
         MembersCodec.decode(
             HexFormat.of().parseHex("02" + before.substring(2) + "0000000000007c0e"));
-    assertThat(founded.members()).isEqualTo(TABLE.members());
-    assertThat(founded.founding()).isEqualTo(0x7c0e);
+    assertThat(bootstrapped.members()).isEqualTo(TABLE.members());
+    assertThat(bootstrapped.clusterId()).isEqualTo(0x7c0e);
   }
 
   @Test
@@ -124,7 +125,7 @@ class MembersCodecTest {
             MemberTable.EMPTY,
             TABLE,
             MemberTable.EMPTY
-                .begin(1, new MemberChange.Found(TABLE.members()))
+                .begin(1, new MemberChange.Bootstrap(TABLE.members()))
                 .settle(258, true)
                 .begin(5, new MemberChange.Remove(MemberId.of("b"))),
             TABLE.settle(258, true).begin(5, new MemberChange.Demote(MemberId.of("b"))),
@@ -132,7 +133,7 @@ class MembersCodecTest {
             TABLE.settle(258, true).begin(5, new MemberChange.Renew(MemberId.of("b"), 77)),
             TABLE
                 .settle(258, true)
-                .begin(6, new MemberChange.Found(TABLE.members(), 0x7c0e))
+                .begin(6, new MemberChange.Bootstrap(TABLE.members(), 0x7c0e))
                 .begin(5, new MemberChange.AddLearner(id, address, 77)),
             new MemberTable(
                 List.of(new MemberEntry(id, address, false)),

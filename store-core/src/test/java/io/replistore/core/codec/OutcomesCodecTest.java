@@ -92,7 +92,7 @@ class OutcomesCodecTest {
   }
 
   @Test
-  void decode_newerLayout_isRefused() {
+  void decode_newerLayout_isRejected() {
     assertThatThrownBy(() -> OutcomesCodec.decode(Hex.bytes("02 0000000000000003")))
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessageContaining("format version 2");

@@ -79,7 +79,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void supersededBefore_isTold_byPutsAndTombstones() {
+  void supersededBefore_isNotified_byPutsAndTombstones() {
     assertThat(RecordCodec.supersededBefore(Hex.bytes(PUT))).isEqualTo(11);
     assertThat(RecordCodec.supersededBefore(Hex.bytes(TOMBSTONE))).isEqualTo(11);
     assertThatThrownBy(() -> RecordCodec.supersededBefore(RecordCodec.encodeTombstone(-1, KEY)))
@@ -89,7 +89,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void decode_newerLayout_isRefused() {
+  void decode_newerLayout_isRejected() {
     assertThatThrownBy(() -> RecordCodec.decode(Hex.bytes(TOMBSTONE.replace("01 44", "02 44"))))
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessageContaining("format version 2");

@@ -47,7 +47,7 @@ class StoreMetaTest {
   }
 
   @Test
-  void decode_newerLayout_isRefused() {
+  void decode_newerLayout_isRejected() {
     assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes("03" + VALUE.substring(2) + "0000")))
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessageContaining("format version 3");

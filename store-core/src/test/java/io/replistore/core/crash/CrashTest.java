@@ -43,14 +43,15 @@ class CrashTest {
   @ParameterizedTest
   @MethodSource("beforeAndAfter")
   @Tag("slow")
-  void open_afterKillBeforeOrAfterSomething_goesOnAsIfNothingHadHappened(CrashPoint point)
+  void open_afterKillBeforeOrAfterSomething_continuesAsIfNothingHadHappened(CrashPoint point)
       throws Exception {
-    open_afterKillInTheMiddle_goesOnAsIfNothingHadHappened(point);
+    open_afterKillInTheMiddle_continuesAsIfNothingHadHappened(point);
   }
 
   @ParameterizedTest
   @MethodSource("inTheMiddle")
-  void open_afterKillInTheMiddle_goesOnAsIfNothingHadHappened(CrashPoint point) throws Exception {
+  void open_afterKillInTheMiddle_continuesAsIfNothingHadHappened(CrashPoint point)
+      throws Exception {
     Process process = CrashingProcess.start(directory, point);
     assertThat(process.waitFor()).isNotZero();
     assertThat(output()).contains(HaltingStorage.lastWords(point));

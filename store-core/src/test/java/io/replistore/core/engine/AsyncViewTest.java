@@ -52,7 +52,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void executorGiven_answersOfAllKinds_comeThere() {
+  void executorGiven_respondsOfAllKinds_comeThere() {
     ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
     try (ReplicatedStore whole = InMemoryStore.create()) {
       for (ReplicatedStore store : List.of(whole, whole.namespace("team/"))) {
@@ -61,12 +61,12 @@ class AsyncViewTest {
         own.execute(() -> await().until(() -> isMade.getCount() == 0));
         List<CompletableFuture<String>> threads =
             List.of(
-                async.kv().put("a", "1").thenApply(answer -> Thread.currentThread().getName()),
-                async.kv().get("a").thenApply(answer -> Thread.currentThread().getName()),
+                async.kv().put("a", "1").thenApply(response -> Thread.currentThread().getName()),
+                async.kv().get("a").thenApply(response -> Thread.currentThread().getName()),
                 async
                     .leases()
                     .grant(Duration.ofMinutes(1))
-                    .thenApply(answer -> Thread.currentThread().getName()));
+                    .thenApply(response -> Thread.currentThread().getName()));
         isMade.countDown();
 
         assertThat(threads)
@@ -162,31 +162,31 @@ class AsyncViewTest {
   }
 
   @Test
-  void listener_thatPuts_isHeardInOrder() {
+  void listener_thatPuts_isReceivedInOrder() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
-      List<String> heard = new ArrayList<>();
-      store.watch().prefix("", signal -> copyDown(store, signal, heard));
+      List<String> received = new ArrayList<>();
+      store.watch().prefix("", signal -> copyDown(store, signal, received));
 
       store.kv().put("k3", "v");
 
-      assertThat(heard).containsExactly("k3", "k2", "k1", "k0");
+      assertThat(received).containsExactly("k3", "k2", "k1", "k0");
       assertThat(store.status().revision()).isEqualTo(Revision.of(5));
     }
   }
 
   @Test
-  void listenerOnAThread_thatPuts_isHeardInOrder() {
+  void listenerOnAThread_thatPuts_isReceivedInOrder() {
     try (ReplicatedStore store = InMemoryStore.create()) {
-      List<String> heard = new ArrayList<>();
+      List<String> received = new ArrayList<>();
       CompletableFuture<List<String>> done = new CompletableFuture<>();
       store
           .watch()
           .prefix(
               "k",
               signal -> {
-                copyDown(store, signal, heard);
-                if (heard.contains("k0")) {
-                  done.complete(List.copyOf(heard));
+                copyDown(store, signal, received);
+                if (received.contains("k0")) {
+                  done.complete(List.copyOf(received));
                 }
               });
 
@@ -196,13 +196,13 @@ class AsyncViewTest {
     }
   }
 
-  private static void copyDown(ReplicatedStore store, WatchSignal signal, List<String> heard) {
+  private static void copyDown(ReplicatedStore store, WatchSignal signal, List<String> received) {
     signal
         .events()
         .forEach(
             event -> {
               String key = event.keyValue().keyUtf8();
-              heard.add(key);
+              received.add(key);
               int number = Integer.parseInt(key.substring(1));
               if (number > 0) {
                 store.kv().put("k" + (number - 1), "v");
@@ -211,7 +211,7 @@ class AsyncViewTest {
   }
 
   @Test
-  void notOlderThan_reachedAlready_answersAtOnce() {
+  void notOlderThan_reachedAlready_respondsAtOnce() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       Revision written = store.kv().put("a", "1").revision();
 

@@ -105,7 +105,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void keepFor_closedStore_isNotLookedAtAnyMore() {
+  void keepFor_closedStore_isNotCheckedAtAnyMore() {
     AtomicInteger scheduled = new AtomicInteger();
     Ticker counting =
         new Ticker() {
@@ -163,21 +163,21 @@ class AutoCompactionTest {
   }
 
   @Test
-  void byTime_compactionThatFailed_isProposedAgainAtTheNextLook() {
+  void byTime_compactionThatFailed_isProposedAgainAtTheNextCheck() {
     CompactionPolicy policy =
         CompactionPolicy.of(
             AutoCompaction.keepFor(Duration.ofNanos(100)), new RevisionAges(ticker, () -> {}));
-    assertThat(policy.look(0, 5)).isEqualTo(CompactionPolicy.NOTHING);
-    assertThat(policy.look(99, 6)).isEqualTo(CompactionPolicy.NOTHING);
-    assertThat(policy.look(100, 7)).isEqualTo(5);
-    assertThat(policy.look(110, 8)).isEqualTo(5);
+    assertThat(policy.check(0, 5)).isEqualTo(CompactionPolicy.NOTHING);
+    assertThat(policy.check(99, 6)).isEqualTo(CompactionPolicy.NOTHING);
+    assertThat(policy.check(100, 7)).isEqualTo(5);
+    assertThat(policy.check(110, 8)).isEqualTo(5);
     policy.onCompacted(110);
-    assertThat(policy.look(209, 9)).isEqualTo(CompactionPolicy.NOTHING);
-    assertThat(policy.look(210, 9)).isEqualTo(8);
+    assertThat(policy.check(209, 9)).isEqualTo(CompactionPolicy.NOTHING);
+    assertThat(policy.check(210, 9)).isEqualTo(8);
   }
 
   @Test
-  void rules_badInput_isRefused() {
+  void rules_badInput_isRejected() {
     assertThatThrownBy(() -> AutoCompaction.keepRevisions(0))
         .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("keepRevisions")

@@ -64,19 +64,19 @@ class BadInputTest {
   }
 
   @Test
-  void emptyKey_isRefused_S2_1_S3_1_S4_1() {
-    assertRefused(EmptyKeyException.class, () -> store.kv().put("", "v"));
-    assertRefused(EmptyKeyException.class, () -> store.kv().touch(EMPTY, o -> o));
-    assertRefused(EmptyKeyException.class, () -> store.kv().get(""));
-    assertRefused(EmptyKeyException.class, () -> store.kv().delete(""));
-    assertRefused(EmptyKeyException.class, () -> store.async().kv().put(EMPTY, EMPTY, o -> o));
-    assertRefused(EmptyKeyException.class, () -> store.async().kv().get(EMPTY, o -> o));
-    assertRefused(EmptyKeyException.class, () -> store.txn().then(Op.put("", "v")).commit());
-    assertRefused(EmptyKeyException.class, () -> store.watch().key("", signal -> {}));
+  void emptyKey_isRejected_S2_1_S3_1_S4_1() {
+    assertRejected(EmptyKeyException.class, () -> store.kv().put("", "v"));
+    assertRejected(EmptyKeyException.class, () -> store.kv().touch(EMPTY, o -> o));
+    assertRejected(EmptyKeyException.class, () -> store.kv().get(""));
+    assertRejected(EmptyKeyException.class, () -> store.kv().delete(""));
+    assertRejected(EmptyKeyException.class, () -> store.async().kv().put(EMPTY, EMPTY, o -> o));
+    assertRejected(EmptyKeyException.class, () -> store.async().kv().get(EMPTY, o -> o));
+    assertRejected(EmptyKeyException.class, () -> store.txn().then(Op.put("", "v")).commit());
+    assertRejected(EmptyKeyException.class, () -> store.watch().key("", signal -> {}));
   }
 
   @Test
-  void invertedOrEmptyRange_isRefusedWhereItIsMade() {
+  void invertedOrEmptyRange_isRejectedWhereItIsMade() {
     Bytes a = Bytes.utf8("a");
     Bytes b = Bytes.utf8("b");
 
@@ -87,7 +87,7 @@ class BadInputTest {
               assertThat(e.start()).isEqualTo(b);
               assertThat(e.end()).isEqualTo(a);
             });
-    assertRefused(InvalidRangeException.class, () -> KeyRange.closedOpen(a, a));
+    assertRejected(InvalidRangeException.class, () -> KeyRange.closedOpen(a, a));
   }
 
   @Test
@@ -96,16 +96,16 @@ class BadInputTest {
     assertThat(store.kv().stream(KeyRange.none(), o -> o)).isEmpty();
     assertThat(store.kv().delete(KeyRange.none()).deleted()).isZero();
     assertThat(store.txn().then(Op.delete(KeyRange.none(), o -> o)).commit().succeeded()).isTrue();
-    assertRefused(
+    assertRejected(
         InvalidRangeException.class,
         () -> store.watch().watch(KeyRange.none(), o -> o, signal -> {}));
-    assertRefused(
+    assertRejected(
         InvalidRangeException.class,
         () -> store.watch().snapshotAndWatch(KeyRange.none(), o -> o, signal -> {}));
   }
 
   @Test
-  void tooLongKey_isRefusedEverywhere() {
+  void tooLongKey_isRejectedEverywhere() {
     KeyRange single = KeyRange.single(LONG_KEY);
     KeyRange tooLongEnd = KeyRange.closedOpen(Bytes.of((byte) 0), Bytes.of(new byte[11]));
 
@@ -131,7 +131,7 @@ class BadInputTest {
   }
 
   @Test
-  void tooLongValue_isRefusedEverywhere() {
+  void tooLongValue_isRejectedEverywhere() {
     Bytes value = Bytes.of(new byte[101]);
     Bytes key = Bytes.utf8("k");
 
@@ -145,7 +145,7 @@ class BadInputTest {
   }
 
   @Test
-  void tooLargeRequest_isRefused_S11_4() {
+  void tooLargeRequest_isRejected_S11_4() {
     Bytes value = Bytes.of(new byte[90]);
     Op[] puts = new Op[3];
     for (int i = 0; i < puts.length; i++) {
@@ -157,7 +157,7 @@ class BadInputTest {
   }
 
   @Test
-  void tooManyOperations_areRefused_S5_10() {
+  void tooManyOperations_areRejected_S5_10() {
     Op get = Op.get("a");
     Op nested = Op.nested(TxnRequest.when().then(get, get));
 
@@ -167,17 +167,17 @@ class BadInputTest {
   }
 
   @Test
-  void duplicateKey_isRefusedWithTheKey_S5_9() {
+  void duplicateKey_isRejectedWithTheKey_S5_9() {
     assertThatThrownBy(() -> store.txn().then(Op.put("a", "1"), Op.put("a", "2")).commit())
         .isInstanceOfSatisfying(
             DuplicateKeyException.class, e -> assertThat(e.key()).isEqualTo(Bytes.utf8("a")));
-    assertRefused(
+    assertRejected(
         DuplicateKeyException.class,
         () -> store.txn().orElse(Op.put("a", "1"), Op.delete("a")).commit());
   }
 
   @Test
-  void unknownLease_isRefusedWithItsId_S2_5_S8_5() {
+  void unknownLease_isRejectedWithItsId_S2_5_S8_5() {
     assertUnknownLease(() -> store.kv().put("a", "1", o -> o.lease(UNKNOWN)));
     assertUnknownLease(() -> commitThenPutOnUnknownLease());
     assertUnknownLease(() -> store.leases().revoke(UNKNOWN));
@@ -197,19 +197,19 @@ class BadInputTest {
   }
 
   @Test
-  void missingKey_isRefusedWithTheKey_S2_4() {
+  void missingKey_isRejectedWithTheKey_S2_4() {
     assertThatThrownBy(() -> store.kv().touch(Bytes.utf8("a"), o -> o))
         .isInstanceOfSatisfying(
             KeyNotFoundException.class, e -> assertThat(e.key()).isEqualTo(Bytes.utf8("a")));
-    assertRefused(
+    assertRejected(
         KeyNotFoundException.class, () -> store.kv().put("a", "1", PutOptions::keepLease));
-    assertRefused(
+    assertRejected(
         KeyNotFoundException.class,
         () -> store.txn().then(Op.put("b", "1"), Op.touch(Bytes.utf8("a"), o -> o)).commit());
   }
 
   @Test
-  void leaseDuration_notPositiveOrTooLong_isRefused() {
+  void leaseDuration_notPositiveOrTooLong_isRejected() {
     assertDuration("ttl", Duration.ZERO, () -> store.leases().grant(Duration.ZERO));
     assertDuration("ttl", Duration.ofMillis(-1), () -> store.leases().grant(Duration.ofMillis(-1)));
     assertDuration("ttl", Duration.ofHours(2), () -> store.leases().grant(Duration.ofHours(2)));
@@ -218,7 +218,7 @@ class BadInputTest {
   }
 
   @Test
-  void timeout_notPositiveOrTooLong_isRefused() {
+  void timeout_notPositiveOrTooLong_isRejected() {
     Duration twoDays = Duration.ofDays(2);
     assertDuration("timeout", Duration.ZERO, () -> timeoutEverywhere(Duration.ZERO, 0));
     for (int i = 0; i < 6; i++) {
@@ -241,7 +241,7 @@ class BadInputTest {
   }
 
   @Test
-  void progressInterval_notPositive_isRefused() {
+  void progressInterval_notPositive_isRejected() {
     assertDuration(
         "progressInterval",
         Duration.ZERO,
@@ -250,7 +250,7 @@ class BadInputTest {
   }
 
   @Test
-  void revisionOfTheFuture_isRefusedWithBoth_S3_6() {
+  void revisionOfTheFuture_isRejectedWithBoth_S3_6() {
     assertThatThrownBy(() -> store.kv().get("a", o -> o.atRevision(Revision.of(2))))
         .isInstanceOfSatisfying(
             FutureRevisionException.class,
@@ -259,18 +259,18 @@ class BadInputTest {
               assertThat(e.current()).isEqualTo(Revision.of(1));
             });
     RangeOptions future = RangeOptions.DEFAULT.atRevision(Revision.of(2));
-    assertRefused(
+    assertRejected(
         FutureRevisionException.class, () -> store.kv().range(KeyRange.all(), o -> future));
-    assertRefused(
+    assertRejected(
         FutureRevisionException.class, () -> store.kv().stream(KeyRange.all(), o -> future));
-    assertRefused(FutureRevisionException.class, () -> store.kv().compact(Revision.of(2)));
-    assertRefused(
+    assertRejected(FutureRevisionException.class, () -> store.kv().compact(Revision.of(2)));
+    assertRejected(
         FutureRevisionException.class,
         () -> store.txn().then(Op.put("a", "1"), Op.range(KeyRange.all(), o -> future)).commit());
   }
 
   @Test
-  void compaction_again_isRefused_S6_1() {
+  void compaction_again_isRejected_S6_1() {
     store.kv().compact(Revision.ZERO);
 
     assertThatThrownBy(() -> store.kv().compact(Revision.ZERO))
@@ -283,7 +283,7 @@ class BadInputTest {
   }
 
   @Test
-  void limitBelowOne_isRefused() {
+  void limitBelowOne_isRejected() {
     assertThatThrownBy(() -> store.kv().range(KeyRange.all(), o -> o.limit(0)))
         .isInstanceOfSatisfying(
             InvalidArgumentException.class,
@@ -291,30 +291,30 @@ class BadInputTest {
               assertThat(e.name()).isEqualTo("limit");
               assertThat(e.actual()).isEqualTo("0");
             });
-    assertRefused(
+    assertRejected(
         InvalidArgumentException.class, () -> store.kv().stream(KeyRange.all(), o -> o.limit(-1)));
   }
 
   @Test
-  void streamInAnotherOrder_orOfACount_isRefused() {
+  void streamInAnotherOrder_orOfACount_isRejected() {
     Sort byValue = Sort.ascending(Sort.Target.VALUE);
-    assertRefused(
+    assertRejected(
         InvalidArgumentException.class,
         () -> store.kv().stream(KeyRange.all(), o -> o.sort(byValue)));
-    assertRefused(
+    assertRejected(
         InvalidArgumentException.class,
         () -> store.kv().stream(KeyRange.all(), RangeOptions::countOnly));
   }
 
   @Test
-  void leaseWithoutId_isRefused() {
-    assertRefused(
+  void leaseWithoutId_isRejected() {
+    assertRejected(
         InvalidArgumentException.class,
         () -> store.leases().grant(LeaseId.NONE, Duration.ofSeconds(1)));
   }
 
   @Test
-  void leaseIdInUse_isRefused_S8_1() {
+  void leaseIdInUse_isRejected_S8_1() {
     LeaseId id = LeaseId.of(-5);
     store.leases().grant(id, Duration.ofSeconds(1));
 
@@ -325,13 +325,13 @@ class BadInputTest {
   }
 
   @Test
-  void transferLeadership_toAStranger_isRefused() {
-    assertRefused(
+  void transferLeadership_toAOutsider_isRejected() {
+    assertRejected(
         InvalidConfigException.class,
         () -> store.cluster().transferLeadership(MemberId.of("stranger")));
   }
 
-  private static void assertRefused(Class<? extends Throwable> type, ThrowingCallable call) {
+  private static void assertRejected(Class<? extends Throwable> type, ThrowingCallable call) {
     assertThatThrownBy(call).isExactlyInstanceOf(type);
   }
 
@@ -358,7 +358,7 @@ class BadInputTest {
   }
 
   @Test
-  void limits_thatCannotBe_areRefused() {
+  void limits_thatCannotBe_areRejected() {
     assertThatThrownBy(() -> StoreLimits.builder().keyBytesMax(0).build())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining("keyBytesMax");

@@ -28,40 +28,40 @@ import org.junit.jupiter.api.Test;
 
 /** Code of the application that blocks holds up nothing but itself. */
 class BlockedApplicationTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final ReplicatedStore store = InMemoryStore.create();
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch resume = new CountDownLatch(1);
   private final AtomicInteger blocked = new AtomicInteger();
 
   @AfterEach
   void close() {
-    goOn.countDown();
+    resume.countDown();
     store.close();
   }
 
   private void block() {
     blocked.incrementAndGet();
     try {
-      goOn.await();
+      resume.await();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
   }
 
   private void awaitBlocked(int count) {
-    await().atMost(PATIENCE).until(() -> blocked.get() == count);
+    await().atMost(TIMEOUT).until(() -> blocked.get() == count);
   }
 
   /** The lock is held, and somebody waits for it: the store has to tell him that it is free. */
-  private static void handOver(ReplicatedStore part) {
-    HeldLock first = part.coordination().lock("L").lock(PATIENCE);
+  private static void transfer(ReplicatedStore part) {
+    HeldLock first = part.coordination().lock("L").lock(TIMEOUT);
     CompletableFuture<HeldLock> second =
-        OwnThread.call(() -> part.coordination().lock("L").lock(PATIENCE));
-    await().atMost(PATIENCE).until(() -> part.kv().range(KeyRange.all()).count() >= 2);
+        OwnThread.call(() -> part.coordination().lock("L").lock(TIMEOUT));
+    await().atMost(TIMEOUT).until(() -> part.kv().range(KeyRange.all()).count() >= 2);
     first.close();
 
-    assertThat(second).succeedsWithin(PATIENCE);
+    assertThat(second).succeedsWithin(TIMEOUT);
     second.join().close();
   }
 
@@ -85,8 +85,8 @@ class BlockedApplicationTest {
     }
     awaitBlocked(3);
 
-    handOver(store);
-    handOver(store.namespace(Bytes.utf8("part/")));
+    transfer(store);
+    transfer(store.namespace(Bytes.utf8("part/")));
   }
 
   @Test
@@ -108,14 +108,14 @@ class BlockedApplicationTest {
 
     store.txn().then(Op.put("a", "go"), Op.put("b", "go"), Op.put("c", "go")).commit();
 
-    await().atMost(PATIENCE).until(() -> seen.getCount() == 0);
+    await().atMost(TIMEOUT).until(() -> seen.getCount() == 0);
   }
 
   @Test
   void config_oneListenerBlocks_isNewForAllOthers() {
     ConfigView<String> config =
         store.coordination().config("/config/", content -> content.text("mode", "none"));
-    assertThat(config.ready()).succeedsWithin(PATIENCE);
+    assertThat(config.ready()).succeedsWithin(TIMEOUT);
     List<String> seen = new CopyOnWriteArrayList<>();
     config.addListener(now -> block());
     config.addListener(now -> seen.add(now.value()));
@@ -123,12 +123,12 @@ class BlockedApplicationTest {
     awaitBlocked(1);
     store.kv().put("/config/mode", "fast");
 
-    await().atMost(PATIENCE).until(() -> config.value().equals("fast") && seen.contains("fast"));
+    await().atMost(TIMEOUT).until(() -> config.value().equals("fast") && seen.contains("fast"));
   }
 
   /** Even when no thread is left for the application, the store has its own. */
   @Test
-  void everything_applicationBlocksAllThreadsThatItCan_goesOn() {
+  void everything_applicationBlocksAllThreadsThatItCan_continues() {
     int threads = 2 + ElasticPool.BLOCKED_MAX;
     for (int i = 0; i < threads; i++) {
       store.watch().key("hold", signal -> block());
@@ -137,9 +137,9 @@ class BlockedApplicationTest {
     store.kv().put("hold", "");
     awaitBlocked(threads);
 
-    handOver(store);
+    transfer(store);
     Revision last = store.kv().put("out", "1").revision();
-    assertThat(view.await(last)).succeedsWithin(PATIENCE);
+    assertThat(view.await(last)).succeedsWithin(TIMEOUT);
   }
 
   @Test
@@ -158,8 +158,8 @@ class BlockedApplicationTest {
     store.kv().put("k", "v");
     awaitBlocked(6);
 
-    handOver(store);
-    assertThat(store.async().kv().put("k", "v")).succeedsWithin(PATIENCE);
-    assertThat(view.await(store.kv().put("k", "v").revision())).succeedsWithin(PATIENCE);
+    transfer(store);
+    assertThat(store.async().kv().put("k", "v")).succeedsWithin(TIMEOUT);
+    assertThat(view.await(store.kv().put("k", "v").revision())).succeedsWithin(TIMEOUT);
   }
 }

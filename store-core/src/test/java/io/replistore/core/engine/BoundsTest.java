@@ -37,7 +37,7 @@ class BoundsTest {
   }
 
   @Test
-  void waitingReads_oneTooMany_isRefused() {
+  void waitingReads_oneTooMany_isRejected() {
     try (ReplicatedStore store = open(o -> o.waitingReadsMax(2))) {
       CompletableFuture<?> first = readAt(store, 2);
       CompletableFuture<?> second = readAt(store, 3);
@@ -64,7 +64,7 @@ class BoundsTest {
   }
 
   @Test
-  void watchers_oneTooMany_isRefused() {
+  void watchers_oneTooMany_isRejected() {
     try (ReplicatedStore store = open(o -> o.watchersMax(1))) {
       Watcher first = store.watch().prefix("a", signal -> {});
 
@@ -95,7 +95,7 @@ class BoundsTest {
   }
 
   @Test
-  void timeToLive_ofALeaseWithTooManyKeys_isRefused() {
+  void timeToLive_ofALeaseWithTooManyKeys_isRejected() {
     try (ReplicatedStore store = open(o -> o.answerBytesMax(1000))) {
       Lease lease = store.leases().grant(TTL);
       for (int i = 0; i < 7; i++) {
@@ -112,7 +112,7 @@ class BoundsTest {
 
   @Test
   @SuppressWarnings("NullAway")
-  void limits_null_isRefused() {
+  void limits_null_isRejected() {
     assertThatThrownBy(() -> InMemoryStore.create(o -> o.limits(null)))
         .isInstanceOf(NullPointerException.class);
   }

@@ -28,23 +28,23 @@ import org.junit.jupiter.api.Test;
 /** What has stopped a store is told to everybody who asks, on many threads. */
 class FailedStoreTest {
   private final FailingStorage storage = new FailingStorage(new InMemoryStorage());
-  private final List<@Nullable Throwable> told = new ArrayList<>();
+  private final List<@Nullable Throwable> reported = new ArrayList<>();
 
   private void thrown(ThrowingCallable call) {
-    told.add(catchThrowableOfType(StoreException.class, call));
+    reported.add(catchThrowableOfType(StoreException.class, call));
   }
 
   private void failed(CompletableFuture<?> future) {
-    told.add(future.handle((done, failure) -> Futures.cause(failure)).join());
+    reported.add(future.handle((done, failure) -> Futures.cause(failure)).join());
   }
 
   @Test
-  void everybody_isToldByAnExceptionOfTheirOwn() {
+  void everybody_isNotifiedByAnExceptionOfTheirOwn() {
     try (ReplicatedStore store =
         LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(new ManualTicker()))) {
       LiveView view = store.watch().view(KeyRange.all());
       for (int i = 0; i < 2; i++) {
-        store.watch().watch(KeyRange.all(), signal -> told.add(((Closed) signal).cause()));
+        store.watch().watch(KeyRange.all(), signal -> reported.add(((Closed) signal).cause()));
         view.addListener(
             new ViewListener() {
               @Override
@@ -52,7 +52,7 @@ class FailedStoreTest {
 
               @Override
               public void onClosed(@Nullable StoreException cause) {
-                told.add(cause);
+                reported.add(cause);
               }
             });
       }
@@ -65,13 +65,14 @@ class FailedStoreTest {
         failed(store.async().kv().get("a"));
         thrown(() -> store.watch().view(KeyRange.all()));
         failed(view.await(store.status().revision().next()));
-        told.add(view.failure().orElseThrow());
-        told.add(store.status().failure().orElseThrow());
+        reported.add(view.failure().orElseThrow());
+        reported.add(store.status().failure().orElseThrow());
       }
     }
 
-    assertThat(told).hasSize(22).hasOnlyElementsOfType(StorageException.class);
-    told.forEach(one -> one.addSuppressed(new IllegalStateException("when it closed something")));
-    assertThat(told).allMatch(one -> one.getSuppressed().length == 1);
+    assertThat(reported).hasSize(22).hasOnlyElementsOfType(StorageException.class);
+    reported.forEach(
+        one -> one.addSuppressed(new IllegalStateException("when it closed something")));
+    assertThat(reported).allMatch(one -> one.getSuppressed().length == 1);
   }
 }

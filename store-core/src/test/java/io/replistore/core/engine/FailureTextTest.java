@@ -25,7 +25,7 @@ class FailureTextTest {
   }
 
   @Test
-  void describe_saysWhatIsWrongWithoutTheClass() {
+  void describe_reportsWhatIsWrongWithoutTheClass() {
     assertThat(StoreException.describe(new AccessDeniedException("/data")))
         .isEqualTo("/data: Permission denied");
     assertThat(

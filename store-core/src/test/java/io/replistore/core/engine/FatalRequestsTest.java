@@ -69,7 +69,7 @@ class FatalRequestsTest {
   }
 
   private List<String> history() {
-    List<String> heard = new ArrayList<>();
+    List<String> received = new ArrayList<>();
     store
         .watch()
         .watch(
@@ -79,8 +79,8 @@ class FatalRequestsTest {
                 signal
                     .events()
                     .forEach(
-                        e -> heard.add(e.type() + " " + e.keyValue().keyUtf8() + e.revision())));
-    return heard;
+                        e -> received.add(e.type() + " " + e.keyValue().keyUtf8() + e.revision())));
+    return received;
   }
 
   private static Op touch(String key) {
@@ -103,7 +103,7 @@ class FatalRequestsTest {
 
   @ParameterizedTest
   @MethodSource("deletesWithPuts")
-  void txn_deleteFromKeyAndPutOfADeletedKey_isRefusedAndNothingIsLost(List<Op> ops) {
+  void txn_deleteFromKeyAndPutOfADeletedKey_isRejectedAndNothingIsLost(List<Op> ops) {
     for (Medium medium : Medium.values()) {
       openWithEntries(medium);
       List<KeyValue> before = entries();
@@ -154,7 +154,7 @@ class FatalRequestsTest {
   /** After the refused transaction too, the newest revision can be compacted, and nothing goes. */
   @ParameterizedTest
   @EnumSource
-  void compact_atTheNewestRevisionAfterARefusal_losesNothing(Medium medium) {
+  void compact_atTheNewestRevisionAfterARejection_losesNothing(Medium medium) {
     openWithEntries(medium);
     List<KeyValue> before = entries();
     assertThatThrownBy(() -> store.txn().then(Op.delete(FROM_KEY), touch("b")).commit())

@@ -81,21 +81,21 @@ class LargeDeleteTest {
   @Test
   void delete_veryManyKeys_isOneRevision() {
     Revision before = store.status().revision();
-    List<WatchSignal> heard = new ArrayList<>();
-    store.watch().prefix("k", heard::add);
+    List<WatchSignal> received = new ArrayList<>();
+    store.watch().prefix("k", received::add);
 
     assertThat(store.kv().delete(KeyRange.prefix("k")).deleted()).isEqualTo(KEYS);
 
     assertOnlyTheOtherIsLeft(before);
-    assertThat(heard).hasSize(1);
-    assertThat(((WatchSignal.Events) heard.get(0)).events()).hasSize(KEYS);
+    assertThat(received).hasSize(1);
+    assertThat(((WatchSignal.Events) received.get(0)).events()).hasSize(KEYS);
     assertThat(store.leases().timeToLive(lease.id()).keys()).isEmpty();
     store.kv().compact(store.status().revision());
     assertThat(store.status().liveBytes()).isLessThan(1_000);
   }
 
   @Test
-  void txn_goesOnAfterTheDelete() {
+  void txn_continuesAfterTheDelete() {
     TxnResult result =
         store
             .txn()

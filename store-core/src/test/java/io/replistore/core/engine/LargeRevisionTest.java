@@ -29,7 +29,7 @@ class LargeRevisionTest {
 
   private static final int VALUE_BYTES = 20_000;
 
-  private final List<WatchSignal> heard = new ArrayList<>();
+  private final List<WatchSignal> received = new ArrayList<>();
   private ReplicatedStore store;
   private Revision before;
 
@@ -65,13 +65,13 @@ class LargeRevisionTest {
   }
 
   private List<Event> onlyEvents() {
-    assertThat(heard).hasSize(1);
-    return heard.get(0).events();
+    assertThat(received).hasSize(1);
+    return received.get(0).events();
   }
 
   @Test
   void withPrevious_allInOneSignalThatIsNotInMemory() {
-    store.watch().prefix("n/", o -> o.withPrevious(), heard::add);
+    store.watch().prefix("n/", o -> o.withPrevious(), received::add);
     deleteAll();
 
     List<Event> events = onlyEvents();
@@ -83,8 +83,8 @@ class LargeRevisionTest {
       assertThat(event.previousKeyValue().value()).isEqualTo(value(number++));
     }
     assertThat(events.get(7)).isEqualTo(events.subList(0, 8).get(7));
-    assertThat(heard.get(0).toString()).hasSizeLessThan(200);
-    assertThat(((WatchSignal.Events) heard.get(0)).revision()).isEqualTo(before.next());
+    assertThat(received.get(0).toString()).hasSizeLessThan(200);
+    assertThat(((WatchSignal.Events) received.get(0)).revision()).isEqualTo(before.next());
   }
 
   @Test
@@ -93,21 +93,21 @@ class LargeRevisionTest {
     store.kv().put("n/x", "2");
     store
         .watch()
-        .watch(KeyRange.all(), o -> o.from(before).withPrevious().withoutPuts(), heard::add);
+        .watch(KeyRange.all(), o -> o.from(before).withPrevious().withoutPuts(), received::add);
     store
         .watch()
-        .watch(KeyRange.all(), o -> o.from(before).withPrevious().withoutDeletes(), heard::add);
+        .watch(KeyRange.all(), o -> o.from(before).withPrevious().withoutDeletes(), received::add);
 
-    assertThat(heard).hasSize(2);
-    assertThat(heard.get(0).events()).hasSize(KEYS);
-    assertThat(heard.get(1).events())
+    assertThat(received).hasSize(2);
+    assertThat(received.get(0).events()).hasSize(KEYS);
+    assertThat(received.get(1).events())
         .extracting(event -> event.key().utf8())
         .containsExactly("n/other", "n/x");
   }
 
   @Test
   void namespace_readsAsItGoes() {
-    store.namespace("n/").watch().watch(KeyRange.all(), o -> o.withPrevious(), heard::add);
+    store.namespace("n/").watch().watch(KeyRange.all(), o -> o.withPrevious(), received::add);
     deleteAll();
 
     assertThat(onlyEvents()).isInstanceOf(StoredList.class).hasSize(KEYS);
@@ -123,7 +123,7 @@ class LargeRevisionTest {
             "n/",
             o -> o.withPrevious(),
             signal -> {
-              heard.add(signal);
+              received.add(signal);
               if (signal.events().size() == KEYS) {
                 signal.events().get(0);
                 Revision last = store.kv().put("m", "1").revision();
@@ -133,15 +133,15 @@ class LargeRevisionTest {
             });
     deleteAll();
 
-    assertThat(heard).hasSize(2);
-    assertThat(heard.get(1)).isEqualTo(new Compacted(before.next(), before.next().next()));
+    assertThat(received).hasSize(2);
+    assertThat(received.get(1)).isEqualTo(new Compacted(before.next(), before.next().next()));
   }
 
   @Test
-  void compactedBefore_saysSo() {
+  void compactedBefore_reportsIt() {
     deleteAll();
     store.kv().compact(before.next());
-    store.watch().watch(KeyRange.all(), o -> o.from(before.next()).withPrevious(), heard::add);
+    store.watch().watch(KeyRange.all(), o -> o.from(before.next()).withPrevious(), received::add);
 
     assertThat(onlyEvents()).hasSize(KEYS).allMatch(e -> e.previous() == Previous.COMPACTED);
   }

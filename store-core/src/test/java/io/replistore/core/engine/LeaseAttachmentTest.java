@@ -77,9 +77,9 @@ class LeaseAttachmentTest {
   }
 
   private boolean hasKeyIn(LeaseId lease, KeyRange... ranges) {
-    boolean answer = store.leases().hasKeyIn(lease, List.of(ranges));
-    assertThat(store.async().leases().hasKeyIn(lease, List.of(ranges)).join()).isEqualTo(answer);
-    return answer;
+    boolean response = store.leases().hasKeyIn(lease, List.of(ranges));
+    assertThat(store.async().leases().hasKeyIn(lease, List.of(ranges)).join()).isEqualTo(response);
+    return response;
   }
 
   @Test

@@ -75,7 +75,8 @@ class LeaseVisibilityTest {
 
   @Test
   void timeToLive_whileTheRevokeIsNotCommitted_findsTheLeaseAsLongAsItsKeys_S8_5() {
-    beforeCommit = () -> seen.add(key() + " " + answer(() -> authority.timeToLive(LEASE, TIMEOUT)));
+    beforeCommit =
+        () -> seen.add(key() + " " + response(() -> authority.timeToLive(LEASE, TIMEOUT)));
 
     apply(new Command.LeaseRevoke(LEASE));
 
@@ -91,7 +92,7 @@ class LeaseVisibilityTest {
         .register(
             KeyRange.single(KEY),
             WatchOptions.DEFAULT,
-            signal -> seen.add(key() + " " + answer(() -> authority.keepAlive(LEASE, TIMEOUT))));
+            signal -> seen.add(key() + " " + response(() -> authority.keepAlive(LEASE, TIMEOUT))));
 
     apply(new Command.LeaseRevoke(LEASE));
 
@@ -109,11 +110,11 @@ class LeaseVisibilityTest {
     }
   }
 
-  private static String answer(Supplier<CompletableFuture<? extends Result>> question) {
+  private static String response(Supplier<CompletableFuture<? extends Result>> question) {
     return question
         .get()
         .handle(
-            (answer, failure) -> {
+            (response, failure) -> {
               if (failure == null) {
                 return "lease there";
               }

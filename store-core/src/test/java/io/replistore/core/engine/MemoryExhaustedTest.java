@@ -26,12 +26,12 @@ class MemoryExhaustedTest {
   }
 
   @Test
-  void apply_withoutMemory_stopsAndSaysSoAndCanBeOpenedAgain() {
+  void apply_withoutMemory_stopsAndReportsItAndCanBeOpenedAgain() {
     OutOfMemoryError error = new OutOfMemoryError("Java heap space");
-    List<WatchSignal> heard = new ArrayList<>();
+    List<WatchSignal> received = new ArrayList<>();
     try (ReplicatedStore store = open()) {
       store.kv().put("a", "1");
-      store.watch().prefix("a", heard::add);
+      store.watch().prefix("a", received::add);
       storage.failWith(error);
 
       assertThatThrownBy(() -> store.kv().put("a", "2"))
@@ -39,7 +39,7 @@ class MemoryExhaustedTest {
           .hasMessageContaining("not enough memory")
           .hasRootCause(error);
       assertThatThrownBy(() -> store.kv().get("a")).isInstanceOf(MemoryExhaustedException.class);
-      assertThat(((Closed) heard.get(0)).cause()).isInstanceOf(MemoryExhaustedException.class);
+      assertThat(((Closed) received.get(0)).cause()).isInstanceOf(MemoryExhaustedException.class);
       assertThat(store.status().failure()).containsInstanceOf(MemoryExhaustedException.class);
     }
     storage.failWith(null);

@@ -51,7 +51,7 @@ class MonitoringTest {
       };
 
   @Test
-  void onRequest_eachCall_tellsOfItOnce() {
+  void onRequest_eachCall_reportsOfItOnce() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       Subscription listening = store.monitoring().addTimingListener(listener);
       store.kv().put("a", "1");
@@ -88,7 +88,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequest_refusedChange_tellsWhy() {
+  void onRequest_rejectedChange_reportsWhy() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store.monitoring().addTimingListener(listener);
 
@@ -100,7 +100,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequest_futureThatFails_tellsTheCauseAlone() {
+  void onRequest_futureThatFails_reportsTheCauseAlone() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store.monitoring().addTimingListener(listener);
 
@@ -160,7 +160,7 @@ class MonitoringTest {
   }
 
   @Test
-  void onRequestBegun_listenerOfARequest_hearsItsEndAlone() {
+  void onRequestBegun_listenerOfARequest_receivesItsEndAlone() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       List<TimingListener> begun = new ArrayList<>();
       List<TimingListener> ended = new ArrayList<>();

@@ -47,7 +47,7 @@ class NestedTxnBoundsTest {
     return request;
   }
 
-  private void assertRefused(TxnRequest request, String limit, long actual, long maximum) {
+  private void assertRejected(TxnRequest request, String limit, long actual, long maximum) {
     assertThatThrownBy(() -> store.async().txn(request, o -> o).join())
         .isInstanceOfSatisfying(
             LimitExceededException.class,
@@ -66,7 +66,7 @@ class NestedTxnBoundsTest {
     store = open(StoreLimits.builder().requestBytesMax(32).build());
 
     store.txn().then(Op.nested(request)).commit();
-    assertRefused(
+    assertRejected(
         TxnRequest.when().then(Op.nested(request), Op.nested(request)),
         "requestBytesMax",
         3 * 16,
@@ -74,7 +74,7 @@ class NestedTxnBoundsTest {
   }
 
   @Test
-  void nested_sharedByMany_isRefusedSoon() {
+  void nested_sharedByMany_isRejectedSoon() {
     // Some 10^20 operations, made of forty objects.
     TxnRequest request = tree(40, 3);
 
@@ -123,12 +123,12 @@ class NestedTxnBoundsTest {
   }
 
   @Test
-  void nested_tooDeep_isRefused() {
+  void nested_tooDeep_isRejected() {
     store.close();
     store = open(StoreLimits.builder().txnOpsMax(1_000_000).build());
 
-    assertRefused(tree(DEEPEST + 1, 1), "txnDepthMax", DEEPEST + 1, DEEPEST);
-    assertRefused(tree(100_000, 1), "txnDepthMax", DEEPEST + 1, DEEPEST);
+    assertRejected(tree(DEEPEST + 1, 1), "txnDepthMax", DEEPEST + 1, DEEPEST);
+    assertRejected(tree(100_000, 1), "txnDepthMax", DEEPEST + 1, DEEPEST);
     assertThat(store.async().txn(tree(DEEPEST, 1), o -> o).join().succeeded()).isTrue();
     assertThat(store.kv().get("k").exists()).isTrue();
   }

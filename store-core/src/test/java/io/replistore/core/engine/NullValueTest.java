@@ -14,7 +14,7 @@ class NullValueTest {
   private static final Bytes KEY = Bytes.utf8("k");
 
   @Test
-  void put_nullValue_isRefusedAndChangesNothing() {
+  void put_nullValue_isRejectedAndChangesNothing() {
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       store.kv().put("k", "v");
 

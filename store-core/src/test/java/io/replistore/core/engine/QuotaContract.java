@@ -61,10 +61,10 @@ public abstract class QuotaContract {
     }
     assertThat(store.status().liveBytes()).isEqualTo(QUOTA);
     assertNoAlarm();
-    assertRefused(() -> store.kv().put("x", ""));
+    assertRejected(() -> store.kv().put("x", ""));
   }
 
-  public final void assertRefused(ThrowingCallable request) {
+  public final void assertRejected(ThrowingCallable request) {
     Revision before = store.status().revision();
     long used = store.status().liveBytes();
     assertThatThrownBy(request)
@@ -96,15 +96,15 @@ public abstract class QuotaContract {
   }
 
   @Test
-  void alarm_refusesWhateverCouldAdd() {
+  void alarm_rejectsWhateverCouldAdd() {
     fill();
     Op put = Op.put("x", "");
-    assertRefused(() -> store.kv().put("k1", ""));
-    assertRefused(() -> store.kv().touch(Bytes.utf8("k1"), o -> o));
-    assertRefused(() -> store.leases().grant(Duration.ofSeconds(10)));
-    assertRefused(() -> store.txn().then(put).commit());
-    assertRefused(() -> store.txn().then(Op.delete("k1")).orElse(put).commit());
-    assertRefused(
+    assertRejected(() -> store.kv().put("k1", ""));
+    assertRejected(() -> store.kv().touch(Bytes.utf8("k1"), o -> o));
+    assertRejected(() -> store.leases().grant(Duration.ofSeconds(10)));
+    assertRejected(() -> store.txn().then(put).commit());
+    assertRejected(() -> store.txn().then(Op.delete("k1")).orElse(put).commit());
+    assertRejected(
         () -> store.txn().then(Op.delete("k1"), Op.nested(TxnRequest.when().orElse(put))).commit());
   }
 
@@ -141,7 +141,7 @@ public abstract class QuotaContract {
     store.kv().delete("k1");
     // Nothing is given back as long as the past can be read; the delete itself counts besides.
     assertThat(store.status().liveBytes()).isEqualTo(QUOTA + 258);
-    assertRefused(() -> store.kv().put("x", ""));
+    assertRejected(() -> store.kv().put("x", ""));
     compact();
     assertThat(store.status().liveBytes()).isEqualTo(9_000);
     assertNoAlarm();
@@ -156,11 +156,11 @@ public abstract class QuotaContract {
     }
     store.kv().put("a", "");
     store.kv().put("b", "b".repeat(486));
-    assertRefused(() -> store.kv().put("x", ""));
+    assertRejected(() -> store.kv().put("x", ""));
     store.kv().delete("b");
     compact();
     assertThat(store.status().liveBytes()).isEqualTo(9_257);
-    assertRefused(() -> store.kv().put("x", ""));
+    assertRejected(() -> store.kv().put("x", ""));
     store.kv().delete("a");
     compact();
     assertNoAlarm();
@@ -171,7 +171,7 @@ public abstract class QuotaContract {
     for (int i = 0; i < 10; i++) {
       put("same");
     }
-    assertRefused(() -> put("same"));
+    assertRejected(() -> put("same"));
     store.kv().compact(Revision.of(6));
     assertThat(store.status().liveBytes()).isEqualTo(6_000);
     assertNoAlarm();
@@ -182,14 +182,14 @@ public abstract class QuotaContract {
 
   @Test
   void request_largerThanTheQuota_doesNotKeepOthersOut() {
-    assertRefused(() -> store.kv().put("x", "x".repeat((int) QUOTA)));
+    assertRejected(() -> store.kv().put("x", "x".repeat((int) QUOTA)));
     put("k1");
     assertNoAlarm();
   }
 
   @Test
-  void request_refusedForAnotherReason_leavesTheAlarm() {
-    assertRefused(() -> store.kv().put("x", "x".repeat((int) QUOTA)));
+  void request_rejectedForAnotherReason_leavesTheAlarm() {
+    assertRejected(() -> store.kv().put("x", "x".repeat((int) QUOTA)));
     assertThatThrownBy(() -> store.kv().touch(Bytes.utf8("none"), o -> o))
         .isInstanceOf(KeyNotFoundException.class);
     assertThat(store.status().alarms()).containsExactly(Alarm.NO_SPACE);
@@ -198,7 +198,7 @@ public abstract class QuotaContract {
   @Test
   void touch_countsTheValueItKeeps() {
     store.kv().put("big", "x".repeat(6_000));
-    assertRefused(() -> store.kv().touch(Bytes.utf8("big"), o -> o));
+    assertRejected(() -> store.kv().touch(Bytes.utf8("big"), o -> o));
   }
 
   @Test
@@ -216,7 +216,7 @@ public abstract class QuotaContract {
     }
     Op small = Op.put("s", "");
     Op large = Op.put("l", "l".repeat(800));
-    assertRefused(() -> store.txn().then(small).orElse(large).commit());
+    assertRejected(() -> store.txn().then(small).orElse(large).commit());
     store.txn().then(small).orElse(Op.put("l", "")).commit();
     assertThat(store.status().liveBytes()).isEqualTo(9_257);
   }

@@ -67,7 +67,7 @@ class RequestTimeoutTest {
   }
 
   @Test
-  void compact_answeredByAnotherMember_waitsUntilThisOneHasCompacted() {
+  void compact_servedByAnotherMember_waitsUntilThisOneHasCompacted() {
     Outcome outcome = compactedBy(MemberId.of("leader"));
     CompletableFuture<Void> fresh = new CompletableFuture<>();
     CompletableFuture<Outcome> compacted =

@@ -70,7 +70,7 @@ abstract class ResponseLimitContract {
     return Bytes.of(new byte[VALUE_BYTES]);
   }
 
-  private void assertRefused(ThrowingCallable request) {
+  private void assertRejected(ThrowingCallable request) {
     Revision before = store.status().revision();
     assertThatThrownBy(request)
         .isInstanceOfSatisfying(
@@ -88,46 +88,46 @@ abstract class ResponseLimitContract {
     return store.kv().range(KeyRange.all(), RangeOptions::countOnly).count();
   }
 
-  private void assertRangeRefused(UnaryOperator<RangeOptions> options) {
-    assertRefused(() -> store.kv().range(KeyRange.all(), options));
+  private void assertRangeRejected(UnaryOperator<RangeOptions> options) {
+    assertRejected(() -> store.kv().range(KeyRange.all(), options));
     // The same within a transaction that changes something.
-    assertRefused(
+    assertRejected(
         () -> store.txn().then(Op.put("x", "y"), Op.range(KeyRange.all(), options)).commit());
   }
 
-  private void assertRangeAnswered(int entries, UnaryOperator<RangeOptions> options) {
+  private void assertRangeResponded(int entries, UnaryOperator<RangeOptions> options) {
     assertThat(store.kv().range(KeyRange.all(), options).keyValues()).hasSize(entries);
     store.txn().then(Op.delete("x"), Op.range(KeyRange.all(), options)).commit();
   }
 
   @Test
-  void range_tooLarge_isRefused() {
+  void range_tooLarge_isRejected() {
     Revision all = store.status().revision();
     store.kv().put("k0", "small");
     store.kv().put(key(0), value());
-    assertRangeRefused(o -> o);
-    assertRangeRefused(o -> o.atRevision(all));
-    assertRangeRefused(o -> o.limit(FITTING + 1));
-    assertRangeRefused(o -> o.minCreateRevision(Revision.of(11 - FITTING)));
+    assertRangeRejected(o -> o);
+    assertRangeRejected(o -> o.atRevision(all));
+    assertRangeRejected(o -> o.limit(FITTING + 1));
+    assertRangeRejected(o -> o.minCreateRevision(Revision.of(11 - FITTING)));
   }
 
   @Test
   void range_sorted_countsAllThatMatches() {
-    assertRangeRefused(o -> o.limit(1).sort(Sort.descending(Sort.Target.KEY)));
-    assertRangeRefused(o -> o.limit(1).keysOnly().sort(Sort.ascending(Sort.Target.VALUE)));
-    assertRangeAnswered(1, o -> o.limit(1).keysOnly().sort(Sort.descending(Sort.Target.KEY)));
+    assertRangeRejected(o -> o.limit(1).sort(Sort.descending(Sort.Target.KEY)));
+    assertRangeRejected(o -> o.limit(1).keysOnly().sort(Sort.ascending(Sort.Target.VALUE)));
+    assertRangeResponded(1, o -> o.limit(1).keysOnly().sort(Sort.descending(Sort.Target.KEY)));
   }
 
   @Test
-  void range_withinTheLimit_isAnswered() {
-    assertRangeAnswered(FITTING, o -> o.limit(FITTING));
-    assertRangeAnswered(10, RangeOptions::keysOnly);
-    assertRangeAnswered(0, RangeOptions::countOnly);
-    assertRangeAnswered(FITTING, o -> o.minCreateRevision(Revision.of(12 - FITTING)));
+  void range_withinTheLimit_getsAResponse() {
+    assertRangeResponded(FITTING, o -> o.limit(FITTING));
+    assertRangeResponded(10, RangeOptions::keysOnly);
+    assertRangeResponded(0, RangeOptions::countOnly);
+    assertRangeResponded(FITTING, o -> o.minCreateRevision(Revision.of(12 - FITTING)));
   }
 
   @Test
-  void oneEntry_howeverLarge_isAnswered() {
+  void oneEntry_howeverLarge_getsAResponse() {
     Bytes large = Bytes.of(new byte[2 * LIMIT]);
     store.kv().put(Bytes.utf8("large"), large);
     KeyRange range = KeyRange.prefix("large");
@@ -144,9 +144,9 @@ abstract class ResponseLimitContract {
   void txn_manyRanges_areAddedUp() {
     Op half = Op.range(KeyRange.all(), o -> o.limit(5));
     store.txn().then(half).commit();
-    assertRefused(() -> store.txn().then(half, half).commit());
-    assertRefused(() -> store.txn().then(half, Op.put("x", "y"), half).commit());
-    assertRefused(
+    assertRejected(() -> store.txn().then(half, half).commit());
+    assertRejected(() -> store.txn().then(half, Op.put("x", "y"), half).commit());
+    assertRejected(
         () ->
             store
                 .txn()
@@ -160,7 +160,7 @@ abstract class ResponseLimitContract {
     for (int i = 0; i < 10; i++) {
       gets.add(Op.get(key(i)));
     }
-    assertRefused(() -> store.txn().then(gets.toArray(Op[]::new)).commit());
+    assertRejected(() -> store.txn().then(gets.toArray(Op[]::new)).commit());
   }
 
   @Test
@@ -198,8 +198,8 @@ abstract class ResponseLimitContract {
   void txn_readsBehindWhatItDeleted_countsThat() {
     putSmallOnesBefore();
     Op deletes = Op.delete(KeyRange.prefix("a"));
-    assertTxnRefused(deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING + 1)));
-    assertAnswered(FITTING, deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING)));
+    assertTxnRejected(deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING + 1)));
+    assertResponded(FITTING, deletes, Op.range(KeyRange.all(), o -> o.limit(FITTING)));
   }
 
   @Test
@@ -211,7 +211,7 @@ abstract class ResponseLimitContract {
       ops.add(Op.put("a" + i, "new"));
     }
     ops.add(Op.range(KeyRange.all(), o -> o.limit(FITTING + 1).maxModRevision(before)));
-    assertTxnRefused(ops.toArray(Op[]::new));
+    assertTxnRejected(ops.toArray(Op[]::new));
   }
 
   @Test
@@ -221,9 +221,9 @@ abstract class ResponseLimitContract {
       ops.add(Op.put(key(i), Bytes.empty()));
     }
     ops.add(ALL);
-    assertAnswered(10, ops.toArray(Op[]::new));
+    assertResponded(10, ops.toArray(Op[]::new));
     store.kv().put(key(0), value());
-    assertAnswered(0, Op.delete(KeyRange.all()), ALL, ALL, ALL);
+    assertResponded(0, Op.delete(KeyRange.all()), ALL, ALL, ALL);
   }
 
   private void putSmallOnesBefore() {
@@ -232,7 +232,7 @@ abstract class ResponseLimitContract {
     }
   }
 
-  private void assertTxnRefused(Op... ops) {
+  private void assertTxnRejected(Op... ops) {
     Revision before = store.status().revision();
     assertThatThrownBy(() -> store.txn().then(ops).commit())
         .isInstanceOf(AnswerTooLargeException.class);
@@ -240,7 +240,7 @@ abstract class ResponseLimitContract {
   }
 
   /** The last operation reads {@code entries}. */
-  private void assertAnswered(int entries, Op... ops) {
+  private void assertResponded(int entries, Op... ops) {
     List<OpResult> results = store.txn().then(ops).commit().results();
     assertThat(results.get(results.size() - 1))
         .isInstanceOfSatisfying(
@@ -255,20 +255,20 @@ abstract class ResponseLimitContract {
       previous.add(Op.put(key(i), Bytes.empty(), o -> o.withPrevious()));
       touches.add(Op.touch(key(i), o -> o));
     }
-    assertRefused(() -> store.txn().then(previous.toArray(Op[]::new)).commit());
-    assertRefused(() -> store.txn().then(touches.toArray(Op[]::new)).commit());
-    assertRefused(
+    assertRejected(() -> store.txn().then(previous.toArray(Op[]::new)).commit());
+    assertRejected(() -> store.txn().then(touches.toArray(Op[]::new)).commit());
+    assertRejected(
         () -> store.txn().then(Op.delete(KeyRange.all(), DeleteOptions::withPrevious)).commit());
   }
 
   @Test
-  void delete_withPreviousTooLarge_isRefused_withoutIsNot() {
-    assertRefused(() -> store.kv().delete(KeyRange.all(), DeleteOptions::withPrevious));
+  void delete_withPreviousTooLarge_isRejected_withoutIsNot() {
+    assertRejected(() -> store.kv().delete(KeyRange.all(), DeleteOptions::withPrevious));
     assertThat(store.kv().delete(KeyRange.all()).deleted()).isEqualTo(10);
   }
 
   @Test
-  void stream_anySize_isAnswered() {
+  void stream_anySize_getsAResponse() {
     assertThat(store.kv().stream(KeyRange.all()).map(KeyValue::key))
         .hasSize(10)
         .first()

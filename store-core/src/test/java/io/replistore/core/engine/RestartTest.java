@@ -131,17 +131,17 @@ class RestartTest {
     store.kv().delete("a");
     store.kv().compact(Revision.of(3));
     reopen();
-    List<String> heard = new ArrayList<>();
+    List<String> received = new ArrayList<>();
 
     store
         .watch()
         .watch(
             KeyRange.all(),
             o -> o.from(Revision.of(3)),
-            signal -> signal.events().forEach(event -> heard.add(describe(event))));
+            signal -> signal.events().forEach(event -> received.add(describe(event))));
     store.kv().put("b", "1");
 
-    assertThat(heard).containsExactly("PUT a at 3", "DELETE a at 4", "PUT b at 5");
+    assertThat(received).containsExactly("PUT a at 3", "DELETE a at 4", "PUT b at 5");
   }
 
   private static String describe(Event event) {

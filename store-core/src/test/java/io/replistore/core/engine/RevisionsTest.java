@@ -260,11 +260,11 @@ class RevisionsTest {
                 }
               });
       writer.start();
-      List<List<Event>> heard = new ArrayList<>();
+      List<List<Event>> received = new ArrayList<>();
       List<SnapshotAndWatch> all = new ArrayList<>();
       for (int i = 0; i < 30; i++) {
         List<Event> events = Collections.synchronizedList(new ArrayList<>());
-        heard.add(events);
+        received.add(events);
         all.add(
             threaded
                 .watch()
@@ -273,7 +273,7 @@ class RevisionsTest {
       }
       writer.join();
       for (int i = 0; i < all.size(); i++) {
-        List<Event> events = heard.get(i);
+        List<Event> events = received.get(i);
         long from = all.get(i).snapshot().revision().value();
         int missing = (int) (puts + 1 - from);
         await().until(() -> events.size() == missing);

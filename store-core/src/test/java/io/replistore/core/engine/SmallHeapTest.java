@@ -26,7 +26,7 @@ class SmallHeapTest {
   }
 
   @Test
-  void view_largerThanTheHeap_isRefusedBeforeItTakesTheMemoryOfTheMember() throws Exception {
+  void view_largerThanTheHeap_isRejectedBeforeItTakesTheMemoryOfTheMember() throws Exception {
     Process member = start(SmallHeapView.class);
     try (var output = member.inputReader()) {
       assertThat(output.readLine()).contains("LimitExceededException", "half of the heap");

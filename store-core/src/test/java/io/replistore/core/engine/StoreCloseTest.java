@@ -250,7 +250,7 @@ class StoreCloseTest {
     ReplicatedStore store = InMemoryStore.create();
     CountDownLatch inside = new CountDownLatch(1);
     CountDownLatch closing = new CountDownLatch(1);
-    AtomicReference<Throwable> answer = new AtomicReference<>();
+    AtomicReference<Throwable> response = new AtomicReference<>();
     store
         .watch()
         .key(
@@ -259,7 +259,7 @@ class StoreCloseTest {
               if (signal instanceof WatchSignal.Events) {
                 inside.countDown();
                 awaitQuietly(closing);
-                answer.set(catchUntilRefused(store));
+                response.set(catchUntilRejected(store));
               }
             });
     store.kv().put("a", "1");
@@ -270,11 +270,11 @@ class StoreCloseTest {
     closing.countDown();
     closer.join();
 
-    await().until(() -> answer.get() != null);
-    assertThat(answer.get()).isInstanceOf(StoreClosedException.class);
+    await().until(() -> response.get() != null);
+    assertThat(response.get()).isInstanceOf(StoreClosedException.class);
   }
 
-  private static Throwable catchUntilRefused(ReplicatedStore store) {
+  private static Throwable catchUntilRejected(ReplicatedStore store) {
     while (true) {
       try {
         store.kv().put("b", "2");

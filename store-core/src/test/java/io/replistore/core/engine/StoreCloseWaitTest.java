@@ -34,9 +34,9 @@ class StoreCloseWaitTest {
   private static final Bytes KEY = Bytes.utf8("a");
 
   private final CountDownLatch inside = new CountDownLatch(1);
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch resume = new CountDownLatch(1);
 
-  /** A store with a listener that is running, and does so until {@link #goOn}. */
+  /** A store with a listener that is running, and does so until {@link #resume}. */
   private ReplicatedStore storeWithBusyListener(Runnable afterwards) throws InterruptedException {
     ReplicatedStore store = InMemoryStore.create();
     store
@@ -46,7 +46,7 @@ class StoreCloseWaitTest {
             signal -> {
               if (signal instanceof WatchSignal.Events) {
                 inside.countDown();
-                awaitUninterruptibly(goOn);
+                awaitUninterruptibly(resume);
                 afterwards.run();
               }
             });
@@ -77,7 +77,7 @@ class StoreCloseWaitTest {
     await().until(() -> second.getState() == Thread.State.WAITING || !second.isAlive());
     assertThat(second.isAlive()).isTrue();
     assertThat(first).isNotDone();
-    goOn.countDown();
+    resume.countDown();
     first.get();
     second.join();
     assertThat(second.isAlive()).isFalse();
@@ -97,7 +97,7 @@ class StoreCloseWaitTest {
     CompletableFuture<Void> closed = OwnThread.run(store::close);
     await().until(() -> isClosing(store));
 
-    goOn.countDown();
+    resume.countDown();
 
     assertThat(interrupted.get()).as("had to be interrupted").isFalse();
     closed.get();
@@ -112,7 +112,7 @@ class StoreCloseWaitTest {
         .addListener(
             (leader, term) -> {
               inside.countDown();
-              awaitUninterruptibly(goOn);
+              awaitUninterruptibly(resume);
               store.close();
               interrupted.complete(Thread.currentThread().isInterrupted());
             });
@@ -120,7 +120,7 @@ class StoreCloseWaitTest {
     CompletableFuture<Void> closed = OwnThread.run(store::close);
     await().until(() -> isClosing(store));
 
-    goOn.countDown();
+    resume.countDown();
 
     assertThat(interrupted.get()).as("had to be interrupted").isFalse();
     closed.get();
@@ -150,7 +150,7 @@ class StoreCloseWaitTest {
     assertThat(isClosing(store)).isTrue();
     closed.complete(null);
     await().until(CompletableFuture.allOf(open)::isDone);
-    goOn.countDown();
+    resume.countDown();
   }
 
   @Test
@@ -165,7 +165,7 @@ class StoreCloseWaitTest {
             (method, arguments) -> {
               inside.countDown();
               try {
-                goOn.await();
+                resume.await();
               } catch (InterruptedException e) {
                 isHeldAtTheEnd.complete(session.isAlive());
               }

@@ -110,7 +110,7 @@ class StoreHashTest {
   }
 
   @Test
-  void hash_outsideTheHistory_isRefused() {
+  void hash_outsideTheHistory_isRejected() {
     try (ReplicatedStore store = inMemory()) {
       store.kv().put("a", "1");
       store.kv().put("a", "2");

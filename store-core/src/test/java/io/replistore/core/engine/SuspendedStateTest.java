@@ -72,7 +72,7 @@ class SuspendedStateTest {
   }
 
   @Test
-  void watch_ofTheApplication_isToldToListAgainOnceThatCanSucceed() {
+  void watch_ofTheApplication_isNotifiedToListAgainOnceThatCanSucceed() {
     assertThat(ofLibrary).containsExactly(new WatchSignal.Compacted(next, next));
     state.restartOn(InMemoryStorage::new);
     for (int i = 0; i < 5; i++) {
@@ -105,7 +105,7 @@ class SuspendedStateTest {
 
     state.serving().onRepairOverdue();
     assertThat(state.serving().reportedFailure()).isInstanceOf(CorruptionException.class);
-    assertThat(state.serving().refusal()).isInstanceOf(UnavailableException.class);
+    assertThat(state.serving().rejection()).isInstanceOf(UnavailableException.class);
 
     state.restartOn(InMemoryStorage::new);
     assertThat(state.serving().reportedFailure()).isNull();
@@ -117,6 +117,6 @@ class SuspendedStateTest {
 
     assertThat(ofApplication).singleElement().isInstanceOf(WatchSignal.Closed.class);
     assertThat(state.resume()).isFalse();
-    assertThat(state.serving().refusal()).isInstanceOf(StoreClosedException.class);
+    assertThat(state.serving().rejection()).isInstanceOf(StoreClosedException.class);
   }
 }

@@ -149,7 +149,7 @@ class WatchSemanticsTest {
   }
 
   @Test
-  void watch_resumedTooLate_saysSo() {
+  void watch_resumedTooLate_reportsIt() {
     Watcher watcher = store.watch().prefix("a", signals::add);
     put("a1");
     watcher.close();

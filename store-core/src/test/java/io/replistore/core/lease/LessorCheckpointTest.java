@@ -141,7 +141,7 @@ class LessorCheckpointTest {
   }
 
   @Test
-  void promotedAfterACheckpoint_goesOnFromThere() {
+  void promotedAfterACheckpoint_continuesFromThere() {
     LeaseId id = h.grant(1, Duration.ofMinutes(12));
     h.advance(Duration.ofMinutes(6));
     h.lessor.demote();

@@ -91,14 +91,14 @@ class LessorExpiryTest {
   }
 
   @Test
-  void proposalRefused_isTriedAgainAfterTheDelay() {
+  void proposalRejected_isTriedAgainAfterTheDelay() {
     LeaseId id = h.grant(1, Duration.ofSeconds(10));
-    h.refusal = new UnavailableException("expected by this test");
+    h.rejection = new UnavailableException("expected by this test");
     h.advanceSeconds(10);
     assertThat(h.expires).hasSize(1);
     h.advance(Duration.ofMillis(499));
     assertThat(h.expires).hasSize(1);
-    h.refusal = null;
+    h.rejection = null;
     h.advance(Duration.ofMillis(1));
     assertThat(h.expires).hasSize(2);
     assertThat(h.endedAt).containsEntry(id, Duration.ofMillis(10_500));
@@ -126,7 +126,7 @@ class LessorExpiryTest {
   }
 
   @Test
-  void proposalLost_isTriedAgainAndMakesRoom() {
+  void proposalLost_isTriedAgainAndMakesSpace() {
     h.hold = true;
     for (int i = 1; i <= 2_001; i++) {
       h.grant(i, Duration.ofSeconds(10));

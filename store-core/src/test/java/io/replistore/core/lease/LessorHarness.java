@@ -39,7 +39,7 @@ final class LessorHarness implements LeaseProposals {
   boolean hold;
 
   /** What proposals fail with at once, if set. */
-  RuntimeException refusal;
+  RuntimeException rejection;
 
   /** What a call to propose throws, if set. */
   RuntimeException thrown;
@@ -154,8 +154,8 @@ final class LessorHarness implements LeaseProposals {
     if (thrown != null) {
       throw thrown;
     }
-    if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
+    if (rejection != null) {
+      return CompletableFuture.failedFuture(rejection);
     }
     CompletableFuture<Void> outcome = new CompletableFuture<>();
     held.add(new Held(apply, outcome));

@@ -23,7 +23,7 @@ public class LessorLinearizabilityTest {
   private static final long TTL_MILLIS = 10_000;
 
   private final Lessor lessor =
-      new Lessor(new ManualTicker(), new Unanswered(), LessorOptions.DEFAULT);
+      new Lessor(new ManualTicker(), new NoResponse(), LessorOptions.DEFAULT);
   private long index;
 
   public LessorLinearizabilityTest() {
@@ -51,7 +51,7 @@ public class LessorLinearizabilityTest {
     return lessor.remainingMillis(LeaseId.of(id)).isPresent();
   }
 
-  private static final class Unanswered implements LeaseProposals {
+  private static final class NoResponse implements LeaseProposals {
     @Override
     public CompletableFuture<?> expire(List<GrantedLease> leases) {
       return new CompletableFuture<>();

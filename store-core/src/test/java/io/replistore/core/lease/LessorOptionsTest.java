@@ -16,13 +16,13 @@ class LessorOptionsTest {
   }
 
   @Test
-  void withTick_belowAMillisecond_isRefused() {
+  void withTick_belowAMillisecond_isRejected() {
     assertThatThrownBy(() -> LessorOptions.DEFAULT.withTick(Duration.ofNanos(999_999)))
         .isInstanceOf(InvalidConfigException.class);
   }
 
   @Test
-  void create_aBoundOfZero_isRefused() {
+  void create_aBoundOfZero_isRejected() {
     Duration second = Duration.ofSeconds(1);
     assertThatThrownBy(
             () -> new LessorOptions(second, 0, 1, second, second, second, second, 1, 1, 1))

@@ -64,7 +64,7 @@ class LessorPromoteTest {
   }
 
   @Test
-  void promote_negativeExtension_isRefused() {
+  void promote_negativeExtension_isRejected() {
     assertThatThrownBy(() -> h.promote(Duration.ofNanos(-1)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(h.lessor.isInCharge()).isFalse();

@@ -101,18 +101,18 @@ class LessorRenewTest {
 
   @Test
   void renew_expireKeepsFailing_doesNotBringItBack() {
-    h.refusal = new UnavailableException("expected by this test");
+    h.rejection = new UnavailableException("expected by this test");
     h.advanceSeconds(30);
     CompletableFuture<Long> renewal = h.lessor.renew(id);
     h.advanceSeconds(30);
     assertThat(renewal).isNotDone();
-    h.refusal = null;
+    h.rejection = null;
     h.advanceSeconds(1);
     assertFailedWith(renewal, LeaseNotFoundException.class);
   }
 
   @Test
-  void renew_tooManyWait_isRefusedUntilSomeGiveUp() {
+  void renew_tooManyWait_isRejectedUntilSomeGiveUp() {
     h.hold = true;
     h.advance(TTL);
     List<CompletableFuture<Long>> waiting = new ArrayList<>();
@@ -175,9 +175,9 @@ class LessorRenewTest {
   @Test
   void renew_resetFails_failsTheSameWayAndTheNextTriesAgain() {
     h.checkpointed(LessorHarness.remaining(id, 4_000));
-    h.refusal = new IndeterminateException("expected by this test");
+    h.rejection = new IndeterminateException("expected by this test");
     assertFailedWith(h.lessor.renew(id), IndeterminateException.class);
-    h.refusal = null;
+    h.rejection = null;
     assertThat(h.lessor.renew(id)).isCompleted();
     assertThat(h.checkpoints).hasSize(2);
   }
@@ -248,7 +248,7 @@ class LessorRenewTest {
   }
 
   @Test
-  void renew_fromInsideAnAnswer_isServed() {
+  void renew_fromInsideAnResponse_isServed() {
     LeaseId next = h.grant(2, Duration.ofSeconds(30));
     h.hold = true;
     h.advance(TTL);

@@ -23,7 +23,7 @@ class MemberTableTest {
   private static final MemberId D = MemberId.of("d");
   private static final MemberTable THREE =
       MemberTable.EMPTY.begin(
-          1, new MemberChange.Found(List.of(voter(C, 3), voter(A, 1), voter(B, 2))));
+          1, new MemberChange.Bootstrap(List.of(voter(C, 3), voter(A, 1), voter(B, 2))));
   private static final MemberTable WITH_LEARNER =
       THREE.begin(2, new MemberChange.AddLearner(D, "h:4")).settle(2, true);
 
@@ -39,18 +39,18 @@ class MemberTableTest {
 
   @Test
   void begin_foundAgain_changesNothing() {
-    assertThat(THREE.begin(9, new MemberChange.Found(List.of(voter(D, 4))))).isEqualTo(THREE);
+    assertThat(THREE.begin(9, new MemberChange.Bootstrap(List.of(voter(D, 4))))).isEqualTo(THREE);
   }
 
   /** The leader of an upgraded cluster gives it an id, and cannot know what comes before that. */
   @Test
-  void begin_idOfTheFoundingWhileAChangeIsUnderWay_theChangeGoesOn() {
+  void begin_idOfTheBootstrapWhileAChangeIsUnderWay_theChangeContinues() {
     MemberTable table =
         THREE
             .begin(2, new MemberChange.Remove(C))
-            .begin(3, new MemberChange.Found(THREE.members(), 77));
+            .begin(3, new MemberChange.Bootstrap(THREE.members(), 77));
 
-    assertThat(table.founding()).isEqualTo(77);
+    assertThat(table.clusterId()).isEqualTo(77);
     assertThat(table.isPending(2)).isTrue();
     assertThat(table.settle(2, true).get(C)).isEmpty();
   }
@@ -67,7 +67,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_whilePending_isRefused() {
+  void begin_whilePending_isRejected() {
     MemberTable table = THREE.begin(2, new MemberChange.Remove(B));
 
     assertThatExceptionOfType(MembershipChangeInProgressException.class)
@@ -94,7 +94,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_nameOrAddressInUse_isRefused() {
+  void begin_nameOrAddressInUse_isRejected() {
     assertThatExceptionOfType(MemberExistsException.class)
         .isThrownBy(() -> THREE.begin(2, new MemberChange.AddLearner(B, "h:9")))
         .matches(e -> e.existing().id().equals(B));
@@ -110,8 +110,8 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_moreLearnersThanThereCanBe_isRefused() {
-    MemberTable table = THREE.begin(2, new MemberChange.Found(THREE.members(), 77));
+  void begin_moreLearnersThanThereCanBe_isRejected() {
+    MemberTable table = THREE.begin(2, new MemberChange.Bootstrap(THREE.members(), 77));
     for (int i = 1; i <= MemberTable.LEARNERS_MAX; i++) {
       table = table.begin(100 + i, learner(i)).settle(100 + i, true);
     }
@@ -123,7 +123,7 @@ class MemberTableTest {
 
   /** Members of the release before refuse it too, and all must come to the same result. */
   @Test
-  void begin_secondLearnerWhereOlderReleasesMayRun_isRefused() {
+  void begin_secondLearnerWhereOlderReleasesMayRun_isRejected() {
     assertThatExceptionOfType(LimitExceededException.class)
         .isThrownBy(() -> WITH_LEARNER.begin(3, learner(1)));
   }
@@ -159,7 +159,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_unknownMember_isRefused() {
+  void begin_unknownMember_isRejected() {
     for (MemberChange change :
         List.of(
             new MemberChange.Remove(D),
@@ -171,8 +171,8 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_removeLastVoter_isRefused() {
-    MemberTable one = MemberTable.EMPTY.begin(1, new MemberChange.Found(List.of(voter(A, 1))));
+  void begin_removeLastVoter_isRejected() {
+    MemberTable one = MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(List.of(voter(A, 1))));
     MemberTable withLearner = one.begin(2, new MemberChange.AddLearner(D, "h:4")).settle(2, true);
 
     assertThatExceptionOfType(QuorumAtRiskException.class)
@@ -222,10 +222,10 @@ class MemberTableTest {
 
   /** Holding is for emergencies, so it does not wait. */
   @Test
-  void begin_holdWhileAChangeIsUnderWay_isDoneAndTheChangeGoesOn() {
-    MemberTable founded = THREE.begin(2, new MemberChange.Found(THREE.members(), 77));
+  void begin_holdWhileAChangeIsUnderWay_isDoneAndTheChangeContinues() {
+    MemberTable bootstrapped = THREE.begin(2, new MemberChange.Bootstrap(THREE.members(), 77));
     MemberTable table =
-        founded.begin(3, new MemberChange.Remove(C)).begin(4, new MemberChange.Hold(B, true));
+        bootstrapped.begin(3, new MemberChange.Remove(C)).begin(4, new MemberChange.Hold(B, true));
 
     assertThat(table.heldBy()).contains(B);
     assertThat(table.isPending(3)).isTrue();
@@ -247,7 +247,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_relocatedToTheAddressOfAnotherMember_isRefused() {
+  void begin_relocatedToTheAddressOfAnotherMember_isRejected() {
     MemberChange move = new MemberChange.Relocate(new TreeMap<>(Map.of(A, "h:3", B, "h:1")));
 
     assertThatExceptionOfType(MemberExistsException.class).isThrownBy(() -> THREE.begin(2, move));
@@ -267,7 +267,7 @@ class MemberTableTest {
   }
 
   @Test
-  void begin_renewAsWhatItWas_isRefused() {
+  void begin_renewAsWhatItWas_isRejected() {
     MemberTable table = THREE.begin(2, new MemberChange.Renew(B, 77)).settle(2, true);
 
     for (int incarnation : new int[] {77, Incarnation.FIRST}) {

@@ -336,7 +336,7 @@ class CompactorTest {
   }
 
   @Test
-  void read_belowTheCompactRevision_isRefusedBeforeAnythingIsRemoved_S6_6() {
+  void read_belowTheCompactRevision_isRejectedBeforeAnythingIsRemoved_S6_6() {
     makeHistory();
     giveUpBelow(6);
 

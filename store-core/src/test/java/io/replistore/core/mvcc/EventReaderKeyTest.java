@@ -128,7 +128,7 @@ class EventReaderKeyTest {
   }
 
   @Test
-  void ofAKey_thatSeldomChanges_doesNotLookAtTheOthers() {
+  void ofAKey_thatSeldomChanges_doesNotCheckTheOthers() {
     putAlone(key(1));
     for (int i = 0; i < 20_000; i++) {
       putAlone(key(0));
@@ -144,7 +144,7 @@ class EventReaderKeyTest {
 
   /** As when thousands of clients come back at once, each of which watches a few keys. */
   @Test
-  void ofARange_thatSeldomChanges_looksAtFewOthers() {
+  void ofARange_thatSeldomChanges_checksAtFewOthers() {
     for (int i = 0; i < 10_000; i++) {
       try (MvccWriter writer = store.newWriter()) {
         put(writer, key(0), 1);

@@ -134,18 +134,18 @@ class LargeBatchTest {
 
   /** Release 0.1.0 could still open the directory, and does not know of parts. */
   @Test
-  void founding_hasNoId_nothingIsWrittenBeforeTheCommit() {
+  void bootstrap_hasNoId_nothingIsWrittenBeforeTheCommit() {
     MemberEntry member = new MemberEntry(MemberId.of("a"), "h:1", true);
-    for (long founding : List.of(0L, 5L)) {
+    for (long clusterId : List.of(0L, 5L)) {
       MemberTable table =
-          new MemberTable(List.of(member), Set.of(), Optional.empty(), List.of(), founding);
+          new MemberTable(List.of(member), Set.of(), Optional.empty(), List.of(), clusterId);
       change(writer -> writer.putMembers(table));
       fill();
       int commits = storage.commits();
       change(
           writer -> {
             large(writer);
-            assertThat(storage.commits() > commits).isEqualTo(founding != 0);
+            assertThat(storage.commits() > commits).isEqualTo(clusterId != 0);
           });
     }
   }

@@ -33,7 +33,7 @@ class MvccStoreTest {
 
   /** Wants events from the moment that the test chooses, which may be inside a request. */
   private static final class Listener implements CommitListener {
-    private final List<String> heard = new ArrayList<>();
+    private final List<String> received = new ArrayList<>();
     private boolean wantsEvents;
     private boolean wantsPrevious;
 
@@ -49,12 +49,13 @@ class MvccStoreTest {
 
     @Override
     public void onCommit(long revision, List<Event> events) {
-      heard.add(revision + " " + events.stream().map(e -> e.key() + ":" + e.previous()).toList());
+      received.add(
+          revision + " " + events.stream().map(e -> e.key() + ":" + e.previous()).toList());
     }
 
     @Override
     public void onReset(long revision) {
-      heard.add("reset to " + revision);
+      received.add("reset to " + revision);
     }
   }
 
@@ -81,7 +82,7 @@ class MvccStoreTest {
       writer.endRequest();
       writer.commit(1, 1);
 
-      assertThat(listener.heard).containsExactly("2 []");
+      assertThat(listener.received).containsExactly("2 []");
     }
   }
 
@@ -104,7 +105,7 @@ class MvccStoreTest {
 
       assertThat(store.meta())
           .isEqualTo(new StoreMeta(3, 1, 3, -1, -1, new StoreSize(514, 257, 0), 0));
-      assertThat(listener.heard).containsExactly("3 [a:ABSENT, b:ABSENT, a:PRESENT]");
+      assertThat(listener.received).containsExactly("3 [a:ABSENT, b:ABSENT, a:PRESENT]");
     }
   }
 
@@ -133,7 +134,7 @@ class MvccStoreTest {
   }
 
   @Test
-  void find_valuesNotAskedFor_areNotHeld() {
+  void find_valuesNotRequested_areNotHeld() {
     try (MvccStore store = open()) {
       put(store, A);
       try (MvccWriter writer = store.newWriter()) {
@@ -199,7 +200,7 @@ class MvccStoreTest {
   }
 
   @Test
-  void restore_onAStorageThatIsGone_refusesReadersInsteadOfHoldingThemUp() {
+  void restore_onAStorageThatIsGone_rejectsReadersInsteadOfHoldingThemUp() {
     InMemoryStorage storage = new InMemoryStorage();
     MvccStore store = new MvccStore(storage, listener, 1 << 20);
     storage.close();
@@ -229,7 +230,7 @@ class MvccStoreTest {
       assertThat(revisionAfter.get()).isBetween(2L, 3L);
       assertThat(revision(store)).isEqualTo(2);
       assertThat(store.cached(B, Long.MAX_VALUE)).isNull();
-      assertThat(listener.heard).last().isEqualTo("reset to 2");
+      assertThat(listener.received).last().isEqualTo("reset to 2");
     }
   }
 

@@ -11,7 +11,7 @@ import org.assertj.core.api.ThrowableAssert;
 
 /** A call that may wait, on a thread of its own. */
 public final class Attempt<T> {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final CompletableFuture<T> result = new CompletableFuture<>();
   private final Thread thread;
@@ -49,7 +49,7 @@ public final class Attempt<T> {
   /** Waits until its thread stands still, or the call has ended. */
   public void awaitWaiting() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
         .until(() -> thread.getState() == Thread.State.WAITING || result.isDone());

@@ -39,13 +39,13 @@ public final class FaultyStore {
   /** What may happen to a change. */
   public enum Fault {
     /** It is carried out, but the answer is lost. */
-    ANSWER_LOST,
+    RESPONSE_LOST,
     /** It is carried out, but there is no memory for the answer. */
     NO_MEMORY,
     /** It is carried out much later, when nobody expects it any more; the outcome is unknown. */
-    CARRIED_OUT_LATE,
+    EXECUTED_LATE,
     /** It is certainly not carried out. */
-    REFUSED
+    REJECTED
   }
 
   FaultyStore(ReplicatedStore store) {
@@ -107,7 +107,7 @@ public final class FaultyStore {
   }
 
   /** Carries out what is late. */
-  public void carryOutLate() {
+  public void executeLate() {
     while (!late.isEmpty()) {
       late.poll().run();
     }
@@ -140,13 +140,13 @@ public final class FaultyStore {
       return Proxies.call(target, method, args);
     }
     switch (fault) {
-      case ANSWER_LOST -> Proxies.call(target, method, args);
+      case RESPONSE_LOST -> Proxies.call(target, method, args);
       case NO_MEMORY -> {
         Proxies.call(target, method, args);
         return CompletableFuture.failedFuture(new OutOfMemoryError("as if"));
       }
-      case CARRIED_OUT_LATE -> late.add(() -> callQuietly(target, method, args));
-      case REFUSED -> {
+      case EXECUTED_LATE -> late.add(() -> callQuietly(target, method, args));
+      case REJECTED -> {
         return CompletableFuture.failedFuture(new NoLeaderException());
       }
     }
@@ -154,11 +154,11 @@ public final class FaultyStore {
   }
 
   private Object blocking(Method method, Object[] args) throws Throwable {
-    Object answer = change(method, args, store.kv(), !method.getName().equals("delete"));
-    if (answer instanceof CompletableFuture<?> failed) {
+    Object response = change(method, args, store.kv(), !method.getName().equals("delete"));
+    if (response instanceof CompletableFuture<?> failed) {
       throw RequestFailures.asStoreException(failed.handle((none, failure) -> failure).join());
     }
-    return answer;
+    return response;
   }
 
   private static void callQuietly(Object target, Method method, Object[] args) {

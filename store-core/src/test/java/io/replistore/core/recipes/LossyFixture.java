@@ -29,7 +29,7 @@ public final class LossyFixture implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     Fate fate = fates.poll();
-    return fate == null ? Fate.ANSWERED : fate;
+    return fate == null ? Fate.RESPONDED : fate;
   }
 
   public Coordination recipesOver(ReplicatedStore part) {
@@ -56,7 +56,7 @@ public final class LossyFixture implements AutoCloseable {
             store,
             () -> {
               lost[0] = !lost[0] && random.nextInt(3) == 0;
-              return lost[0] ? all[1 + random.nextInt(all.length - 1)] : Fate.ANSWERED;
+              return lost[0] ? all[1 + random.nextInt(all.length - 1)] : Fate.RESPONDED;
             })
         .view();
   }

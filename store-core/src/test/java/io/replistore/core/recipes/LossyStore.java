@@ -22,9 +22,9 @@ public final class LossyStore {
   /** What happens to a transaction. */
   public enum Fate {
     /** It is carried out, and answered. */
-    ANSWERED,
+    RESPONDED,
     /** It is carried out, but the answer is lost. */
-    ANSWER_LOST,
+    RESPONSE_LOST,
     /** It is never carried out, but nobody knows. */
     REQUEST_LOST,
     /** It is carried out after the next one, or when {@link #deliver} says so; nobody knows. */
@@ -44,13 +44,13 @@ public final class LossyStore {
   }
 
   private TxnResult commit(Txn txn, boolean onlyReads, UnaryOperator<TxnOptions> options) {
-    Fate fate = onlyReads ? Fate.ANSWERED : fates.get();
+    Fate fate = onlyReads ? Fate.RESPONDED : fates.get();
     switch (fate) {
-      case ANSWERED:
+      case RESPONDED:
         TxnResult result = txn.commit(options);
         deliver();
         return result;
-      case ANSWER_LOST:
+      case RESPONSE_LOST:
         txn.commit(options);
         break;
       case DELAYED:

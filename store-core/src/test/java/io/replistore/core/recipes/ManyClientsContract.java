@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** What the contracts of recipes share: they hold for any store, through any of its members. */
 public abstract class ManyClientsContract {
   /** Longer than anything takes; nothing waits for it unless it fails. */
-  protected static final Duration PATIENCE = Duration.ofSeconds(60);
+  protected static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The store as client {@code number} sees it: another member for each, if there are several. */
   protected abstract ReplicatedStore store(int number);
@@ -33,6 +33,6 @@ public abstract class ManyClientsContract {
   }
 
   private static <T> T join(CompletableFuture<T> future) {
-    return future.orTimeout(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    return future.orTimeout(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 }

@@ -16,13 +16,13 @@ public final class Process implements AutoCloseable {
   public final PausableTicker ticker;
   public final FaultyStore network;
   public final ReplicatedStore store;
-  private final SessionRegistry home;
+  private final SessionRegistry context;
 
   public Process(ReplicatedStore shared, ManualTicker clock) {
     ticker = new PausableTicker(clock);
     network = new FaultyStore(shared);
     store = network.view();
-    home = new SessionRegistry(store, new RecipeContext(Runnable::run, ticker));
+    context = new SessionRegistry(store, new RecipeContext(Runnable::run, ticker));
   }
 
   public Coordination recipes() {
@@ -31,16 +31,16 @@ public final class Process implements AutoCloseable {
 
   /** Those in a part of the store. */
   public Coordination recipesOver(ReplicatedStore part) {
-    return new Recipes(home).over(part);
+    return new Recipes(context).over(part);
   }
 
   /** A session as recipes use it, in a part of the store. */
   public BoundSession session(ReplicatedStore part, Duration ttl) {
-    return home.open(InternalAccess.of(part), new SessionOptions(ttl));
+    return context.open(InternalAccess.of(part), new SessionOptions(ttl));
   }
 
   @Override
   public void close() {
-    home.close();
+    context.close();
   }
 }

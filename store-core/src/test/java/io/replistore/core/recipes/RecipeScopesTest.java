@@ -54,28 +54,28 @@ class RecipeScopesTest {
   }
 
   @Test
-  void readOnly_refusesWhatChangesAndShowsTheRest() {
+  void readOnly_rejectsWhatChangesAndShowsTheRest() {
     Candidacy leading = store.coordination().election("e").join("a", candidate);
     int leases = store.leases().list().leases().size();
     Coordination view = store.readOnly().coordination();
 
-    assertRefused("lock", () -> view.lock("l").lock(LONG));
-    assertRefused("tryLock", () -> view.lock("l").tryLock());
-    assertRefused("lock", () -> view.readWriteLock("l").writeLock().lock(LONG));
-    assertRefused("acquire", () -> view.semaphore("s", 1).acquire(LONG));
-    assertRefused("tryAcquire", () -> view.semaphore("s", 1).tryAcquire());
-    assertRefused("join", () -> view.election("e").join("b", candidate));
-    List<Optional<Leader>> told = new ArrayList<>();
-    view.election("e").observe(told::add);
+    assertRejected("lock", () -> view.lock("l").lock(LONG));
+    assertRejected("tryLock", () -> view.lock("l").tryLock());
+    assertRejected("lock", () -> view.readWriteLock("l").writeLock().lock(LONG));
+    assertRejected("acquire", () -> view.semaphore("s", 1).acquire(LONG));
+    assertRejected("tryAcquire", () -> view.semaphore("s", 1).tryAcquire());
+    assertRejected("join", () -> view.election("e").join("b", candidate));
+    List<Optional<Leader>> reported = new ArrayList<>();
+    view.election("e").observe(reported::add);
 
     assertThat(view.election("e").leader()).isPresent();
-    assertThat(told).containsExactly(view.election("e").leader());
+    assertThat(reported).containsExactly(view.election("e").leader());
     assertThat(store.leases().list().leases()).hasSize(leases);
     leading.close();
-    assertThat(told).hasSize(2);
+    assertThat(reported).hasSize(2);
   }
 
-  private static void assertRefused(String operation, ThrowingCallable call) {
+  private static void assertRejected(String operation, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
             NotPermittedException.class, e -> assertThat(e.operation()).isEqualTo(operation));
@@ -83,13 +83,13 @@ class RecipeScopesTest {
 
   @Test
   void readOnlyView_doesNotOpenTheDefaultSession() {
-    assertRefused("lock", () -> store.readOnly().coordination().lock("l").lock(LONG));
+    assertRejected("lock", () -> store.readOnly().coordination().lock("l").lock(LONG));
 
     assertThat(store.leases().list().leases()).isEmpty();
   }
 
   @Test
-  void storeClosed_whoWaitsAndWhoHoldsIsTold() {
+  void storeClosed_whoWaitsAndWhoHoldsIsNotified() {
     HeldLock held = store.coordination().lock("l").lock(LONG);
     List<String> losses = new ArrayList<>();
     held.onLost(reason -> losses.add(reason.name()));

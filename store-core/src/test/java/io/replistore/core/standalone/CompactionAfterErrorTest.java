@@ -23,7 +23,7 @@ class CompactionAfterErrorTest {
   private final ManualTicker ticker = new ManualTicker();
 
   @Test
-  void memoryIsShortForAMoment_compactsAtTheNextLook() {
+  void memoryIsShortForAMoment_compactsAtTheNextCheck() {
     try (LocalState state = TestState.open(new InMemoryStorage(), ticker)) {
       LocalLog log = new LocalLog(state, new AfterApply());
       AtomicBoolean isShort = new AtomicBoolean(true);

@@ -33,7 +33,7 @@ class LocalLogTest {
   private static final int BEFORE = 2_000;
 
   private final List<String> applied = Collections.synchronizedList(new ArrayList<>());
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch resume = new CountDownLatch(1);
 
   private static LocalState newState(StoreLimits limits) {
     return new LocalState(
@@ -47,7 +47,7 @@ class LocalLogTest {
   }
 
   @Test
-  void propose_tooManyWait_isRefusedUntilOneIsApplied() throws InterruptedException {
+  void propose_tooManyWait_isRejectedUntilOneIsApplied() throws InterruptedException {
     try (LocalState state = newState(StoreLimits.builder().pendingRequestsMax(1).build())) {
       LocalLog log = new LocalLog(state, new AfterApply());
       CountDownLatch begun = new CountDownLatch(1);
@@ -56,7 +56,7 @@ class LocalLogTest {
           .admitThrough(
               () -> {
                 begun.countDown();
-                waitToGoOn();
+                waitToResume();
               });
       Thread first = start("first", log, 1);
       begun.await();
@@ -65,7 +65,7 @@ class LocalLogTest {
       assertThatThrownBy(log.propose(PUT, Duration.ofSeconds(1))::join)
           .cause()
           .isInstanceOf(OverloadedException.class);
-      goOn.countDown();
+      resume.countDown();
       first.join();
       assertThat(log.propose(PUT, Duration.ofSeconds(1))).isCompleted();
     }
@@ -80,7 +80,7 @@ class LocalLogTest {
       await().until(() -> applied.size() == BEFORE);
       Thread other = start("other", log, 1);
       await().until(() -> other.getState() == Thread.State.WAITING);
-      goOn.countDown();
+      resume.countDown();
       busy.join();
       other.join();
     }
@@ -90,13 +90,13 @@ class LocalLogTest {
   private void recordAndWait() {
     applied.add(Thread.currentThread().getName());
     if (applied.size() == BEFORE) {
-      waitToGoOn();
+      waitToResume();
     }
   }
 
-  private void waitToGoOn() {
+  private void waitToResume() {
     try {
-      goOn.await();
+      resume.await();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

@@ -16,19 +16,19 @@ import org.junit.jupiter.api.Test;
 
 /** Nobody waits for the removal of old versions, however many there are. */
 class LongCompactionTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final CountDownLatch begun = new CountDownLatch(1);
-  private final CompletableFuture<Void> goOn = new CompletableFuture<>();
+  private final CompletableFuture<Void> resume = new CompletableFuture<>();
 
   @Test
-  void view_whileACompactionStandsStill_becomesReady() throws Exception {
+  void view_whileACompactionStalls_becomesReady() throws Exception {
     OrderedStorage storage =
         ObservedCompaction.in(
             new InMemoryStorage(),
             () -> {
               begun.countDown();
-              goOn.join();
+              resume.join();
             });
     ReplicatedStore store = LocalStore.open(storage, StoreLimits.DEFAULT, Optional.empty());
     try {
@@ -36,9 +36,9 @@ class LongCompactionTest {
       store.kv().compact(store.kv().put("a", "2").revision());
       begun.await();
 
-      assertThat(store.watch().view(KeyRange.all()).ready()).succeedsWithin(PATIENCE);
+      assertThat(store.watch().view(KeyRange.all()).ready()).succeedsWithin(TIMEOUT);
     } finally {
-      goOn.complete(null);
+      resume.complete(null);
       store.close();
     }
   }

@@ -48,7 +48,7 @@ class SingleMemberClusterTest {
   }
 
   @Test
-  void membership_ofAScopedView_canBeLookedAtOnly() {
+  void membership_ofAScopedView_canBeCheckedAtOnly() {
     for (ReplicatedStore view : List.of(store.namespace("/a/"), store.readOnly())) {
       Membership membership = view.cluster().membership();
       assertThat(membership.list()).hasSize(1);
@@ -101,13 +101,13 @@ class SingleMemberClusterTest {
   }
 
   @Test
-  void listeners_areToldHowThingsStand() {
-    List<String> heard = new ArrayList<>();
-    store.cluster().addMembershipListener(members -> heard.add("members " + members.size()));
-    store.cluster().addHealthListener(health -> heard.add("healthy " + health.isHealthy()));
-    store.cluster().addHealthListener(health -> heard.add("ended")).close();
+  void listeners_areNotifiedHowThingsStand() {
+    List<String> received = new ArrayList<>();
+    store.cluster().addMembershipListener(members -> received.add("members " + members.size()));
+    store.cluster().addHealthListener(health -> received.add("healthy " + health.isHealthy()));
+    store.cluster().addHealthListener(health -> received.add("ended")).close();
 
-    assertThat(heard).startsWith("members 1", "healthy true");
+    assertThat(received).startsWith("members 1", "healthy true");
   }
 
   @Test

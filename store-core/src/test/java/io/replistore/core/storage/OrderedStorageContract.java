@@ -78,7 +78,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void newBatch_changes_saysWhetherEmpty() {
+  void newBatch_changes_reportsWhetherEmpty() {
     try (StorageBatch batch = storage.newBatch()) {
       assertThat(batch.isEmpty()).isTrue();
       storage.commit(batch);
@@ -156,7 +156,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void iterator_noEntry_refusesToGoOn() {
+  void iterator_noEntry_rejectsToResume() {
     try (StorageSnapshot snapshot = storage.snapshot();
         StorageIterator iterator = snapshot.iterator(INDEX, START, null)) {
       assertThatThrownBy(iterator::next).isInstanceOf(IllegalStateException.class);
@@ -308,7 +308,7 @@ public abstract class OrderedStorageContract {
   }
 
   @Test
-  void close_twice_refusesUseAfterwards() {
+  void close_twice_rejectsUseAfterwards() {
     StorageBatch batch = storage.newBatch();
     batch.close();
     assertThatThrownBy(() -> batch.put(META, START, START)).isInstanceOf(RuntimeException.class);

@@ -17,8 +17,8 @@ class CoalescingTaskTest {
   void notifyNews_severalBeforeARun_areOne() {
     CoalescingTask turn = new CoalescingTask(tasks::add, () -> runs++);
 
-    turn.notifyNews();
-    turn.notifyNews();
+    turn.signal();
+    turn.signal();
 
     assertThat(tasks).hasSize(1);
     tasks.remove().run();
@@ -34,13 +34,13 @@ class CoalescingTaskTest {
             tasks::add,
             () -> {
               if (runs++ == 0) {
-                turn[0].notifyNews();
-                turn[0].notifyNews();
+                turn[0].signal();
+                turn[0].signal();
                 assertThat(tasks).isEmpty();
               }
             });
 
-    turn[0].notifyNews();
+    turn[0].signal();
     while (!tasks.isEmpty()) {
       tasks.remove().run();
     }
@@ -57,8 +57,8 @@ class CoalescingTaskTest {
             },
             () -> runs++);
 
-    turn.notifyNews();
-    turn.notifyNews();
+    turn.signal();
+    turn.signal();
 
     assertThat(runs).isEqualTo(2);
   }
@@ -73,11 +73,11 @@ class CoalescingTaskTest {
             },
             () -> {
               if (++runs < 100_000) {
-                turn[0].notifyNews();
+                turn[0].signal();
               }
             });
 
-    turn[0].notifyNews();
+    turn[0].signal();
 
     assertThat(runs).isEqualTo(100_000);
   }
@@ -92,12 +92,12 @@ class CoalescingTaskTest {
             },
             () -> {
               if (++runs == 1) {
-                turn[0].notifyNews();
+                turn[0].signal();
                 throw new IllegalStateException("on purpose");
               }
             });
 
-    assertThatThrownBy(turn[0]::notifyNews).hasMessage("on purpose");
+    assertThatThrownBy(turn[0]::signal).hasMessage("on purpose");
 
     assertThat(runs).isEqualTo(2);
   }

@@ -86,11 +86,11 @@ class DaemonThreadsTest {
   }
 
   @Test
-  void execute_tooMuchWaits_isRefused() {
+  void execute_tooMuchWaits_isRejected() {
     ExecutorService pool = DaemonThreads.pool("pool-test", 1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch resume = new CountDownLatch(1);
     AtomicInteger ran = new AtomicInteger();
-    pool.execute(() -> awaitQuietly(goOn));
+    pool.execute(() -> awaitQuietly(resume));
     for (int i = 0; i < DaemonThreads.TASKS_MAX; i++) {
       pool.execute(ran::incrementAndGet);
     }
@@ -98,14 +98,14 @@ class DaemonThreadsTest {
     assertThatThrownBy(() -> pool.execute(ran::incrementAndGet))
         .isInstanceOf(RejectedExecutionException.class);
 
-    goOn.countDown();
+    resume.countDown();
     DaemonThreads.close(pool);
     assertThat(ran).hasValue(DaemonThreads.TASKS_MAX);
   }
 
   @Test
   void futures_applicationIsFarBehind_completeAllTheSame() throws Exception {
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch resume = new CountDownLatch(1);
     try (ReplicatedStore store = InMemoryStore.create()) {
       CountDownLatch stuck = new CountDownLatch(2);
       for (int i = 0; i < 2; i++) {
@@ -114,7 +114,7 @@ class DaemonThreadsTest {
             .addListener(
                 (leader, term) -> {
                   stuck.countDown();
-                  awaitQuietly(goOn);
+                  awaitQuietly(resume);
                 });
       }
       stuck.await();
@@ -123,7 +123,7 @@ class DaemonThreadsTest {
       }
 
       assertThat(store.async().kv().get(Bytes.utf8("k"), o -> o).get().exists()).isFalse();
-      goOn.countDown();
+      resume.countDown();
     }
   }
 

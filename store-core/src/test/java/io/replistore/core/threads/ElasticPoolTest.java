@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Test;
 
 /** What becomes of other tasks when some block their threads. The test moves the time. */
 class ElasticPoolTest {
-  private static final Duration LOOK = Duration.ofMillis(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private final ManualTicker ticker = new ManualTicker();
   private final List<LongCall> reports = new CopyOnWriteArrayList<>();
   private final ElasticPool pool = new ElasticPool("pool-test", 2, ticker, () -> {}, reports::add);
-  private final CountDownLatch goOn = new CountDownLatch(1);
+  private final CountDownLatch resume = new CountDownLatch(1);
   private final AtomicInteger blocked = new AtomicInteger();
 
   @AfterEach
   void close() {
-    goOn.countDown();
+    resume.countDown();
     pool.close(System.nanoTime() + SECONDS.toNanos(30));
     assertThat(pool.isTerminated()).isTrue();
   }
@@ -40,7 +40,7 @@ class ElasticPoolTest {
       pool.execute(
           () -> {
             blocked.incrementAndGet();
-            awaitUninterruptibly(goOn);
+            awaitUninterruptibly(resume);
           });
     }
   }
@@ -61,7 +61,7 @@ class ElasticPoolTest {
     await()
         .until(
             () -> {
-              ticker.advance(LOOK);
+              ticker.advance(POLL_INTERVAL);
               return isReached.getAsBoolean();
             });
   }
@@ -113,7 +113,7 @@ class ElasticPoolTest {
           throw new OutOfMemoryError("unable to create native thread");
         });
     CompletableFuture<Boolean> ran = CompletableFuture.supplyAsync(pool::isInside, pool);
-    ticker.advance(LOOK);
+    ticker.advance(POLL_INTERVAL);
     assertThat(ran).isNotDone();
     assertThat(failures).hasValue(2);
 
@@ -126,15 +126,15 @@ class ElasticPoolTest {
   /** As on a busy machine, where a thread may begin long after it was started. */
   @Test
   void close_threadHasNotBegun_waitsForItsTask() {
-    CountDownLatch looked = new CountDownLatch(1);
-    ElasticPool late = new ElasticPool("late-test", 1, new LookedAt(looked), () -> {});
+    CountDownLatch checked = new CountDownLatch(1);
+    ElasticPool late = new ElasticPool("late-test", 1, new CheckedAt(checked), () -> {});
     ThreadFactory own = late.getThreadFactory();
     late.setThreadFactory(
         task -> {
           Runnable worker = own.newThread(task);
           return new Thread(
               () -> {
-                awaitUninterruptibly(looked);
+                awaitUninterruptibly(checked);
                 worker.run();
               });
         });
@@ -179,10 +179,10 @@ class ElasticPoolTest {
   }
 
   /** The time, which is asked for when the pool looks at its threads. */
-  private record LookedAt(CountDownLatch looked) implements Ticker {
+  private record CheckedAt(CountDownLatch checked) implements Ticker {
     @Override
     public long nanos() {
-      looked.countDown();
+      checked.countDown();
       return 0;
     }
 
@@ -232,7 +232,7 @@ class ElasticPoolTest {
   }
 
   @Test
-  void execute_asManyAreBlockedAsAreReplaced_waitsUntilOneGoesOn() {
+  void execute_asManyAreBlockedAsAreReplaced_waitsUntilOneContinues() {
     int threads = 2 + ElasticPool.BLOCKED_MAX;
     block(threads);
     CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, pool);
@@ -242,7 +242,7 @@ class ElasticPoolTest {
 
     assertThat(ran).isNotDone();
     assertThat(pool.getPoolSize()).isEqualTo(threads);
-    goOn.countDown();
+    resume.countDown();
     assertThat(ran).succeedsWithin(Duration.ofMinutes(2));
   }
 
@@ -251,7 +251,7 @@ class ElasticPoolTest {
     block(20);
     advanceUntil(() -> blocked.get() == 20);
 
-    goOn.countDown();
+    resume.countDown();
 
     advanceUntil(() -> pool.getActiveCount() == 0);
     ticker.advance(Duration.ofSeconds(5));
@@ -282,7 +282,7 @@ class ElasticPoolTest {
       int begun = i;
       block(1);
       await().pollDelay(Duration.ZERO).until(() -> blocked.get() == begun);
-      advanceWhileBusy(LOOK);
+      advanceWhileBusy(POLL_INTERVAL);
     }
 
     long before = ticker.nanos();
@@ -300,9 +300,9 @@ class ElasticPoolTest {
 
   /** There is always another task, so the pool looks as often as it can. */
   private void advanceWhileBusy(Duration duration) {
-    for (long looks = duration.dividedBy(LOOK); looks > 0; looks--) {
+    for (long checks = duration.dividedBy(POLL_INTERVAL); checks > 0; checks--) {
       pool.execute(() -> {});
-      ticker.advance(LOOK);
+      ticker.advance(POLL_INTERVAL);
     }
   }
 
@@ -311,7 +311,7 @@ class ElasticPoolTest {
     AtomicInteger calls = new AtomicInteger();
     pool.execute(
         () -> {
-          while (goOn.getCount() > 0) {
+          while (resume.getCount() > 0) {
             CallTracker.begin(this);
             calls.incrementAndGet();
           }

@@ -8,17 +8,17 @@ import org.junit.jupiter.api.Test;
 
 /** When a listener is called, and what its failures do. */
 class ListenerNotifierTest {
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
   private String newest = "first";
 
   private final ListenerNotifier turn =
       new ListenerNotifier("a listener of the test", Runnable::run) {
         @Override
-        protected void tell() {
+        protected void report() {
           String now = newest;
-          call(() -> heard.add(now));
+          call(() -> received.add(now));
           call(ListenerNotifierTest::fail);
-          call(() -> heard.add("after " + now));
+          call(() -> received.add("after " + now));
         }
       };
 
@@ -28,11 +28,11 @@ class ListenerNotifierTest {
 
   @Test
   void notifyNews_aCallFails_theNextOnesAreMade() {
-    turn.notifyNews();
+    turn.signal();
     newest = "second";
-    turn.notifyNews();
+    turn.signal();
 
-    assertThat(heard).containsExactly("first", "after first", "second", "after second");
+    assertThat(received).containsExactly("first", "after first", "second", "after second");
   }
 
   @Test
@@ -41,15 +41,15 @@ class ListenerNotifierTest {
     ended[0] =
         new ListenerNotifier("a listener of the test", Runnable::run) {
           @Override
-          protected void tell() {
+          protected void report() {
             call(ended[0]::close);
-            call(() -> heard.add("after the end"));
+            call(() -> received.add("after the end"));
           }
         };
 
-    ended[0].notifyNews();
-    ended[0].notifyNews();
+    ended[0].signal();
+    ended[0].signal();
 
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 }

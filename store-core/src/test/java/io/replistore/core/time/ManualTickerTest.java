@@ -84,7 +84,7 @@ class ManualTickerTest {
   }
 
   @Test
-  void advance_fromATask_isRefused() {
+  void advance_fromATask_isRejected() {
     List<Throwable> thrown = new ArrayList<>();
     ticker.schedule(
         Duration.ZERO,
@@ -101,7 +101,7 @@ class ManualTickerTest {
   }
 
   @Test
-  void advance_negative_isRefused() {
+  void advance_negative_isRejected() {
     assertThatThrownBy(() -> ticker.advance(Duration.ofNanos(-1)))
         .isInstanceOf(IllegalArgumentException.class);
   }

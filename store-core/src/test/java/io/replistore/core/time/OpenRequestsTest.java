@@ -109,7 +109,7 @@ class OpenRequestsTest {
   }
 
   @Test
-  void add_manyThatAreAnswered_oneTimerForEachTimeout() {
+  void add_manyThatGetResponses_oneTimerForEachTimeout() {
     for (int i = 0; i < 1_000; i++) {
       One one = add(500);
       ticker.advance(Duration.ofMillis(1));

@@ -68,7 +68,7 @@ final class BacklogTest {
   }
 
   @Test
-  void takeRequests_nothingAskedOrNotThere_false() {
+  void takeRequests_nothingRequestedOrNotThere_false() {
     assertThat(backlog.takeRequests(100)).isFalse();
     backlog.requestProgress(5);
     assertThat(backlog.takeRequests(4)).isFalse();
@@ -77,7 +77,7 @@ final class BacklogTest {
   }
 
   @Test
-  void takeRequests_betweenFirstAndLast_answersBothInTheirTime() {
+  void takeRequests_betweenFirstAndLast_respondsBothInTheirTime() {
     backlog.requestProgress(5);
     backlog.requestProgress(7);
     backlog.requestProgress(9);
@@ -89,7 +89,7 @@ final class BacklogTest {
   }
 
   @Test
-  void poll_makesRoom() {
+  void poll_makesSpace() {
     backlog.offer(events(4, HALF));
     assertThat(backlog.poll()).isNotNull();
     assertThat(backlog.offer(events(1, HALF - 1))).isTrue();

@@ -34,7 +34,7 @@ final class FakeEventHistory implements EventHistory {
   private int reads;
   private @Nullable RuntimeException failure;
   private Runnable afterRead = () -> {};
-  private long toldNext = NONE;
+  private long notifiedNext = NONE;
 
   /** One change: {@code value} null deletes. */
   record Change(String key, @Nullable String value) {}
@@ -135,10 +135,10 @@ final class FakeEventHistory implements EventHistory {
    * Lets the next call of {@link #currentRevision} return {@code revision}, as to a thread that was
    * held up since.
    */
-  void tellNext(long revision) {
+  void notifyNext(long revision) {
     lock.lock();
     try {
-      toldNext = revision;
+      notifiedNext = revision;
     } finally {
       lock.unlock();
     }
@@ -166,9 +166,9 @@ final class FakeEventHistory implements EventHistory {
   public long currentRevision() {
     lock.lock();
     try {
-      long told = toldNext == NONE ? current : toldNext;
-      toldNext = NONE;
-      return told;
+      long reported = notifiedNext == NONE ? current : notifiedNext;
+      notifiedNext = NONE;
+      return reported;
     } finally {
       lock.unlock();
     }

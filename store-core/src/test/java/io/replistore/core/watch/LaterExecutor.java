@@ -8,18 +8,18 @@ import java.util.concurrent.RejectedExecutionException;
 /** Runs tasks when a test says so, on the test's thread. Not safe for several threads. */
 final class LaterExecutor implements Executor {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
-  private boolean refusing;
+  private boolean rejecting;
 
   @Override
   public void execute(Runnable task) {
-    if (refusing) {
+    if (rejecting) {
       throw new RejectedExecutionException("refusing");
     }
     tasks.addLast(task);
   }
 
-  void refuse(boolean refuse) {
-    refusing = refuse;
+  void reject(boolean reject) {
+    rejecting = reject;
   }
 
   /** Runs one task; false if there is none. */

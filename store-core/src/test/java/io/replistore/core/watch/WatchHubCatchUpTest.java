@@ -87,7 +87,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void historyAheadOfTheHub_commitToldLater_notRepeated() {
+  void historyAheadOfTheHub_commitNotifiedLater_notRepeated() {
     putMany(2, 3);
     store.watchAll(HubFixture.from(2), seen);
     var events = store.history.append(FakeEventHistory.put("k", "4"));
@@ -132,7 +132,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void pagesWithoutMatches_goOnUntilTheNextMatch() {
+  void pagesWithoutMatches_resumeUntilTheNextMatch() {
     store.history.scanMax(1);
     for (int i = 0; i < 200; i++) {
       store.put("other", "" + i);
@@ -156,7 +156,7 @@ final class WatchHubCatchUpTest {
   }
 
   @Test
-  void S7_7_compactedBelowTheMissedCommits_goesOn() {
+  void S7_7_compactedBelowTheMissedCommits_continues() {
     store.watch(KeyRange.single("k"), seen);
     putMany(2, 4);
     store.put("other", "5");

@@ -21,11 +21,11 @@ final class WatchHubDispatchTest {
   private final WatchRecorder seen = new WatchRecorder();
 
   @Test
-  void blockedListener_othersGoOn() {
-    CountDownLatch goOn = new CountDownLatch(1);
+  void blockedListener_othersResume() {
+    CountDownLatch resume = new CountDownLatch(1);
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try (WatchHub hub = HubFixture.hub(store.history, threads, store.ticker, 1000)) {
-      hub.register(KeyRange.all(), WatchOptions.DEFAULT, s -> awaitUninterruptibly(goOn));
+      hub.register(KeyRange.all(), WatchOptions.DEFAULT, s -> awaitUninterruptibly(resume));
       List<WatchRecorder> others = new ArrayList<>();
       for (int i = 0; i < 20; i++) {
         others.add(new WatchRecorder());
@@ -35,22 +35,22 @@ final class WatchHubDispatchTest {
         hub.onCommit(i, store.history.append(FakeEventHistory.put("a", "" + i)));
       }
       Awaitility.await().until(() -> others.stream().allMatch(r -> r.events().size() == 10));
-      goOn.countDown();
+      resume.countDown();
     } finally {
-      goOn.countDown();
+      resume.countDown();
       threads.shutdown();
     }
   }
 
   @Test
-  void dispatcherRefuses_triesAgain() {
+  void dispatcherRejects_triesAgain() {
     store.watchAll(WatchOptions.DEFAULT, seen);
-    store.executor.refuse(true);
+    store.executor.reject(true);
     store.put("a", "1");
     store.run();
     assertThat(seen.signals()).isEmpty();
 
-    store.executor.refuse(false);
+    store.executor.reject(false);
     store.ticker.advance(Duration.ofSeconds(1));
     store.run();
     assertThat(seen.texts()).containsExactly("2:a=1");
@@ -61,7 +61,7 @@ final class WatchHubDispatchTest {
     store.watchAll(WatchOptions.DEFAULT, seen);
     store.put("a", "1");
     store.executor.dropAll();
-    store.executor.refuse(true);
+    store.executor.reject(true);
     store.hub.close();
 
     assertThat(seen.signals()).containsExactly(new Closed(null));

@@ -202,13 +202,13 @@ final class WatchHubEndTest {
   }
 
   @Test
-  void hubClose_fromInsideAListenerDispatcherRefuses_manyWatchersStillEnd() {
+  void hubClose_fromInsideAListenerDispatcherRejects_manyWatchersStillEnd() {
     List<Watcher> watchers = new ArrayList<>();
     watchers.add(
         store.watch(
             KeyRange.single("a"),
             signal -> {
-              store.executor.refuse(true);
+              store.executor.reject(true);
               store.hub.close();
             }));
     for (int i = 0; i < 300; i++) {
@@ -223,7 +223,7 @@ final class WatchHubEndTest {
   @Test
   void hubClose_listenerIsRunning_waitsForIt() throws Exception {
     CountDownLatch inside = new CountDownLatch(1);
-    CountDownLatch goOn = new CountDownLatch(1);
+    CountDownLatch resume = new CountDownLatch(1);
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
       WatchHub hub = HubFixture.hub(store.history, threads, store.ticker, 10);
@@ -231,7 +231,7 @@ final class WatchHubEndTest {
           new WatchRecorder(
               signal -> {
                 inside.countDown();
-                awaitUninterruptibly(goOn);
+                awaitUninterruptibly(resume);
               });
       Watcher watcher = hub.register(KeyRange.all(), WatchOptions.DEFAULT, slow);
       hub.onCommit(2, store.history.append(FakeEventHistory.put("a", "1")));
@@ -240,7 +240,7 @@ final class WatchHubEndTest {
       closer.start();
       Awaitility.await().until(() -> closer.getState() == Thread.State.TIMED_WAITING);
       assertThat(watcher.isEnded()).isFalse();
-      goOn.countDown();
+      resume.countDown();
       closer.join(TimeUnit.SECONDS.toMillis(10));
 
       assertThat(closer.isAlive()).isFalse();

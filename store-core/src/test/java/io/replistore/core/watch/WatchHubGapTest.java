@@ -16,7 +16,7 @@ final class WatchHubGapTest {
   private final WatchRecorder seen = new WatchRecorder();
 
   @Test
-  void S7_22_reset_goesOnFromTheNewHistory() {
+  void S7_22_reset_continuesFromTheNewHistory() {
     WatchRecorder future = new WatchRecorder();
     store.watch(KeyRange.single("a"), seen);
     store.watch(KeyRange.single("b"), new WatchRecorder());
@@ -74,7 +74,7 @@ final class WatchHubGapTest {
   }
 
   @Test
-  void registeredAfterApplyAskedForEvents_eventReadFromHistory() {
+  void registeredAfterApplyRequestedEvents_eventReadFromHistory() {
     boolean wanted = store.hub.wantsEvents();
     assertThat(wanted).isFalse();
     store.watchAll(WatchOptions.DEFAULT, seen);
@@ -88,7 +88,7 @@ final class WatchHubGapTest {
   }
 
   @Test
-  void commitsNotToldWhileNobodyWatched_noGap() {
+  void commitsNotNotifiedWhileNobodyWatched_noGap() {
     store.put("a", "2");
     store.history.append(FakeEventHistory.put("a", "3"));
     store.history.append(FakeEventHistory.put("a", "4"));

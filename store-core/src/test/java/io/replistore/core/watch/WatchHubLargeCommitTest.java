@@ -97,7 +97,7 @@ final class WatchHubLargeCommitTest {
     store.history.afterRead(
         () -> {
           if (store.history.reads() == 2) {
-            store.history.tellNext(1);
+            store.history.notifyNext(1);
             store.hub.register(KeyRange.single("a"), HubFixture.from(2), ofKey);
           }
         });

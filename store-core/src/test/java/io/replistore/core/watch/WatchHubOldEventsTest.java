@@ -74,7 +74,7 @@ final class WatchHubOldEventsTest {
   }
 
   @Test
-  void progressAskedFor_thenTooOld_isToldAfterTheEvents() {
+  void progressRequested_thenTooOld_isNotifiedAfterTheEvents() {
     watch(KeyRange.single("k"));
     watch(KeyRange.single("other"));
     store.put("k", "1");
@@ -137,7 +137,7 @@ final class WatchHubOldEventsTest {
 
   /** Otherwise their place would stay empty for as long as another listener is blocked. */
   @Test
-  void waitForRoom_theFirstNeedItNoMore_theNextOneReads() {
+  void waitForSpace_theFirstNeedItNoMore_theNextOneReads() {
     HubFixture small = new HubFixture(100, 2 * CatchUpBudget.UNREAD_BYTES);
     small.history.append(
         FakeEventHistory.put("k", "v".repeat((int) CatchUpBudget.UNREAD_BYTES - 1)));
@@ -167,7 +167,7 @@ final class WatchHubOldEventsTest {
   }
 
   @Test
-  void suspended_compactedMeanwhile_isTold() {
+  void suspended_compactedMeanwhile_isNotified() {
     watch(KeyRange.single("k"));
     watch(KeyRange.single("other"));
     watchers.get(0).suspend();

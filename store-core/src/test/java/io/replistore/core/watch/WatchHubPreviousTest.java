@@ -16,7 +16,7 @@ final class WatchHubPreviousTest {
   private final WatchRecorder seen = new WatchRecorder();
 
   @Test
-  void S7_14_asked_createModifyAndDelete() {
+  void S7_14_requested_createModifyAndDelete() {
     store.watchAll(WITH_PREVIOUS, seen);
     store.put("a", "1");
     store.put("a", "2");
@@ -31,7 +31,7 @@ final class WatchHubPreviousTest {
   }
 
   @Test
-  void notAsked_notRequestedAndSharedAmongWatchers() {
+  void notRequested_notRequestedAndSharedAmongWatchers() {
     WatchRecorder one = new WatchRecorder();
     WatchRecorder two = new WatchRecorder();
     store.watchAll(WITH_PREVIOUS, seen);
@@ -57,7 +57,7 @@ final class WatchHubPreviousTest {
   }
 
   @Test
-  void registeredAfterApplyAsked_takesThatCommitFromHistory() {
+  void registeredAfterApplyRequested_takesThatCommitFromHistory() {
     store.put("a", "1");
     store.watchAll(WatchOptions.DEFAULT, new WatchRecorder());
     boolean previous = store.hub.wantsPrevious();
@@ -75,7 +75,7 @@ final class WatchHubPreviousTest {
   }
 
   @Test
-  void D9_compactedBeforeTheWatcherCame_saidSo() {
+  void D9_compactedBeforeTheWatcherCame_reportedSo() {
     store.put("a", "1");
     store.put("a", "2");
     store.put("a", "3");

@@ -51,7 +51,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void S7_16_notAsked_none() {
+  void S7_16_notRequested_none() {
     watch("k", WatchOptions.DEFAULT);
     advance(Duration.ofDays(1));
 
@@ -105,7 +105,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestWhenIdle_answeredWithTheHead() {
+  void D11_requestWhenIdle_respondedWithTheHead() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     store.put("other", "1");
     watcher.requestProgress();
@@ -116,7 +116,7 @@ final class WatchHubProgressTest {
 
   /** The apply thread makes a commit readable before it hands it to the hub. */
   @Test
-  void D11_requestBetweenReadableAndHandedOut_answeredAfterThat() {
+  void D11_requestBetweenReadableAndHandedOut_respondedAfterThat() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     var unrelated = store.history.append(FakeEventHistory.put("other", "1"));
     watcher.requestProgress();
@@ -135,7 +135,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestBetweenReadableAndHandedOut_whileBehind_answered() {
+  void D11_requestBetweenReadableAndHandedOut_whileBehind_responded() {
     store.put("other", "1");
     Watcher watcher = watch("k", HubFixture.from(1));
     List<Event> unrelated = new ArrayList<>();
@@ -153,7 +153,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void S7_17_requestWithEventsWaiting_answeredBehindThem() {
+  void S7_17_requestWithEventsWaiting_respondedBehindThem() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     store.put("k", "1");
     store.put("other", "1");
@@ -165,7 +165,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestWhenBehind_answeredOnceThere() {
+  void D11_requestWhenBehind_respondedOnceThere() {
     store.history.scanMax(2);
     for (int i = 2; i <= 9; i++) {
       store.put("k", "" + i);
@@ -192,7 +192,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_requestAfterFallingBehind_answered() {
+  void D11_requestAfterFallingBehind_responded() {
     Watcher watcher = watch("k", WatchOptions.DEFAULT);
     for (int i = 2; i <= 12; i++) {
       store.put("k", "" + i);
@@ -205,7 +205,7 @@ final class WatchHubProgressTest {
   }
 
   @Test
-  void D11_startInTheFuture_answeredJustBeforeTheStart() {
+  void D11_startInTheFuture_respondedJustBeforeTheStart() {
     Watcher watcher = watch("k", HubFixture.from(5));
     watcher.requestProgress();
     store.put("k", "2");

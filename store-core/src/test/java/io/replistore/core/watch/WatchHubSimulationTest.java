@@ -34,7 +34,7 @@ final class WatchHubSimulationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void randomSteps_everyWatcherToldExactlyWhatHappened(long seed) {
+  void randomSteps_everyWatcherNotifiedExactlyWhatHappened(long seed) {
     random = new Random(seed);
     store.history.scanMax(1 + random.nextInt(6));
     try {

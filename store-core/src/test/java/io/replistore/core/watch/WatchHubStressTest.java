@@ -57,7 +57,7 @@ final class WatchHubStressTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void everythingAtOnce_everyWatcherToldExactlyWhatHappened(long seed) throws Exception {
+  void everythingAtOnce_everyWatcherNotifiedExactlyWhatHappened(long seed) throws Exception {
     List<Future<?>> clients = new ArrayList<>();
     for (int i = 1; i <= 2; i++) {
       Random random = new Random(seed * 1000 + i);
@@ -78,13 +78,13 @@ final class WatchHubStressTest {
   }
 
   @Test
-  void progressAskedForByManyThreads_neverGoesBack() throws Exception {
+  void progressRequestedByManyThreads_neverGoesBack() throws Exception {
     WatchRecorder seen = new WatchRecorder();
     Watcher watcher = hub.register(KeyRange.single("silent"), WatchOptions.DEFAULT, seen);
     AtomicBoolean committed = new AtomicBoolean();
     List<Future<?>> clients = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      clients.add(threads.submit(() -> askUntil(committed, watcher)));
+      clients.add(threads.submit(() -> queryUntil(committed, watcher)));
     }
     for (int i = 0; i < 20_000; i++) {
       List<Event> events = history.append(FakeEventHistory.put("k", ""));
@@ -100,14 +100,14 @@ final class WatchHubStressTest {
     assertThat(seen.progress()).isSorted();
   }
 
-  private static void askUntil(AtomicBoolean committed, Watcher watcher) {
+  private static void queryUntil(AtomicBoolean committed, Watcher watcher) {
     do {
       watcher.requestProgress();
     } while (!committed.get());
   }
 
   @Test
-  void closingTheHub_whileAllGoesOn_everyWatcherEndsOnce() throws Exception {
+  void closingTheHub_whileAllContinues_everyWatcherEndsOnce() throws Exception {
     for (int round = 0; round < 30; round++) {
       WatchHub closing = HubFixture.hub(history, dispatcher, ticker, 16);
       List<WatchRecorder> recorders = new ArrayList<>();

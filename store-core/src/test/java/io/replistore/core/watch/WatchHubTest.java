@@ -21,7 +21,7 @@ final class WatchHubTest {
   private final WatchRecorder seen = new WatchRecorder();
 
   @Test
-  void S7_3_emptyRange_refused() {
+  void S7_3_emptyRange_rejected() {
     assertThatThrownBy(() -> store.watch(KeyRange.none(), seen))
         .isInstanceOf(InvalidRangeException.class);
     assertThat(store.hub.wantsEvents()).isFalse();
@@ -220,7 +220,7 @@ final class WatchHubTest {
   }
 
   @Test
-  void S7_15_filtersInThePast_dropTheirTypeAndGoOn() {
+  void S7_15_filtersInThePast_dropTheirTypeAndResume() {
     store.put("a", "1");
     store.delete("a");
     store.watchAll(HubFixture.from(2).withoutPuts(), seen);

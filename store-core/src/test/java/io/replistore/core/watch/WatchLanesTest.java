@@ -72,7 +72,7 @@ class WatchLanesTest {
 
   /** Nothing else happens that would have the queue run in which its last turn waits. */
   @Test
-  void watcher_closedWhileItCannotRead_hearsOfItAtOnce() {
+  void watcher_closedWhileItCannotRead_receivesOfItAtOnce() {
     for (int i = 0; i < 1000; i++) {
       commit();
     }

@@ -31,7 +31,7 @@ class BillingTest {
   }
 
   @Test
-  void billing_processThatSendsTheBillsEnds_anotherGoesOn() throws Exception {
+  void billing_processThatSendsTheBillsEnds_anotherContinues() throws Exception {
     for (int number = 0; number < 3; number++) {
       processes.add(start(number));
     }

@@ -18,7 +18,7 @@ class DemoIT {
 
   @Test
   @Tag("slow")
-  void run_folderWithLinks_isImportedAndEverythingToldIsSo() throws Exception {
+  void run_folderWithLinks_isImportedAndEverythingNotifiedIsSo() throws Exception {
     Path tree = Files.createDirectories(folder.resolve("tree/below"));
     Path outside = Files.writeString(folder.resolve("outside"), "not ours");
     Files.writeString(tree.resolve("text"), "content");
@@ -45,7 +45,7 @@ class DemoIT {
 
   @Test
   @Tag("slow")
-  void run_emptyFolder_saysWhatIsNotSo() {
+  void run_emptyFolder_reportsWhatIsNotSo() {
     AtomicInteger status = new AtomicInteger(-1);
     List<String> lines = CapturedOutput.of(out -> status.set(Demo.run(out, folder.toString())));
 

@@ -26,7 +26,7 @@ class ExamplesTest {
   }
 
   @Test
-  void gatewayExample_main_answersAProgramInAnotherLanguage() {
+  void gatewayExample_main_respondsAProgramInAnotherLanguage() {
     boolean isInstalled =
         Stream.of(System.getenv("PATH").split(File.pathSeparator))
             .anyMatch(path -> Files.isExecutable(Path.of(path, "node")));

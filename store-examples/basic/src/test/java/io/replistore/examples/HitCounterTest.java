@@ -60,7 +60,7 @@ class HitCounterTest {
   }
 
   @Test
-  void increment_leaderStandsStill_goesOnWithAnother() {
+  void increment_leaderStalls_continuesWithAnother() {
     TestMember leader = cluster.leader();
     CompletableFuture<Void> counting = count(othersThan(leader).get(0), 50);
     leader.pause();
@@ -71,7 +71,7 @@ class HitCounterTest {
   }
 
   @Test
-  void value_cutOffFromTheOthers_failsInsteadOfAnsweringFromThePast() {
+  void value_partitionedFromTheOthers_failsInsteadOfRespondingFromThePast() {
     TestMember away = cluster.followers().get(0);
     cluster.network().isolate(away);
     new HitCounter(cluster.leaderOtherThan(away).store(), KEY).increment();

@@ -44,7 +44,7 @@ class GatewayConformanceTest {
           WireOutcome.OTHER_TRACE_OF_OVERLAP, 4L);
 
   @TestFactory
-  Stream<DynamicTest> replay_overTheWire_answersAsEtcd() {
+  Stream<DynamicTest> replay_overTheWire_respondsAsEtcd() {
     boolean all = System.getProperty("replistore.recordings", "some").equals("all");
     Map<WireOutcome, Long> counts = new EnumMap<>(WireOutcome.class);
     Consumer<WireOutcome> count = outcome -> counts.merge(outcome, 1L, Long::sum);

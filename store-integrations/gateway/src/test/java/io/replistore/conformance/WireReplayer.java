@@ -71,40 +71,40 @@ final class WireReplayer {
 
   private void note(Step step) {
     revision = Math.max(revision, step.result().path("rev").asLong());
-    if (step.type().equals("compact") && !step.isRefused()) {
+    if (step.type().equals("compact") && !step.isRejected()) {
       compactRevision = step.op().path("rev").asLong();
     }
   }
 
   private WireOutcome outcome(Step step) {
-    ObjectNode answer;
+    ObjectNode response;
     try {
-      answer = answer(step.op());
+      response = response(step.op());
     } catch (StatusRuntimeException e) {
-      return ofRefusal(step, text(e.getStatus()));
+      return ofRejection(step, text(e.getStatus()));
     }
-    if (!refusal(step).isEmpty()) {
-      throw divergence(step, "expected " + refusal(step) + ", but was " + answer);
+    if (!rejection(step).isEmpty()) {
+      throw divergence(step, "expected " + rejection(step) + ", but was " + response);
     }
-    return ofAnswer(step, answer);
+    return ofResponse(step, response);
   }
 
-  private WireOutcome ofAnswer(Step step, ObjectNode answer) {
+  private WireOutcome ofResponse(Step step, ObjectNode response) {
     // Without its marks: unlike a store, the gateway applies a limit before it sorts, as etcd does.
     Step unmarked = new Step(step.line(), step.json().deepCopy().without("quirks"));
-    Optional<String> difference = AnswerComparison.difference(unmarked, answer);
+    Optional<String> difference = AnswerComparison.difference(unmarked, response);
     if (difference.isEmpty()) {
       return WireOutcome.SAME;
     }
-    if (withoutOverlaps(step.result()).equals(withoutOverlaps(answer))) {
+    if (withoutOverlaps(step.result()).equals(withoutOverlaps(response))) {
       return WireOutcome.OTHER_TRACE_OF_OVERLAP;
     }
-    throw divergence(step, difference.get() + "\nanswer: " + answer);
+    throw divergence(step, difference.get() + "\nanswer: " + response);
   }
 
   /** Leaves out what tells that a key was changed twice in one revision, which no store can do. */
-  private JsonNode withoutOverlaps(JsonNode answer) {
-    JsonNode copy = answer.deepCopy();
+  private JsonNode withoutOverlaps(JsonNode response) {
+    JsonNode copy = response.deepCopy();
     for (JsonNode entry : copy.path("kvs")) {
       if (isChangedTwice(entry)) {
         ((ObjectNode) entry).remove(List.of("create", "version"));
@@ -130,13 +130,13 @@ final class WireReplayer {
     }
   }
 
-  private WireOutcome ofRefusal(Step step, String actual) {
-    String refusal = refusal(step);
-    if (!actual.equals(refusal)) {
-      if (areBothTrue(step, refusal, actual)) {
+  private WireOutcome ofRejection(Step step, String actual) {
+    String rejection = rejection(step);
+    if (!actual.equals(rejection)) {
+      if (areBothTrue(step, rejection, actual)) {
         return WireOutcome.OTHER_FAULT;
       }
-      throw divergence(step, "expected " + refusal + ", but was " + actual);
+      throw divergence(step, "expected " + rejection + ", but was " + actual);
     }
     if (step.hangsOn(EtcdError.OVERLAP_ACCEPTED)) {
       return step.result().path("rev").asLong() > revision
@@ -164,8 +164,8 @@ final class WireReplayer {
    * Whether a transaction has both faults. etcd and the store look at its operations in another
    * order, and each says what it finds first.
    */
-  private boolean areBothTrue(Step step, String refusal, String actual) {
-    if (!step.type().equals("txn") || refusal.isEmpty()) {
+  private boolean areBothTrue(Step step, String rejection, String actual) {
+    if (!step.type().equals("txn") || rejection.isEmpty()) {
       return false;
     }
     int opsMax = transcript.limits().txnOpsMax();
@@ -179,7 +179,7 @@ final class WireReplayer {
       // A revision below zero, which the types of the store cannot say.
       faults.add(text(EtcdStatus.COMPACTED.status()));
     }
-    return faults.containsAll(List.of(refusal, actual));
+    return faults.containsAll(List.of(rejection, actual));
   }
 
   private static String text(Status status) {
@@ -187,19 +187,19 @@ final class WireReplayer {
   }
 
   /** What must be refused, also where the recorded version of etcd was more lenient. */
-  private static String refusal(Step step) {
+  private static String rejection(Step step) {
     if (step.hangsOn(EtcdError.OVERLAP_ACCEPTED)) {
       return "INVALID_ARGUMENT etcdserver: duplicate key given in txn request";
     }
     if (step.hangsOn("3.17")) {
       return "INVALID_ARGUMENT etcdserver: invalid sort option";
     }
-    return step.isRefused()
+    return step.isRejected()
         ? step.json().path("err").path("code").asText() + " " + step.message()
         : "";
   }
 
-  private ObjectNode answer(JsonNode op) {
+  private ObjectNode response(JsonNode op) {
     return switch (op.path("type").asText()) {
       case "put" -> WireAnswers.put(keyValues.put(WireRequests.put(op)));
       case "range" -> WireAnswers.range(keyValues.range(WireRequests.range(op)));
@@ -295,20 +295,21 @@ final class WireReplayer {
   private ObjectNode open(long label, JsonNode op) {
     WireWatch watch = new WireWatch(WatchGrpc.newStub(channel), WireRequests.watch(op));
     WatchResponse created = watch.created();
-    ObjectNode answer = WireAnswers.plain(created.getHeader()).put("created", created.getCreated());
+    ObjectNode response =
+        WireAnswers.plain(created.getHeader()).put("created", created.getCreated());
     if (created.getCanceled()) {
-      return answer
+      return response
           .put("canceled", true)
           .put("watchId", created.getWatchId())
           .put("reason", created.getCancelReason());
     }
     watches.put(label, watch);
     watch.awaitCovered(revision);
-    return answer;
+    return response;
   }
 
   private ObjectNode sync() {
-    ObjectNode answer = JsonNodeFactory.instance.objectNode().put("rev", revision);
+    ObjectNode response = JsonNodeFactory.instance.objectNode().put("rev", revision);
     ArrayNode records = JsonNodeFactory.instance.arrayNode();
     watches.forEach(
         (label, watch) -> {
@@ -316,6 +317,6 @@ final class WireReplayer {
           watch.read(label).ifPresent(records::add);
         });
     watches.values().removeIf(WireWatch::isOver);
-    return records.isEmpty() ? answer : answer.set("watchers", records);
+    return records.isEmpty() ? response : response.set("watchers", records);
   }
 }

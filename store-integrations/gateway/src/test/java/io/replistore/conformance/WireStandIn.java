@@ -36,12 +36,12 @@ final class WireStandIn {
     return keysChangedTwice;
   }
 
-  private void addTaken(JsonNode txn, JsonNode answer) {
-    JsonNode branch = txn.path(answer.path("succeeded").asBoolean() ? "success" : "failure");
+  private void addTaken(JsonNode txn, JsonNode response) {
+    JsonNode branch = txn.path(response.path("succeeded").asBoolean() ? "success" : "failure");
     for (int i = 0; i < branch.size(); i++) {
       JsonNode op = branch.get(i);
       switch (op.path("type").asText()) {
-        case "txn" -> addTaken(op, answer.path("responses").get(i));
+        case "txn" -> addTaken(op, response.path("responses").get(i));
         case "put" -> addPut(WireRequests.op(op));
         case "delete" -> addDelete(WireRequests.op(op));
         default -> {}

@@ -1,6 +1,6 @@
 package io.replistore.gateway;
 
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static io.replistore.gateway.shaded.etcd.PermissionPb.Permission.Type.READWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,7 +35,7 @@ class AuthClusterTest {
             .build());
   }
 
-  private static boolean isRefused(Login login, String text) {
+  private static boolean isRejected(Login login, String text) {
     try {
       login.put("a");
       return false;
@@ -53,12 +53,12 @@ class AuthClusterTest {
       ManagedChannel here = Served.channel(first);
       ManagedChannel there = Served.channel(second);
       Login root = Login.enable(here);
-      await().until(() -> isRefused(Login.nobody(there), "user name is empty"));
+      await().until(() -> isRejected(Login.nobody(there), "user name is empty"));
 
       root.permit(READWRITE, "a", "");
       Login user = Login.of(here, "u", "p");
       Login elsewhere = new Login(Login.withToken(there, user.token()), user.token());
-      await().until(() -> !isRefused(elsewhere, ""));
+      await().until(() -> !isRejected(elsewhere, ""));
       root.addUser("v", "p");
       assertThat(
               new Login(Login.withToken(there, root.token()), "")
@@ -73,7 +73,7 @@ class AuthClusterTest {
       other.restart();
       try (EtcdGateway third = gateway(other)) {
         ManagedChannel again = Served.channel(third);
-        assertRefused(
+        assertRejected(
             () -> Login.nobody(again).put("a"), "INVALID_ARGUMENT: etcdserver: user name is empty");
         new Login(Login.withToken(again, user.token()), "").put("a");
         again.shutdownNow();
@@ -156,7 +156,7 @@ class AuthClusterTest {
         ManagedChannel channel = Served.channel(gateway);
         RangeRequest local =
             RangeRequest.newBuilder().setKey(Served.bytes("a")).setSerializable(true).build();
-        assertRefused(
+        assertRejected(
             () -> Login.nobody(channel).kv().range(local), "UNAVAILABLE: etcdserver: no leader");
         channel.shutdownNow();
       }

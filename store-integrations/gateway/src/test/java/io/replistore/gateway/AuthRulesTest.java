@@ -1,7 +1,7 @@
 package io.replistore.gateway;
 
 import static io.replistore.gateway.AuthTest.assertDenied;
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static io.replistore.gateway.shaded.etcd.PermissionPb.Permission.Type.READ;
 import static io.replistore.gateway.shaded.etcd.PermissionPb.Permission.Type.READWRITE;
 import static io.replistore.gateway.shaded.etcd.PermissionPb.Permission.Type.WRITE;
@@ -150,14 +150,14 @@ class AuthRulesTest {
           .onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
       assertThat(renewed.end()).failsWithin(Duration.ofMinutes(1));
       root.leases().leaseRevoke(revoke);
-      assertRefused(
+      assertRejected(
           () -> Login.nobody(served.channel()).leases().leaseGrant(grant),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
     }
   }
 
   @Test
-  void lease_withMoreKeysThanAnAnswerMayHave_isStillTheUsers() {
+  void lease_withMoreKeysThanAnResponseMayHave_isStillTheUsers() {
     ReplicatedStore store =
         InMemoryStore.create(o -> o.limits(o.limits().toBuilder().answerBytesMax(2_000).build()));
     try (Served served = Served.open(store, AuthTest::options)) {
@@ -174,7 +174,7 @@ class AuthRulesTest {
       LeaseGrpc.newStub(user.channel())
           .leaseKeepAlive(renewed)
           .onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
-      assertThat(renewed.await(answer -> true).getTTL()).isEqualTo(100);
+      assertThat(renewed.await(response -> true).getTTL()).isEqualTo(100);
       user.leases().leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
     }
   }
@@ -199,7 +199,7 @@ class AuthRulesTest {
       root.kv().compact(compaction);
       AuthStatusRequest status = AuthStatusRequest.getDefaultInstance();
       assertDenied(() -> user.auth().authStatus(status));
-      assertRefused(
+      assertRejected(
           () -> Login.nobody(served.channel()).auth().authStatus(status),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
     }
@@ -214,29 +214,29 @@ class AuthRulesTest {
       var locks = LockGrpc.newBlockingStub(user.channel());
       LockResponse held = locks.lock(LockRequest.newBuilder().setName(Served.bytes("l")).build());
       locks.unlock(UnlockRequest.newBuilder().setKey(held.getKey()).build());
-      String refusal = "UNKNOWN: etcdserver: permission denied";
-      assertRefused(
-          () -> locks.lock(LockRequest.newBuilder().setName(Served.bytes("m")).build()), refusal);
-      assertRefused(
+      String rejection = "UNKNOWN: etcdserver: permission denied";
+      assertRejected(
+          () -> locks.lock(LockRequest.newBuilder().setName(Served.bytes("m")).build()), rejection);
+      assertRejected(
           () -> locks.unlock(UnlockRequest.newBuilder().setKey(Served.bytes("m/1")).build()),
-          refusal);
+          rejection);
     }
   }
 
   @Test
-  void watch_tokenHasEnded_isToldInAnAnswer() {
+  void watch_tokenHasEnded_isNotifiedInAnResponse() {
     try (Served served = AuthTest.open()) {
       Login.enable(served.channel());
       Received<WatchRequest, WatchResponse> seen = new Received<>(10);
       WatchGrpc.newStub(Login.withToken(served.channel(), "ended")).watch(seen).onNext(watch("a"));
-      WatchResponse answer = seen.await(WatchResponse::getCanceled);
-      assertThat(answer.getCreated()).isTrue();
-      assertThat(answer.getCancelReason()).contains("etcdserver: invalid auth token");
+      WatchResponse response = seen.await(WatchResponse::getCanceled);
+      assertThat(response.getCreated()).isTrue();
+      assertThat(response.getCancelReason()).contains("etcdserver: invalid auth token");
     }
   }
 
   @Test
-  void watch_permissionIsRevoked_endsAndSaysWhy() {
+  void watch_permissionIsRevoked_endsAndReportsWhy() {
     try (Served served = AuthTest.open()) {
       Received<WatchRequest, WatchResponse> early = new Received<>(10);
       WatchGrpc.newStub(served.channel()).watch(early).onNext(watch("a"));
@@ -253,9 +253,9 @@ class AuthRulesTest {
       requests.onNext(watch("b"));
       assertThat(seen.await(WatchResponse::getCanceled).getCancelReason()).isEqualTo(DENIED);
       requests.onNext(watch("a"));
-      seen.await(answer -> answer.getCreated() && !answer.getCanceled());
+      seen.await(response -> response.getCreated() && !response.getCanceled());
       root.put("a");
-      seen.await(answer -> answer.getEventsCount() == 1);
+      seen.await(response -> response.getEventsCount() == 1);
       Received<LeaderRequest, LeaderResponse> observed = new Received<>(10);
       ElectionGrpc.newStub(user.channel())
           .observe(LeaderRequest.newBuilder().setName(Served.bytes("e")).build(), observed);
@@ -263,7 +263,7 @@ class AuthRulesTest {
       root.auth()
           .userRevokeRole(
               AuthUserRevokeRoleRequest.newBuilder().setName("u").setRole("team").build());
-      WatchResponse end = seen.await(answer -> answer.getCanceled() && !answer.getCreated());
+      WatchResponse end = seen.await(response -> response.getCanceled() && !response.getCreated());
       assertThat(end.getCancelReason()).isEqualTo(DENIED);
       assertThat(observed.end()).failsWithin(Duration.ofMinutes(1));
     }
@@ -273,10 +273,10 @@ class AuthRulesTest {
   void json_nameWithHalfOfASurrogatePair_isTheFaultOfTheClient() throws Exception {
     try (Served served = AuthTest.open()) {
       Login.enable(served.channel());
-      HttpResponse<String> refused =
+      HttpResponse<String> rejected =
           served.post("/v3/auth/authenticate", "{\"name\":\"a\\ud800\",\"password\":\"r\"}");
-      assertThat(refused.body()).contains("unpaired surrogate");
-      assertThat(refused.statusCode()).isEqualTo(400);
+      assertThat(rejected.body()).contains("unpaired surrogate");
+      assertThat(rejected.statusCode()).isEqualTo(400);
     }
   }
 
@@ -286,9 +286,9 @@ class AuthRulesTest {
       Login.enable(served.channel());
       assertThat(served.post("/v3/kv/range", "{\"key\":\"YQ==\"}").body())
           .contains("user name is empty");
-      String answer =
+      String response =
           served.post("/v3/auth/authenticate", "{\"name\":\"root\",\"password\":\"r\"}").body();
-      String token = answer.replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
+      String token = response.replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
       String range = "{\"key\":\"YQ==\"}";
       assertThat(served.post("/v3/kv/range", range, "Authorization", token).body())
           .contains("\"revision\"");

@@ -42,12 +42,12 @@ class AuthTest {
     return options.auth(GatewayAuth.DEFAULT.withPasswordRounds(10));
   }
 
-  static void assertRefused(ThrowingCallable call, String text) {
+  static void assertRejected(ThrowingCallable call, String text) {
     assertThatThrownBy(call).hasMessage(text);
   }
 
   static void assertDenied(ThrowingCallable call) {
-    assertRefused(call, "PERMISSION_DENIED: etcdserver: permission denied");
+    assertRejected(call, "PERMISSION_DENIED: etcdserver: permission denied");
   }
 
   @Test
@@ -56,12 +56,12 @@ class AuthTest {
       Login nobody = Login.nobody(served.channel());
       ThrowingCallable enable =
           () -> nobody.auth().authEnable(AuthEnableRequest.getDefaultInstance());
-      assertRefused(
+      assertRejected(
           () -> Login.of(served.channel(), "root", "r"),
           "FAILED_PRECONDITION: etcdserver: authentication is not enabled");
-      assertRefused(enable, "FAILED_PRECONDITION: etcdserver: root user does not exist");
+      assertRejected(enable, "FAILED_PRECONDITION: etcdserver: root user does not exist");
       nobody.addUser("root", "r");
-      assertRefused(enable, "FAILED_PRECONDITION: etcdserver: root user does not have root role");
+      assertRejected(enable, "FAILED_PRECONDITION: etcdserver: root user does not have root role");
       assertThat(nobody.auth().authStatus(AuthStatusRequest.getDefaultInstance()).getEnabled())
           .isFalse();
       nobody.put("k");
@@ -69,19 +69,19 @@ class AuthTest {
   }
 
   @Test
-  void enabled_onlyWhoSaysTheRightPassword_isSomebody() {
+  void enabled_onlyWhoReportsTheRightPassword_isSomebody() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
-      assertRefused(
+      assertRejected(
           () -> Login.nobody(served.channel()).put("k"),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
       for (String name : new String[] {"root", "somebody"}) {
-        assertRefused(
+        assertRejected(
             () -> Login.of(served.channel(), name, "wrong"),
             "INVALID_ARGUMENT: etcdserver: authentication failed, invalid user ID or password");
       }
       for (String token : new String[] {"a.b", "", root.token() + "x", "1.1.cm9vdA.AAAA"}) {
-        assertRefused(
+        assertRejected(
             () -> new Login(Login.withToken(served.channel(), token), token).put("k"),
             "UNAUTHENTICATED: etcdserver: invalid auth token");
       }
@@ -92,7 +92,7 @@ class AuthTest {
       root.auth().authDisable(AuthDisableRequest.getDefaultInstance());
       Login.nobody(served.channel()).put("k");
       root.auth().authEnable(AuthEnableRequest.getDefaultInstance());
-      assertRefused(() -> root.put("k"), "UNAUTHENTICATED: etcdserver: invalid auth token");
+      assertRejected(() -> root.put("k"), "UNAUTHENTICATED: etcdserver: invalid auth token");
     }
   }
 
@@ -131,31 +131,31 @@ class AuthTest {
   }
 
   @Test
-  void users_eachMistake_isToldAsByEtcd() {
+  void users_eachMistake_isNotifiedAsByEtcd() {
     try (Served served = open()) {
       Login root = Login.enable(served.channel());
-      assertRefused(
+      assertRejected(
           () -> root.addUser("", "x"), "INVALID_ARGUMENT: etcdserver: user name is empty");
-      assertRefused(
+      assertRejected(
           () -> root.addUser("u", "x"),
           "FAILED_PRECONDITION: etcdserver: user name already exists");
-      assertRefused(
+      assertRejected(
           () -> root.grant("v", "team"), "FAILED_PRECONDITION: etcdserver: user name not found");
-      assertRefused(
+      assertRejected(
           () -> root.grant("u", "x"), "FAILED_PRECONDITION: etcdserver: role name not found");
-      assertRefused(
+      assertRejected(
           () -> root.auth().userRevokeRole(revoke("u", "x")),
           "FAILED_PRECONDITION: etcdserver: role is not granted to the user");
-      assertRefused(
+      assertRejected(
           () -> root.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("team").build()),
           "FAILED_PRECONDITION: etcdserver: role name already exists");
-      assertRefused(
+      assertRejected(
           () -> root.permit(READ, "b", "a"),
           "INVALID_ARGUMENT: etcdserver: invalid auth management");
-      assertRefused(
+      assertRejected(
           () -> root.auth().userRevokeRole(revoke("root", "root")),
           "INVALID_ARGUMENT: etcdserver: invalid auth management");
-      assertRefused(
+      assertRejected(
           () -> root.auth().userDelete(AuthUserDeleteRequest.newBuilder().setName("root").build()),
           "INVALID_ARGUMENT: etcdserver: invalid auth management");
     }
@@ -194,7 +194,7 @@ class AuthTest {
       root.auth()
           .userChangePassword(
               AuthUserChangePasswordRequest.newBuilder().setName("u").setPassword("q").build());
-      assertRefused(() -> user.put("a"), "UNAUTHENTICATED: etcdserver: invalid auth token");
+      assertRejected(() -> user.put("a"), "UNAUTHENTICATED: etcdserver: invalid auth token");
       assertThatThrownBy(() -> Login.of(served.channel(), "u", "p"));
       Login.of(served.channel(), "u", "q").put("a");
       root.auth()
@@ -231,10 +231,10 @@ class AuthTest {
       Login root = Login.enable(served.channel());
       served.store().kv().delete(KeyRange.all(), o -> o);
       ThrowingCallable put = () -> Login.nobody(served.channel()).put("k");
-      assertRefused(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
+      assertRejected(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
       await().until(() -> served.store().kv().get(ReservedKeys.of("auth/state")).exists());
-      assertRefused(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
-      assertRefused(() -> root.put("k"), "UNAUTHENTICATED: etcdserver: invalid auth token");
+      assertRejected(put, "INVALID_ARGUMENT: etcdserver: user name is empty");
+      assertRejected(() -> root.put("k"), "UNAUTHENTICATED: etcdserver: invalid auth token");
 
       served.gateway().close();
       assertThatThrownBy(() -> putAtNewGateway(served.store()))

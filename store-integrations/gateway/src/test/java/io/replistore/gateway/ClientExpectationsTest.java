@@ -1,6 +1,6 @@
 package io.replistore.gateway;
 
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Revision;
@@ -96,19 +96,19 @@ class ClientExpectationsTest {
   void watch_fromARevisionToCome_createdAtThePresentOne_beginsThere() {
     try (Served served = Served.open()) {
       var client = watch(served, prefix("k").setStartRevision(4));
-      assertThat(client.answers().get(0).getHeader().getRevision()).isEqualTo(1);
+      assertThat(client.responses().get(0).getHeader().getRevision()).isEqualTo(1);
       for (int i = 2; i <= 5; i++) {
         served.put("k", "" + i);
       }
-      client.await(answer -> answer.getHeader().getRevision() == 5);
-      assertThat(client.answers().stream().flatMap(answer -> answer.getEventsList().stream()))
+      client.await(response -> response.getHeader().getRevision() == 5);
+      assertThat(client.responses().stream().flatMap(response -> response.getEventsList().stream()))
           .extracting(event -> event.getKv().getModRevision())
           .containsExactly(4L, 5L);
     }
   }
 
   @Test
-  void watch_fromACompactedRevision_endsAtNoRevision_saysWhereToGoOn() {
+  void watch_fromACompactedRevision_endsAtNoRevision_reportsWhereToResume() {
     try (Served served = Served.open()) {
       for (int i = 2; i <= 4; i++) {
         served.put("k", "" + i);
@@ -134,15 +134,15 @@ class ClientExpectationsTest {
       }
       KVGrpc.newBlockingStub(served.channel()).txn(both.build());
 
-      WatchResponse answer = client.await(one -> one.getEventsCount() > 0);
-      assertThat(answer.getEventsList()).hasSize(2);
-      assertThat(answer.getEvents(0).getPrevKv().getValue()).isEqualTo(Served.bytes("old"));
-      assertThat(answer.getEvents(1).hasPrevKv()).isFalse();
+      WatchResponse response = client.await(one -> one.getEventsCount() > 0);
+      assertThat(response.getEventsList()).hasSize(2);
+      assertThat(response.getEvents(0).getPrevKv().getValue()).isEqualTo(Served.bytes("old"));
+      assertThat(response.getEvents(1).hasPrevKv()).isFalse();
     }
   }
 
   @Test
-  void watch_progressAskedFor_withoutEvents_tellsTheNewestRevision() {
+  void watch_progressRequested_withoutEvents_reportsTheNewestRevision() {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> client = new Received<>(100);
       StreamObserver<WatchRequest> stream = WatchGrpc.newStub(served.channel()).watch(client);
@@ -153,7 +153,7 @@ class ClientExpectationsTest {
           WatchRequest.newBuilder()
               .setProgressRequest(WatchProgressRequest.getDefaultInstance())
               .build());
-      client.await(answer -> !answer.getCreated() && answer.getHeader().getRevision() == 2);
+      client.await(response -> !response.getCreated() && response.getHeader().getRevision() == 2);
     }
   }
 
@@ -191,10 +191,10 @@ class ClientExpectationsTest {
       txn.addSuccessBuilder().setRequestRange(range);
       CompactionRequest compaction =
           CompactionRequest.newBuilder().setRevision(Long.MAX_VALUE).build();
-      String refusal = "OUT_OF_RANGE: etcdserver: mvcc: required revision is a future revision";
-      assertRefused(() -> kv.range(range.build()), refusal);
-      assertRefused(() -> kv.txn(txn.build()), refusal);
-      assertRefused(() -> kv.compact(compaction), refusal);
+      String rejection = "OUT_OF_RANGE: etcdserver: mvcc: required revision is a future revision";
+      assertRejected(() -> kv.range(range.build()), rejection);
+      assertRejected(() -> kv.txn(txn.build()), rejection);
+      assertRejected(() -> kv.compact(compaction), rejection);
     }
   }
 
@@ -247,7 +247,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void lease_grantedAsAskedFor_revoked_isKeptAliveNoMore() {
+  void lease_grantedAsRequested_revoked_isKeptAliveNoMore() {
     try (Served served = Served.open()) {
       var leases = LeaseGrpc.newBlockingStub(served.channel());
       LeaseGrantResponse lease =
@@ -261,10 +261,10 @@ class ClientExpectationsTest {
       var stream = LeaseGrpc.newStub(served.channel()).leaseKeepAlive(client);
       var once = LeaseKeepAliveRequest.newBuilder().setID(lease.getID()).build();
       stream.onNext(once);
-      assertThat(client.await(answer -> true).getTTL()).isEqualTo(7);
+      assertThat(client.await(response -> true).getTTL()).isEqualTo(7);
       leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease.getID()).build());
       stream.onNext(once);
-      client.await(answer -> answer.getTTL() == 0);
+      client.await(response -> response.getTTL() == 0);
     }
   }
 
@@ -286,7 +286,7 @@ class ClientExpectationsTest {
   }
 
   @Test
-  void fullStore_refusesWithTheText_takesPutsAfterTheUsualRemedy() throws Exception {
+  void fullStore_rejectsWithTheText_takesPutsAfterTheUsualRemedy() throws Exception {
     StoreLimits limits = StoreLimits.builder().quotaBytes(64 << 10).build();
     try (Served served =
         Served.open(
@@ -294,12 +294,12 @@ class ClientExpectationsTest {
                 store -> store.limits(limits).autoCompaction(AutoCompaction.off())),
             options -> options)) {
       String put = "{\"key\":\"aw==\",\"value\":\"" + "AAAA".repeat(8 << 10) + "\"}";
-      String refused = "";
-      for (int i = 0; i < 10 && refused.isEmpty(); i++) {
-        var answer = served.post("/v3/kv/put", put);
-        refused = answer.statusCode() == 200 ? "" : answer.body();
+      String rejected = "";
+      for (int i = 0; i < 10 && rejected.isEmpty(); i++) {
+        var response = served.post("/v3/kv/put", put);
+        rejected = response.statusCode() == 200 ? "" : response.body();
       }
-      assertThat(refused).contains("etcdserver: mvcc: database space exceeded");
+      assertThat(rejected).contains("etcdserver: mvcc: database space exceeded");
       assertThat(served.post("/v3/maintenance/alarm", "{}").body())
           .contains("\"alarm\":\"NOSPACE\"");
 

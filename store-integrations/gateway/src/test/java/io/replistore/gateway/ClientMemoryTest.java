@@ -61,7 +61,7 @@ class ClientMemoryTest {
       Received<WatchRequest, WatchResponse> modest = GreedyClientTest.watch(other);
       modest.await(WatchResponse::getCreated);
       Login.nobody(other).put("k");
-      modest.await(answer -> answer.getEventsCount() == 1);
+      modest.await(response -> response.getEventsCount() == 1);
       assertThat(served.post("/v3/kv/range", "{\"key\":\"aw==\"}").statusCode()).isEqualTo(200);
     } finally {
       other.shutdownNow();
@@ -91,12 +91,12 @@ class ClientMemoryTest {
       for (int i = 0; i < 100; i++) {
         requests.onNext(leak);
       }
-      await().until(() -> seen.answers().size() == 100);
+      await().until(() -> seen.responses().size() == 100);
 
-      assertThat(seen.answers().stream().filter(answer -> !answer.getCanceled()).count())
+      assertThat(seen.responses().stream().filter(response -> !response.getCanceled()).count())
           .isBetween(accepted - 3L, (long) accepted)
           .isPositive();
-      assertThat(seen.answers().get(99).getCancelReason())
+      assertThat(seen.responses().get(99).getCancelReason())
           .contains("ResourceExhausted", REJECTED, "watchBytesMax=262144", "cancel unused");
       assertOthersAreServed(served);
       served.put("same", "connection");
@@ -104,8 +104,8 @@ class ClientMemoryTest {
       requests.onNext(
           WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder()).build());
       requests.onNext(leak);
-      await().until(() -> seen.answers().size() == 102);
-      assertThat(seen.answers().get(101).getCanceled()).isFalse();
+      await().until(() -> seen.responses().size() == 102);
+      assertThat(seen.responses().get(101).getCanceled()).isFalse();
     }
   }
 
@@ -127,8 +127,8 @@ class ClientMemoryTest {
 
   private static boolean canWatch(Served served) {
     Received<WatchRequest, WatchResponse> client = GreedyClientTest.watch(served.channel());
-    await().until(() -> client.end().isDone() || !client.answers().isEmpty());
-    return !client.answers().isEmpty() && !client.answers().get(0).getCanceled();
+    await().until(() -> client.end().isDone() || !client.responses().isEmpty());
+    return !client.responses().isEmpty() && !client.responses().get(0).getCanceled();
   }
 
   /** Once by their memory, and once by their number. */
@@ -281,7 +281,7 @@ class ClientMemoryTest {
       served.put("other", "call");
 
       seen.read(10_000);
-      await().until(() -> seen.answers().size() == 10_000);
+      await().until(() -> seen.responses().size() == 10_000);
     }
   }
 }

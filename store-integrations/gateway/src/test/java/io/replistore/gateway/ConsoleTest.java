@@ -48,7 +48,7 @@ class ConsoleTest {
   }
 
   @Test
-  void state_tellsMembersAndFigures() throws Exception {
+  void state_reportsMembersAndMetrics() throws Exception {
     try (Served served = open()) {
       served.put("k", "v");
       assertThat(served.get("/console/state").body())
@@ -57,7 +57,7 @@ class ConsoleTest {
   }
 
   @Test
-  void keys_wrongQuestion_saysWhatIsWrong() throws Exception {
+  void keys_wrongQuestion_reportsWhatIsWrong() throws Exception {
     try (Served served = open()) {
       served.put("a/b", "");
       assertThat(served.get(keys("")).body()).isEqualTo("{\"nodes\":[\"" + base64("a/") + "\"]}");

@@ -76,7 +76,8 @@ class GreedyClientTest {
           .atMost(Duration.ofMinutes(3))
           .until(
               () ->
-                  greedy.stream().allMatch(one -> one.end().isDone() || !one.answers().isEmpty()));
+                  greedy.stream()
+                      .allMatch(one -> one.end().isDone() || !one.responses().isEmpty()));
       assertThat(greedy.stream().filter(one -> one.end().isCompletedExceptionally()))
           .hasSize(STREAMS / 2)
           .allSatisfy(
@@ -89,7 +90,7 @@ class GreedyClientTest {
         Received<WatchRequest, WatchResponse> modest = watch(other);
         modest.await(WatchResponse::getCreated);
         served.put("k", "1");
-        modest.await(answer -> answer.getEventsCount() == 1);
+        modest.await(response -> response.getEventsCount() == 1);
       } finally {
         other.shutdownNow();
       }
@@ -101,7 +102,7 @@ class GreedyClientTest {
 
   @Test
   @Tag("slow")
-  void hundredMebibytes_refused_connectionGoesOn() {
+  void hundredMebibytes_rejected_connectionContinues() {
     try (Served served = Served.open()) {
       PutRequest large =
           PutRequest.newBuilder()
@@ -120,8 +121,8 @@ class GreedyClientTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void hundredMebibytesOfJson_refused_othersAreServedMeanwhile_connectionGoesOn(boolean isChunked)
-      throws Exception {
+  void hundredMebibytesOfJson_rejected_othersAreServedMeanwhile_connectionContinues(
+      boolean isChunked) throws Exception {
     String mebibyte = "A".repeat(1 << 20);
     byte[] part = (isChunked ? "100000\r\n" + mebibyte + "\r\n" : mebibyte).getBytes(US_ASCII);
     try (Served served = Served.open();
@@ -143,7 +144,7 @@ class GreedyClientTest {
 
   /** So does curl. */
   @Test
-  void hundredMebibytesOfJson_clientAsksFirst_refusedBeforeItSends() throws Exception {
+  void hundredMebibytesOfJson_clientQueriesFirst_rejectedBeforeItSends() throws Exception {
     try (Served served = Served.open();
         Socket greedy = new Socket("127.0.0.1", served.url("").getPort())) {
       send(greedy, PUT + LENGTH + "\r\nExpect: 100-continue\r\n\r\n");
@@ -189,7 +190,7 @@ class GreedyClientTest {
   }
 
   @Test
-  void answersNotRead_noMoreAreBuilt_untilTheClientIsGone() {
+  void respondsNotRead_noMoreAreBuilt_untilTheClientIsGone() {
     GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
       for (int i = 0; i < 5; i++) {
@@ -207,16 +208,16 @@ class GreedyClientTest {
               () -> {
                 // Once more each time: it is refused itself if the other one comes first.
                 KVGrpc.newStub(lazy).range(all, new Received<RangeRequest, RangeResponse>(0));
-                return isRefused(() -> client.range(all));
+                return isRejected(() -> client.range(all));
               });
 
       lazy.shutdownNow();
-      await().until(() -> !isRefused(() -> client.range(all)));
+      await().until(() -> !isRejected(() -> client.range(all)));
     }
   }
 
   @Test
-  void clientGivesUpWhileItGetsAnAnswer_isNotLogged() {
+  void clientGivesUpWhileItGetsAnResponse_isNotLogged() {
     List<LogRecord> logged = new CopyOnWriteArrayList<>();
     Logger grpc = Logger.getLogger("io.replistore.gateway.shaded.grpc");
     Handler handler =
@@ -266,15 +267,15 @@ class GreedyClientTest {
         lazy.add(new Received<>(1));
         WatchGrpc.newStub(channels.get(i)).watch(lazy.get(i)).onNext(fromTheStart);
       }
-      await().until(() -> lazy.stream().noneMatch(one -> one.answers().isEmpty()));
+      await().until(() -> lazy.stream().noneMatch(one -> one.responses().isEmpty()));
 
       Received<WatchRequest, WatchResponse> modest = watch(served.channel());
       modest.await(WatchResponse::getCreated);
       served.put("k", "small");
-      modest.await(answer -> answer.getEventsCount() == 1);
+      modest.await(response -> response.getEventsCount() == 1);
 
       lazy.forEach(one -> one.read(1));
-      await().until(() -> lazy.stream().allMatch(one -> one.answers().size() == 2));
+      await().until(() -> lazy.stream().allMatch(one -> one.responses().size() == 2));
       assertThat(lazy).noneMatch(one -> one.end().isDone());
       channels.forEach(ManagedChannel::shutdownNow);
     }
@@ -304,7 +305,7 @@ class GreedyClientTest {
             });
   }
 
-  private static boolean isRefused(Runnable call) {
+  private static boolean isRejected(Runnable call) {
     try {
       call.run();
       return false;

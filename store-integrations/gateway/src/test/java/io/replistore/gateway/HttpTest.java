@@ -48,11 +48,11 @@ class HttpTest {
   }
 
   @Test
-  void json_wrongRequest_saysWhatIsWrong() throws Exception {
+  void json_wrongRequest_reportsWhatIsWrong() throws Exception {
     try (Served served = Served.open()) {
-      HttpResponse<String> refused = served.post("/v3/kv/range", "{}");
-      assertThat(refused.statusCode()).isEqualTo(400);
-      assertThat(refused.body())
+      HttpResponse<String> rejected = served.post("/v3/kv/range", "{}");
+      assertThat(rejected.statusCode()).isEqualTo(400);
+      assertThat(rejected.body())
           .contains(
               "\"error\":\"etcdserver: key is not provided\"",
               "\"message\":\"etcdserver: key is not provided\"",
@@ -64,7 +64,7 @@ class HttpTest {
   }
 
   @Test
-  void json_watch_aLineForEachAnswer_endsWithTheClient() throws Exception {
+  void json_watch_aLineForEachResponse_endsWithTheClient() throws Exception {
     try (Served served = Served.open()) {
       long before = served.store().metrics().watchers();
       HttpRequest request =
@@ -136,7 +136,7 @@ class HttpTest {
   }
 
   @Test
-  void json_streamThatIsRefused_isAnsweredLikeAnyOtherCall() throws Exception {
+  void json_streamThatIsRejected_getsAResponseLikeAnyOtherCall() throws Exception {
     try (Served served = Served.open()) {
       // More than fits between the gateway and a client that does not read.
       Random random = new Random(1);
@@ -162,7 +162,7 @@ class HttpTest {
   }
 
   @Test
-  void json_largeAnswerNotRead_othersAreRefused_untilTheClientIsGone() throws Exception {
+  void json_largeResponseNotRead_othersAreRejected_untilTheClientIsGone() throws Exception {
     GatewayLimits limits = GatewayLimits.DEFAULT.withAnswerBytesMax(8 << 20);
     try (Served served = Served.open(options -> options.limits(limits))) {
       // More than fits between the gateway and a client that does not read.
@@ -294,8 +294,8 @@ class HttpTest {
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, called, arguments) -> {
-              Object answer = called.invoke(target, arguments);
-              return called.getName().equals(method) ? change.apply(answer) : answer;
+              Object response = called.invoke(target, arguments);
+              return called.getName().equals(method) ? change.apply(response) : response;
             }));
   }
 
@@ -310,19 +310,19 @@ class HttpTest {
   }
 
   @Test
-  void headThatCannotBeRead_isRefused_connectionEnds() throws Exception {
+  void headThatCannotBeRead_isRejected_connectionEnds() throws Exception {
     // One byte too many, and no more: a client that still sends may lose the answer.
     String tooLong = "x".repeat((128 << 10) + 1);
     String line = "GET /version HTTP/1.1\r\n";
     try (Served served = Served.open()) {
-      assertThat(answer(served, tooLong)).startsWith("HTTP/1.1 414 ");
-      assertThat(answer(served, line + tooLong)).startsWith("HTTP/1.1 431 ");
-      assertThat(answer(served, line + "Content-Length: x\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+      assertThat(response(served, tooLong)).startsWith("HTTP/1.1 414 ");
+      assertThat(response(served, line + tooLong)).startsWith("HTTP/1.1 431 ");
+      assertThat(response(served, line + "Content-Length: x\r\n\r\n")).startsWith("HTTP/1.1 400 ");
     }
   }
 
   /** All that the gateway sends before it closes the connection. */
-  private static String answer(Served served, String request) throws IOException {
+  private static String response(Served served, String request) throws IOException {
     try (Socket client = new Socket("127.0.0.1", served.url("").getPort())) {
       client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       return new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
@@ -330,7 +330,7 @@ class HttpTest {
   }
 
   @Test
-  void pageInABrowser_refused_unlessItsOriginIsAllowed() throws Exception {
+  void pageInABrowser_rejected_unlessItsOriginIsAllowed() throws Exception {
     try (Served served = Served.open(options -> options.allowOrigins(List.of("http://ok")))) {
       assertThat(served.get("/version", "Origin", "http://evil").statusCode()).isEqualTo(403);
       HttpResponse<String> allowed = served.get("/version", "Origin", "http://ok");

@@ -1,6 +1,6 @@
 package io.replistore.gateway;
 
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse.ServingStatus.NOT_SERVING;
 import static io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckResponse.ServingStatus.SERVING;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,7 +57,7 @@ class LeaderTest {
 
   private static Received<WatchRequest, WatchResponse> watch(Channel channel) {
     Received<WatchRequest, WatchResponse> client = GreedyClientTest.watch(channel);
-    await().until(() -> client.end().isDone() || !client.answers().isEmpty());
+    await().until(() -> client.end().isDone() || !client.responses().isEmpty());
     return client;
   }
 
@@ -68,7 +68,7 @@ class LeaderTest {
 
   @Test
   @Tag("slow")
-  void hasleader_memberIsCutOff_streamsEndAndCallsAreRefused_othersGoOn() throws Exception {
+  void hasleader_memberIsPartitioned_streamsEndAndCallsAreRejected_othersResume() throws Exception {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.followers().get(0);
       try (Served served = served(member, Duration.ofMinutes(1))) {
@@ -79,7 +79,7 @@ class LeaderTest {
         cluster.network().isolate(member);
         assertEndsForNoLeader(ended);
         assertEndsForNoLeader(watch(needy));
-        assertRefused(() -> KVGrpc.newBlockingStub(needy).range(LOCAL), NO_LEADER);
+        assertRejected(() -> KVGrpc.newBlockingStub(needy).range(LOCAL), NO_LEADER);
         assertThat(KVGrpc.newBlockingStub(served.channel()).range(LOCAL).getCount()).isOne();
         String local = "{\"key\":\"aw==\",\"serializable\":true}";
         HttpResponse<String> json =
@@ -89,7 +89,7 @@ class LeaderTest {
 
         cluster.network().heal();
         cluster.leader().store().kv().put("k", "second");
-        patient.await(answer -> answer.getEventsCount() == 1);
+        patient.await(response -> response.getEventsCount() == 1);
         await().until(() -> !watch(needy).end().isDone());
       }
     }
@@ -107,12 +107,12 @@ class LeaderTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(stream.answers().stream().map(HealthCheckResponse::getStatus))
+                assertThat(stream.responses().stream().map(HealthCheckResponse::getStatus))
                     .endsWith(wanted));
   }
 
   @Test
-  void health_memberIsCutOff_isNotServing_untilItIsBack() {
+  void health_memberIsPartitioned_isNotServing_untilItIsBack() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.followers().get(0);
       try (Served served = served(member, Duration.ofMinutes(1))) {
@@ -128,12 +128,12 @@ class LeaderTest {
   }
 
   @Test
-  void put_leaderHearsNobody_timesOut() {
+  void put_leaderReceivesNobody_timesOut() {
     try (TestCluster cluster = calmCluster()) {
       TestMember leader = cluster.leader();
       try (Served served = served(leader, Duration.ofMillis(500))) {
         cluster.followers().forEach(TestMember::pause);
-        assertRefused(() -> served.put("k", "late"), "UNAVAILABLE: etcdserver: request timed out");
+        assertRejected(() -> served.put("k", "late"), "UNAVAILABLE: etcdserver: request timed out");
         cluster.members().stream().filter(TestMember::isPaused).forEach(TestMember::resume);
       }
     }
@@ -155,7 +155,7 @@ class LeaderTest {
           moveLeader(served, target.name());
           assertThat(served.store().cluster().leader()).contains(MemberId.of(target.name()));
         }
-        assertRefused(
+        assertRejected(
             () -> moveLeader(served, "stranger"),
             "FAILED_PRECONDITION: etcdserver: bad leader transferee");
       }

@@ -77,7 +77,7 @@ class ListenTest {
   }
 
   @Test
-  void addressWithoutPort_refused() {
+  void addressWithoutPort_rejected() {
     GatewayConfig config = withTls().listenPlaintext("127.0.0.1:0").build();
     try (ReplicatedStore store = InMemoryStore.create()) {
       assertThatThrownBy(() -> EtcdGateway.open(store, config))
@@ -91,7 +91,7 @@ class ListenTest {
   }
 
   @Test
-  void open_failsAndAPartDoesNotClose_tellsTheCause_givesThePortBack() {
+  void open_failsAndAPartDoesNotClose_reportsTheCause_givesThePortBack() {
     assertFailsTwiceForTheSameCause(ListenTest::withStuckListeners);
   }
 

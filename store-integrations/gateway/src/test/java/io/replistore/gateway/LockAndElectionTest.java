@@ -1,6 +1,6 @@
 package io.replistore.gateway;
 
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -44,11 +44,11 @@ class LockAndElectionTest {
       Received<LockRequest, LockResponse> second = new Received<>(1);
       LockGrpc.newStub(served.channel()).lock(lock("l"), second);
       await().until(() -> waiting(served) == 2);
-      assertThat(second.answers()).isEmpty();
+      assertThat(second.responses()).isEmpty();
 
       LockGrpc.newBlockingStub(served.channel())
           .unlock(UnlockRequest.newBuilder().setKey(first.getKey()).build());
-      assertThat(second.await(answer -> true).getKey()).isNotEqualTo(first.getKey());
+      assertThat(second.await(response -> true).getKey()).isNotEqualTo(first.getKey());
     }
   }
 
@@ -76,19 +76,19 @@ class LockAndElectionTest {
   }
 
   @Test
-  void refusals_haveNoCodeOfTheirOwn() {
+  void rejections_haveNoCodeOfTheirOwn() {
     try (Served served = Served.open()) {
-      assertRefused(
+      assertRejected(
           () ->
               LockGrpc.newBlockingStub(served.channel()).unlock(UnlockRequest.getDefaultInstance()),
           "UNKNOWN: etcdserver: key is not provided");
-      String refusal = "UNKNOWN: etcdserver: requested lease not found";
+      String rejection = "UNKNOWN: etcdserver: requested lease not found";
       LockRequest lock = lock("l").toBuilder().setLease(7).build();
-      assertRefused(() -> LockGrpc.newBlockingStub(served.channel()).lock(lock), refusal);
+      assertRejected(() -> LockGrpc.newBlockingStub(served.channel()).lock(lock), rejection);
       CampaignRequest campaign =
           CampaignRequest.newBuilder().setName(Served.bytes("e")).setLease(7).build();
-      assertRefused(
-          () -> ElectionGrpc.newBlockingStub(served.channel()).campaign(campaign), refusal);
+      assertRejected(
+          () -> ElectionGrpc.newBlockingStub(served.channel()).campaign(campaign), rejection);
     }
   }
 
@@ -109,11 +109,11 @@ class LockAndElectionTest {
                       .setValue(Served.bytes("a"))
                       .build())
               .getLeader();
-      seen.await(answer -> answer.getKv().getValue().equals(Served.bytes("a")));
+      seen.await(response -> response.getKv().getValue().equals(Served.bytes("a")));
       ProclaimRequest other =
           ProclaimRequest.newBuilder().setLeader(leader).setValue(Served.bytes("b")).build();
       client.proclaim(other);
-      seen.await(answer -> answer.getKv().getValue().equals(Served.bytes("b")));
+      seen.await(response -> response.getKv().getValue().equals(Served.bytes("b")));
 
       client.resign(ResignRequest.newBuilder().setLeader(leader).build());
       assertThatThrownBy(() -> client.proclaim(other)).hasMessageContaining("election: not leader");
@@ -121,7 +121,7 @@ class LockAndElectionTest {
   }
 
   @Test
-  void election_changesAreCompactedBeforeTheyAreSeen_observerLooksAgain() {
+  void election_changesAreCompactedBeforeTheyAreSeen_observerChecksAgain() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     try (Served served =
         Served.open(
@@ -141,10 +141,10 @@ class LockAndElectionTest {
       Received<LeaderRequest, LeaderResponse> seen = new Received<>(10);
       ElectionGrpc.newStub(served.channel())
           .observe(LeaderRequest.newBuilder().setName(Served.bytes("e")).build(), seen);
-      seen.await(answer -> answer.getKv().getValue().equals(Served.bytes("a")));
+      seen.await(response -> response.getKv().getValue().equals(Served.bytes("a")));
 
       served.store().kv().put("e/1", "b");
-      seen.await(answer -> answer.getKv().getValue().equals(Served.bytes("b")));
+      seen.await(response -> response.getKv().getValue().equals(Served.bytes("b")));
     }
   }
 

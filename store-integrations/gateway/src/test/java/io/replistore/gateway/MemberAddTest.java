@@ -1,6 +1,6 @@
 package io.replistore.gateway;
 
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -47,7 +47,7 @@ class MemberAddTest {
               .memberAdd(at("127.0.0.1:1").toBuilder().setIsLearner(true).build())
               .getMember()
               .getID();
-      assertRefused(
+      assertRejected(
           () -> client.memberPromote(MemberPromoteRequest.newBuilder().setID(id).build()),
           "FAILED_PRECONDITION: etcdserver: can only promote a learner member which is in sync with"
               + " leader");
@@ -82,8 +82,8 @@ class MemberAddTest {
   void added_keepsItsNumber_atAllGateways_alsoAfterARestart() {
     try (TestCluster cluster = TestCluster.open()) {
       long id;
-      try (EtcdGateway asked = gateway(cluster.leader())) {
-        id = add(asked, members(cluster).get(0).address().replaceFirst("^[^.]+", "d"));
+      try (EtcdGateway requested = gateway(cluster.leader())) {
+        id = add(requested, members(cluster).get(0).address().replaceFirst("^[^.]+", "d"));
       }
       try (EtcdGateway first = gateway(cluster.leader());
           EtcdGateway second = gateway(cluster.followers().get(0))) {
@@ -188,7 +188,7 @@ class MemberAddTest {
       ManagedChannel channel = Served.channel(gateway);
       ClusterBlockingStub client = ClusterGrpc.newBlockingStub(channel);
       assertThat(client.memberAdd(at("d" + behindTheName)).getMembersList()).hasSize(4);
-      assertRefused(
+      assertRejected(
           () -> client.memberAdd(at("e" + behindTheName)),
           "FAILED_PRECONDITION: etcdserver: re-configuration failed due to not enough started"
               + " members");

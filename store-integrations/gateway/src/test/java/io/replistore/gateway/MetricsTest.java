@@ -35,7 +35,7 @@ class MetricsTest {
   }
 
   @Test
-  void page_dashboardOfEtcd_findsItsFigures() throws Exception {
+  void page_dashboardOfEtcd_findsItsMetrics() throws Exception {
     requireAll(
         "etcd_server_has_leader",
         "etcd_server_leader_changes_seen_total",
@@ -61,7 +61,7 @@ class MetricsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void page_onLinux_tellsOfMemoryAndFiles() throws Exception {
+  void page_onLinux_reportsOfMemoryAndFiles() throws Exception {
     requireAll("process_resident_memory_bytes", "process_open_fds", "process_max_fds");
   }
 
@@ -81,21 +81,21 @@ class MetricsTest {
       assertThat(value(served, "grpc_server_handled_total{grpc_code=\"OK\"," + PUT)).hasValue(1);
 
       assertThatThrownBy(() -> served.put("", "v")).hasMessageContaining("key is not provided");
-      String refused = "grpc_server_handled_total{grpc_code=\"InvalidArgument\"," + PUT;
-      assertThat(value(served, refused)).hasValue(1);
+      String rejected = "grpc_server_handled_total{grpc_code=\"InvalidArgument\"," + PUT;
+      assertThat(value(served, rejected)).hasValue(1);
     }
   }
 
   @Test
-  void refusedLock_isCountedWithTheCodeThatTheClientGets() throws Exception {
+  void rejectedLock_isCountedWithTheCodeThatTheClientGets() throws Exception {
     try (Served served = Served.open()) {
       LockRequest lock = LockRequest.newBuilder().setName(Served.bytes("l")).setLease(7).build();
       assertThatThrownBy(() -> LockGrpc.newBlockingStub(served.channel()).lock(lock))
           .hasMessageStartingWith("UNKNOWN");
-      String refused =
+      String rejected =
           "grpc_server_handled_total{grpc_code=\"Unknown\","
               + "grpc_method=\"Lock\",grpc_service=\"v3lockpb.Lock\",grpc_type=\"unary\"}";
-      assertThat(value(served, refused)).hasValue(1);
+      assertThat(value(served, rejected)).hasValue(1);
     }
   }
 

@@ -12,7 +12,7 @@ import org.awaitility.Awaitility;
 /** What a client got over a stream. It reads nothing that it was not told to read. */
 final class Received<Q, A> implements ClientResponseObserver<Q, A> {
   private final int readAtFirst;
-  private final List<A> answers = new CopyOnWriteArrayList<>();
+  private final List<A> responses = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private volatile ClientCallStreamObserver<Q> call;
 
@@ -28,8 +28,8 @@ final class Received<Q, A> implements ClientResponseObserver<Q, A> {
   }
 
   @Override
-  public void onNext(A answer) {
-    answers.add(answer);
+  public void onNext(A response) {
+    responses.add(response);
   }
 
   @Override
@@ -50,8 +50,8 @@ final class Received<Q, A> implements ClientResponseObserver<Q, A> {
     call.cancel("the client goes away", null);
   }
 
-  List<A> answers() {
-    return answers;
+  List<A> responses() {
+    return responses;
   }
 
   CompletableFuture<Void> end() {
@@ -59,7 +59,9 @@ final class Received<Q, A> implements ClientResponseObserver<Q, A> {
   }
 
   A await(Predicate<A> wanted) {
-    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> answers.stream().anyMatch(wanted));
-    return answers.stream().filter(wanted).findFirst().orElseThrow();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> responses.stream().anyMatch(wanted));
+    return responses.stream().filter(wanted).findFirst().orElseThrow();
   }
 }

@@ -1,7 +1,7 @@
 package io.replistore.gateway;
 
 import static io.replistore.gateway.AuthTest.assertDenied;
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -54,7 +54,7 @@ class ReleasedUsersTest {
   void passwordsAndTokens_authenticate(String release) throws IOException {
     try (Served served = Served.open(restore(release), o -> o.auth(AUTH))) {
       Channel channel = served.channel();
-      assertRefused(
+      assertRejected(
           () -> Login.nobody(channel).put("/shop/a"),
           "INVALID_ARGUMENT: etcdserver: user name is empty");
       assertThat(Login.of(channel, "Zoë", "nëw").token()).isNotEmpty();

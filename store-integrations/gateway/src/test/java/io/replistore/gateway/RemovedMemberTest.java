@@ -1,6 +1,6 @@
 package io.replistore.gateway;
 
-import static io.replistore.gateway.AuthTest.assertRefused;
+import static io.replistore.gateway.AuthTest.assertRejected;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
@@ -25,7 +25,7 @@ class RemovedMemberTest {
   }
 
   @Test
-  void thatOfTheGateway_clientsGoOnElsewhere() {
+  void thatOfTheGateway_clientsResumeElsewhere() {
     try (TestCluster cluster = TestCluster.open()) {
       ReplicatedStore store = cluster.followers().get(0).store();
       try (EtcdGateway gateway =
@@ -35,7 +35,7 @@ class RemovedMemberTest {
         await().until(() -> store.status().failure().isPresent());
 
         RangeRequest range = RangeRequest.newBuilder().setKey(Served.bytes("k")).build();
-        assertRefused(
+        assertRejected(
             () -> KVGrpc.newBlockingStub(channel).range(range),
             "UNAVAILABLE: etcdserver: server stopped");
         channel.shutdownNow();
@@ -59,7 +59,7 @@ class RemovedMemberTest {
                   .build())) {
         ManagedChannel channel = Served.channel(gateway);
         long id = new EtcdIds(store.cluster().name(), store.cluster().self()).id(removed);
-        assertRefused(
+        assertRejected(
             () ->
                 ClusterGrpc.newBlockingStub(channel)
                     .memberRemove(MemberRemoveRequest.newBuilder().setID(id).build()),

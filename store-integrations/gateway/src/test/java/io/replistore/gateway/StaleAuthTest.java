@@ -226,7 +226,7 @@ class StaleAuthTest {
 
     assertThat(seen.await(WatchResponse::getCanceled).getCancelReason())
         .endsWith(change.rejection());
-    assertThat(seen.answers()).allMatch(answer -> answer.getEventsCount() == 0);
+    assertThat(seen.responses()).allMatch(response -> response.getEventsCount() == 0);
   }
 
   private static Received<WatchRequest, WatchResponse> watch(Login client) {
@@ -261,10 +261,10 @@ class StaleAuthTest {
       long before = store.status().revision().value();
       write.run();
       assertThat(store.status().revision().value()).isEqualTo(before + 1);
-      seen.await(answer -> answer.getHeader().getRevision() > before);
+      seen.await(response -> response.getHeader().getRevision() > before);
     }
 
-    assertThat(seen.answers().stream().flatMap(answer -> answer.getEventsList().stream()))
+    assertThat(seen.responses().stream().flatMap(response -> response.getEventsList().stream()))
         .extracting(event -> event.getKv().getVersion())
         .containsExactly(1L, 2L, 3L, 4L);
   }

@@ -108,7 +108,7 @@ class TlsTest {
 
   /** Clients of etcd show their certificate to any server that asks for one. */
   @Test
-  void certificatesThatDoNotMatter_areNotAskedFor() throws Exception {
+  void certificatesThatDoNotMatter_areNotRequested() throws Exception {
     try (ReplicatedStore store = InMemoryStore.create();
         EtcdGateway gateway =
             EtcdGateway.open(
@@ -124,7 +124,7 @@ class TlsTest {
   }
 
   @Test
-  void certificateNeeded_clientWithoutIt_isRefused() throws Exception {
+  void certificateNeeded_clientWithoutIt_isRejected() throws Exception {
     try (ReplicatedStore store = InMemoryStore.create();
         EtcdGateway gateway = open(store, true)) {
       put(channel(gateway, true));
@@ -133,7 +133,7 @@ class TlsTest {
   }
 
   @Test
-  void certificateThatIsMissing_refused_beforeAnythingIsServed() {
+  void certificateThatIsMissing_rejected_beforeAnythingIsServed() {
     TlsConfig files =
         TlsConfig.pemFiles(
             file("ca.pem").resolveSibling("none.pem"), file("member.key.pem"), file("ca.pem"));
@@ -149,7 +149,7 @@ class TlsTest {
   }
 
   @Test
-  void clientUrlThatIsNone_refused() {
+  void clientUrlThatIsNone_rejected() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       GatewayConfig.Builder config =
           GatewayConfig.builder().listen("127.0.0.1:0").clientUrls(List.of("http://db 1:2379"));
@@ -160,7 +160,7 @@ class TlsTest {
   }
 
   @Test
-  void plaintextBeyondThisMachine_refused_unlessItIsAllowed() {
+  void plaintextBeyondThisMachine_rejected_unlessItIsAllowed() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       GatewayConfig.Builder config = GatewayConfig.builder().listen("0.0.0.0:0");
       assertThatThrownBy(() -> EtcdGateway.open(store, config.build()))

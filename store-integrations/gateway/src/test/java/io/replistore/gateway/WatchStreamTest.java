@@ -40,8 +40,8 @@ class WatchStreamTest {
   }
 
   private static List<Long> revisions(Received<WatchRequest, WatchResponse> client) {
-    return client.answers().stream()
-        .flatMap(answer -> answer.getEventsList().stream())
+    return client.responses().stream()
+        .flatMap(response -> response.getEventsList().stream())
         .map(event -> event.getKv().getModRevision())
         .collect(toList());
   }
@@ -59,14 +59,14 @@ class WatchStreamTest {
         last = served.store().kv().put(Bytes.utf8("k"), large, o -> o).revision();
       }
       await().until(() -> served.store().monitoring().watchersBehind() == 1);
-      assertThat(slow.answers()).hasSize(1);
+      assertThat(slow.responses()).hasSize(1);
 
       slow.read(ALL - 1);
       long end = last.value();
       await().until(() -> revisions(slow).contains(end));
       assertThat(revisions(slow))
           .containsExactlyElementsOf(LongStream.rangeClosed(2, end).boxed().toList());
-      assertThat(slow.answers()).allMatch(answer -> answer.getSerializedSize() < 4 << 20);
+      assertThat(slow.responses()).allMatch(response -> response.getSerializedSize() < 4 << 20);
     }
   }
 
@@ -79,39 +79,39 @@ class WatchStreamTest {
       for (int i = 0; i < count; i++) {
         stream.onNext(watch("k" + i));
       }
-      await().until(() -> client.answers().size() == count);
-      List<Long> ids = client.answers().stream().map(WatchResponse::getWatchId).toList();
+      await().until(() -> client.responses().size() == count);
+      List<Long> ids = client.responses().stream().map(WatchResponse::getWatchId).toList();
       assertThat(ids).containsExactlyElementsOf(LongStream.range(0, count).boxed().toList());
 
       for (int i = 0; i < count; i += 100) {
         served.store().kv().put("k" + i, "1");
       }
       await().until(() -> revisions(client).size() == count / 100);
-      assertThat(client.answers().stream().skip(count))
+      assertThat(client.responses().stream().skip(count))
           .allSatisfy(
-              answer ->
-                  assertThat(answer.getEvents(0).getKv().getKey().toStringUtf8())
-                      .isEqualTo("k" + answer.getWatchId()));
+              response ->
+                  assertThat(response.getEvents(0).getKv().getKey().toStringUtf8())
+                      .isEqualTo("k" + response.getWatchId()));
     }
   }
 
   @Test
-  void progressNotify_otherKeysChange_isToldAgainAndAgain_onlyWhoAsked() {
+  void progressNotify_otherKeysChange_isNotifiedAgainAndAgain_onlyWhoRequested() {
     try (Served served = Served.open(options -> options.progressInterval(Duration.ofMillis(100)))) {
       Received<WatchRequest, WatchResponse> client = new Received<>(ALL);
       StreamObserver<WatchRequest> stream = WatchGrpc.newStub(served.channel()).watch(client);
       stream.onNext(watch("k"));
       stream.onNext(
           watch(WatchCreateRequest.newBuilder().setKey(Served.bytes("k")).setProgressNotify(true)));
-      client.await(answer -> answer.getWatchId() == 1);
+      client.await(response -> response.getWatchId() == 1);
 
       for (int i = 0; i < 2; i++) {
         long revision = served.store().kv().put("other", "1").revision().value();
-        client.await(answer -> answer.getHeader().getRevision() == revision);
+        client.await(response -> response.getHeader().getRevision() == revision);
       }
-      assertThat(client.answers().stream().filter(answer -> !answer.getCreated()))
+      assertThat(client.responses().stream().filter(response -> !response.getCreated()))
           .hasSizeGreaterThan(1)
-          .allMatch(answer -> answer.getWatchId() == 1 && answer.getEventsCount() == 0);
+          .allMatch(response -> response.getWatchId() == 1 && response.getEventsCount() == 0);
     }
   }
 
@@ -127,19 +127,19 @@ class WatchStreamTest {
         stream.onNext(watch("k" + i));
         served.put("k" + i, "1");
       }
-      await().until(() -> client.answers().size() >= count);
+      await().until(() -> client.responses().size() >= count);
       await().untilAsserted(() -> assertThat(revisions(client)).hasSize(count));
     }
   }
 
   @Test
-  void cancel_nothingFollows_unknownIdGetsNoAnswer_progressIsTold() {
+  void cancel_nothingFollows_unknownIdGetsNoResponse_progressIsNotified() {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> client = new Received<>(ALL);
       StreamObserver<WatchRequest> stream = WatchGrpc.newStub(served.channel()).watch(client);
       stream.onNext(watch("a"));
       stream.onNext(watch("b"));
-      await().until(() -> client.answers().size() == 2);
+      await().until(() -> client.responses().size() == 2);
       for (long id : new long[] {7, 0}) {
         stream.onNext(
             WatchRequest.newBuilder()
@@ -153,16 +153,18 @@ class WatchStreamTest {
               .setProgressRequest(WatchProgressRequest.getDefaultInstance())
               .build());
       client.await(
-          answer ->
-              !answer.getCreated() && answer.getWatchId() == 1 && answer.getEventsCount() == 0);
+          response ->
+              !response.getCreated()
+                  && response.getWatchId() == 1
+                  && response.getEventsCount() == 0);
 
-      assertThat(client.answers()).hasSize(4);
-      assertThat(client.answers().get(3).getHeader().getRevision()).isEqualTo(2);
+      assertThat(client.responses()).hasSize(4);
+      assertThat(client.responses().get(3).getHeader().getRevision()).isEqualTo(2);
     }
   }
 
   @Test
-  void largeRevision_fragmentsAskedFor_comesInParts_otherwiseWhole() {
+  void largeRevision_fragmentsRequested_comesInParts_otherwiseWhole() {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> parts = new Received<>(ALL);
       Received<WatchRequest, WatchResponse> whole = new Received<>(ALL);
@@ -184,11 +186,11 @@ class WatchStreamTest {
       served.store().kv().delete(KeyRange.prefix("k"), o -> o);
 
       await().until(() -> revisions(whole).size() == 20 && revisions(parts).size() == 20);
-      WatchResponse last = whole.answers().get(whole.answers().size() - 1);
+      WatchResponse last = whole.responses().get(whole.responses().size() - 1);
       assertThat(last.getEventsList()).hasSize(10);
       List<WatchResponse> deletes =
-          parts.answers().stream()
-              .filter(answer -> answer.getHeader().getRevision() == 12)
+          parts.responses().stream()
+              .filter(response -> response.getHeader().getRevision() == 12)
               .toList();
       assertThat(deletes).hasSizeGreaterThan(1);
       assertThat(deletes.stream().filter(WatchResponse::getFragment)).hasSize(deletes.size() - 1);
@@ -196,7 +198,7 @@ class WatchStreamTest {
   }
 
   @Test
-  void gatewayCloses_clientIsToldToGoOnElsewhere() {
+  void gatewayCloses_clientIsNotifiedToResumeElsewhere() {
     try (Served served = Served.open()) {
       Received<WatchRequest, WatchResponse> client = new Received<>(ALL);
       WatchGrpc.newStub(served.channel()).watch(client).onNext(watch("a"));
@@ -209,7 +211,7 @@ class WatchStreamTest {
   }
 
   @Test
-  void diskFails_clientIsToldToGoOnElsewhere() {
+  void diskFails_clientIsNotifiedToResumeElsewhere() {
     FailingStorage disk = new FailingStorage(new InMemoryStorage());
     ReplicatedStore store = LocalStore.open(disk, StoreLimits.DEFAULT, Optional.empty());
     try (Served served = Served.open(store, options -> options)) {
@@ -222,7 +224,7 @@ class WatchStreamTest {
       await().until(client.end()::isDone);
       assertThatThrownBy(() -> client.end().join())
           .hasMessageContaining("UNAVAILABLE: etcdserver: server stopped");
-      assertThat(client.answers()).hasSize(1);
+      assertThat(client.responses()).hasSize(1);
     }
   }
 

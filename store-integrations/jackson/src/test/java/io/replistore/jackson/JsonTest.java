@@ -101,7 +101,7 @@ class JsonTest {
 
   @ParameterizedTest
   @EnumSource
-  void write_status_tellsWhoLeads(Jackson jackson) {
+  void write_status_reportsWhoLeads(Jackson jackson) {
     assertThat(jackson.write(store.status())).contains("\"leader\":\"local\"");
     assertThat(jackson.write(store.cluster().health())).contains("\"healthy\":true");
     assertThat(jackson.write(store.metrics())).contains("\"member\":\"local\"");

@@ -51,7 +51,7 @@ class ReplistoreExtensionTest {
   }
 
   @Test
-  void cluster_leaderKilled_goesOn(TestCluster cluster) {
+  void cluster_leaderKilled_continues(TestCluster cluster) {
     cluster.leader().store().kv().put("a", "1");
     cluster.leader().kill();
 
@@ -79,7 +79,7 @@ class SharedStoreTest {
   }
 
   @RepeatedTest(2)
-  void store_askedForBeforeAll_isShared(ReplicatedStore store) {
+  void store_requestedBeforeAll_isShared(ReplicatedStore store) {
     assertThat(store).isSameAs(shared);
     assertThat(store.kv().get("filled").utf8()).isEqualTo("once");
   }

@@ -13,18 +13,18 @@ import java.util.function.ToLongFunction;
 
 /** Metrics of scheduled backups. */
 final class BackupMeters {
-  private final MetricsCache figures;
+  private final MetricsCache metrics;
   private final Tags tags;
 
-  BackupMeters(MetricsCache figures, Tags tags) {
-    this.figures = figures;
+  BackupMeters(MetricsCache metrics, Tags tags) {
+    this.metrics = metrics;
     this.tags = tags;
   }
 
   void bindTo(MeterRegistry registry) {
     Meters.remove(registry, "replistore.backup.age", tags);
     TimeGauge.builder(
-            "replistore.backup.age", figures, TimeUnit.SECONDS, f -> f.now(BackupMeters::age))
+            "replistore.backup.age", metrics, TimeUnit.SECONDS, f -> f.now(BackupMeters::age))
         .description("on the leader, time since the newest backup started")
         .tags(tags)
         .register(registry);
@@ -36,7 +36,7 @@ final class BackupMeters {
     Meters.remove(registry, "replistore.backups", tags.and("result", result));
     FunctionCounter.builder(
             "replistore.backups",
-            figures,
+            metrics,
             f -> f.total(r -> r.backups().stream().mapToLong(number).sum()))
         .description("scheduled backups of this member")
         .tags(tags.and("result", result))

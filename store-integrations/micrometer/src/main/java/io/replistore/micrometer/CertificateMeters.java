@@ -16,11 +16,11 @@ final class CertificateMeters {
   /** Bound in advance, because a gateway may be opened later. */
   private static final List<String> USES = List.of("peer", "gateway");
 
-  private final MetricsCache figures;
+  private final MetricsCache metrics;
   private final Tags tags;
 
-  CertificateMeters(MetricsCache figures, Tags tags) {
-    this.figures = figures;
+  CertificateMeters(MetricsCache metrics, Tags tags) {
+    this.metrics = metrics;
     this.tags = tags;
   }
 
@@ -35,7 +35,7 @@ final class CertificateMeters {
     Tags with = tags.and("use", use).and("kind", isAuthority ? "ca" : "own");
     Meters.remove(registry, NAME, with);
     TimeGauge.builder(
-            NAME, figures, TimeUnit.SECONDS, f -> f.now(r -> remaining(r, use, isAuthority)))
+            NAME, metrics, TimeUnit.SECONDS, f -> f.now(r -> remaining(r, use, isAuthority)))
         .description("time until the certificate expires; negative if it has expired")
         .tags(with)
         .register(registry);

@@ -18,16 +18,16 @@ import java.util.stream.Collectors;
 /** Replication lag: one meter for each other member, while it belongs to the cluster. */
 final class FollowerMeters implements MembershipListener {
   private final MemberId self;
-  private final MetricsCache figures;
+  private final MetricsCache metrics;
   private final MeterRegistry registry;
   private final Tags tags;
 
   /** Only used by the listener, which is never called concurrently. */
   private final Map<MemberId, Meter> meters = new HashMap<>();
 
-  FollowerMeters(MemberId self, MetricsCache figures, MeterRegistry registry, Tags tags) {
+  FollowerMeters(MemberId self, MetricsCache metrics, MeterRegistry registry, Tags tags) {
     this.self = self;
-    this.figures = figures;
+    this.metrics = metrics;
     this.registry = registry;
     this.tags = tags;
   }
@@ -45,7 +45,7 @@ final class FollowerMeters implements MembershipListener {
   private Meter register(MemberId follower) {
     Tags all = tags.and("follower", follower.name());
     Meters.remove(registry, "replistore.raft.follower.lag", all);
-    return Gauge.builder("replistore.raft.follower.lag", figures, f -> f.now(r -> lag(r, follower)))
+    return Gauge.builder("replistore.raft.follower.lag", metrics, f -> f.now(r -> lag(r, follower)))
         .description(
             "on the leader, the member's replication lag in log entries; 0 on other members")
         .tags(all)

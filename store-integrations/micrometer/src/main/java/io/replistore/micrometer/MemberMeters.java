@@ -16,11 +16,11 @@ import java.util.function.ToDoubleFunction;
 
 /** Meters of a member's local state. */
 final class MemberMeters {
-  private final MetricsCache figures;
+  private final MetricsCache metrics;
   private final Tags tags;
 
-  MemberMeters(MetricsCache figures, Tags tags) {
-    this.figures = figures;
+  MemberMeters(MetricsCache metrics, Tags tags) {
+    this.metrics = metrics;
     this.tags = tags;
   }
 
@@ -30,7 +30,7 @@ final class MemberMeters {
     bindHealth(registry);
     bindData(registry);
     bindClients(registry);
-    new BackupMeters(figures, tags).bindTo(registry);
+    new BackupMeters(metrics, tags).bindTo(registry);
   }
 
   private void bindRaft(MeterRegistry registry) {
@@ -115,7 +115,7 @@ final class MemberMeters {
         "healthy",
         "1 if this member serves and has no critical alarm",
         r -> flag(r.health().healthy()));
-    new CertificateMeters(figures, tags).bindTo(registry);
+    new CertificateMeters(metrics, tags).bindTo(registry);
     for (Alarm alarm : Alarm.values()) {
       gauge(
           registry,
@@ -142,7 +142,7 @@ final class MemberMeters {
       MeterRegistry registry, String direction, ToDoubleFunction<PeerTraffic> number) {
     Meters.remove(registry, name("raft.traffic"), tags.and("direction", direction));
     FunctionCounter.builder(
-            name("raft.traffic"), figures, f -> f.total(r -> number.applyAsDouble(r.traffic())))
+            name("raft.traffic"), metrics, f -> f.total(r -> number.applyAsDouble(r.traffic())))
         .description("peer traffic of this member")
         .baseUnit(BaseUnits.BYTES)
         .tags(tags.and("direction", direction))
@@ -171,7 +171,7 @@ final class MemberMeters {
         "data size on disk, excluding the log and snapshots",
         status -> status.storageBytes().orElse(0));
     Meters.remove(registry, name("log.size"), tags);
-    Gauge.builder(name("log.size"), figures, f -> f.now(r -> r.metrics().log().bytes()))
+    Gauge.builder(name("log.size"), metrics, f -> f.now(r -> r.metrics().log().bytes()))
         .description("log size on disk")
         .baseUnit(BaseUnits.BYTES)
         .tags(tags)
@@ -193,7 +193,7 @@ final class MemberMeters {
       String description,
       ToDoubleFunction<StoreStatus> number) {
     Meters.remove(registry, name(name), tags);
-    Gauge.builder(name(name), figures, f -> f.now(r -> number.applyAsDouble(r.status())))
+    Gauge.builder(name(name), metrics, f -> f.now(r -> number.applyAsDouble(r.status())))
         .description(description)
         .baseUnit(BaseUnits.BYTES)
         .tags(tags)
@@ -233,7 +233,7 @@ final class MemberMeters {
       Tags with,
       ToDoubleFunction<Reading> number) {
     Meters.remove(registry, name(name), with);
-    Gauge.builder(name(name), figures, f -> f.now(number))
+    Gauge.builder(name(name), metrics, f -> f.now(number))
         .description(description)
         .tags(with)
         .strongReference(true) // all meters need the figures, and nothing else may reference them
@@ -247,7 +247,7 @@ final class MemberMeters {
       Tags with,
       ToDoubleFunction<Reading> number) {
     Meters.remove(registry, name(name), with);
-    FunctionCounter.builder(name(name), figures, f -> f.total(number))
+    FunctionCounter.builder(name(name), metrics, f -> f.total(number))
         .description(description)
         .tags(with)
         .register(registry);

@@ -48,18 +48,18 @@ final class MetricsCache {
   }
 
   /** For a gauge: the current value; NaN if the store is closed or cannot report it. */
-  double now(ToDoubleFunction<Reading> figure) {
-    return of(read(), figure);
+  double now(ToDoubleFunction<Reading> metric) {
+    return of(read(), metric);
   }
 
   /** For a counter: the total, which is kept after the store is closed. */
-  synchronized double total(ToDoubleFunction<Reading> figure) {
+  synchronized double total(ToDoubleFunction<Reading> metric) {
     Reading present = read();
-    return of(present == null ? last : present, figure);
+    return of(present == null ? last : present, metric);
   }
 
-  private static double of(@Nullable Reading reading, ToDoubleFunction<Reading> figure) {
-    return reading == null ? Double.NaN : figure.applyAsDouble(reading);
+  private static double of(@Nullable Reading reading, ToDoubleFunction<Reading> metric) {
+    return reading == null ? Double.NaN : metric.applyAsDouble(reading);
   }
 
   private synchronized @Nullable Reading read() {

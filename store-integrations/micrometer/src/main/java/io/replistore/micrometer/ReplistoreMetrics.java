@@ -47,9 +47,9 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
    */
   @Override
   public void bindTo(MeterRegistry registry) {
-    MetricsCache figures = new MetricsCache(store);
-    new MemberMeters(figures, tags).bindTo(registry);
-    FollowerMeters followers = new FollowerMeters(store.cluster().self(), figures, registry, tags);
+    MetricsCache metrics = new MetricsCache(store);
+    new MemberMeters(metrics, tags).bindTo(registry);
+    FollowerMeters followers = new FollowerMeters(store.cluster().self(), metrics, registry, tags);
     subscriptions.add(store.cluster().addMembershipListener(followers));
     subscriptions.add(store.monitoring().addTimingListener(new TimingMeters(registry, tags)));
   }

@@ -202,9 +202,9 @@ class ReplistoreMetricsTest {
     try (ReplicatedStore store = InMemoryStore.create()) {
       new ReplistoreMetrics(store).bindTo(registry);
       // The one call to this listener comes after that to the listener of the metrics.
-      CountDownLatch told = new CountDownLatch(1);
-      store.cluster().addMembershipListener(members -> told.countDown());
-      await().until(() -> told.getCount() == 0);
+      CountDownLatch reported = new CountDownLatch(1);
+      store.cluster().addMembershipListener(members -> reported.countDown());
+      await().until(() -> reported.getCount() == 0);
       WeakReference<Object> garbage = new WeakReference<>(new Object());
       await()
           .until(

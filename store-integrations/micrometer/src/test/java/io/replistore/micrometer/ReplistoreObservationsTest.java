@@ -66,7 +66,7 @@ class ReplistoreObservationsTest {
   }
 
   @Test
-  void request_refused_tellsWhy() {
+  void request_rejected_reportsWhy() {
     try (ReplistoreObservations traces = new ReplistoreObservations(store, observations)) {
       assertThatThrownBy(() -> store.kv().put("a", "1", o -> o.lease(LeaseId.of(7))))
           .isInstanceOf(LeaseNotFoundException.class);

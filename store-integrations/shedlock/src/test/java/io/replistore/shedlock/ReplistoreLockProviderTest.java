@@ -167,17 +167,17 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
     return wrapped(
         ReplicatedStore.class,
         store,
-        (method, answer) ->
+        (method, response) ->
             method.equals("txn") && isLosing.getAsBoolean()
-                ? wrapped(Txn.class, (Txn) answer, this::lose)
-                : answer);
+                ? wrapped(Txn.class, (Txn) response, this::lose)
+                : response);
   }
 
-  private Object lose(String method, Object answer) {
+  private Object lose(String method, Object response) {
     if (method.equals("commit")) {
       throw new IndeterminateException("the answer was lost");
     }
-    return wrapped(Txn.class, (Txn) answer, this::lose);
+    return wrapped(Txn.class, (Txn) response, this::lose);
   }
 
   /** Calls {@code target}, and gives back what {@code after} makes of its answers. */

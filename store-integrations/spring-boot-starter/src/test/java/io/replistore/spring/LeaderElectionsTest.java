@@ -119,7 +119,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void guard_askedForByTheListenerOfTheGrant_isThere() {
+  void guard_requestedByTheListenerOfTheGrant_isThere() {
     // With a manual clock it is called while this instance still joins.
     try (ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()))) {
       List<Compare> guards = new ArrayList<>();
@@ -133,7 +133,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void stop_listenerIsSlow_endsWhenItWasTold() {
+  void stop_listenerIsSlow_endsWhenItWasNotified() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       List<Object> events = new CopyOnWriteArrayList<>();
       CompletableFuture<Void> mayEnd = new CompletableFuture<>();
@@ -343,7 +343,7 @@ class LeaderElectionsTest {
   /** No proxy could keep it from running. */
   @ParameterizedTest
   @ValueSource(classes = {PrivateJob.class, StaticJob.class, FinalJob.class})
-  void onLeader_methodThatCannotBeOverridden_isRefused(Class<?> job) {
+  void onLeader_methodThatCannotBeOverridden_isRejected(Class<?> job) {
     ReplistoreAutoConfigurationTest.MEMORY
         .withBean(job)
         .run(
@@ -355,7 +355,7 @@ class LeaderElectionsTest {
   }
 
   @Test
-  void onLeader_methodWithResult_isRefused() {
+  void onLeader_methodWithResult_isRejected() {
     ReplistoreAutoConfigurationTest.MEMORY
         .withUserConfiguration(WithResult.class)
         .run(

@@ -166,7 +166,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void backup_intervalThatIsRefused_givesTheDirectoryBack() {
+  void backup_intervalThatIsRejected_givesTheDirectoryBack() {
     ApplicationContextRunner raft = alone(LoopbackPorts.free());
     raft.withPropertyValues(
             "replistore.backup.directory=" + directory.resolve("backups"),
@@ -180,7 +180,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void raftMode_withoutAnAddress_saysWhatToSet() {
+  void raftMode_withoutAnAddress_reportsWhatToSet() {
     RUNNER
         .withPropertyValues("replistore.member=node-a")
         .run(
@@ -271,7 +271,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void health_severalAlarms_tellsAll() throws IOException {
+  void health_severalAlarms_reportsAll() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
     try (ReplicatedStore store =
         InMemoryStore.create(o -> o.limits(StoreLimits.builder().quotaBytes(100).build()))) {
@@ -359,7 +359,7 @@ class ReplistoreAutoConfigurationTest {
   }
 
   @Test
-  void registration_withoutWebServerAndAddress_saysWhatToSet() {
+  void registration_withoutWebServerAndAddress_reportsWhatToSet() {
     alone(LoopbackPorts.free())
         .withPropertyValues("replistore.registration.service=orders")
         .run(

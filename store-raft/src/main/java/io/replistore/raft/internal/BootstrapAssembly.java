@@ -116,7 +116,7 @@ final class BootstrapAssembly implements AutoCloseable {
         new Bootstrap(
             members, context.timing(), settings, start -> begin(start, startNode, onFailure));
     undecided = bootstrap;
-    others.tell(bootstrap);
+    others.notifyListener(bootstrap);
     context.leadership().onRequestWithoutLeader(bootstrap::onRequest);
     bootstrap.start();
   }
@@ -169,7 +169,7 @@ final class BootstrapAssembly implements AutoCloseable {
       close();
     }
     members.begin(start.incarnation());
-    others.tell(null);
+    others.notifyListener(null);
     logStart(start);
     startNode.run();
   }

@@ -26,7 +26,7 @@ public final class ClusterName {
         .or(
             () -> {
               List<String> others = others(config);
-              return others.isEmpty() ? Optional.empty() : ask(config, others);
+              return others.isEmpty() ? Optional.empty() : query(config, others);
             });
   }
 
@@ -42,16 +42,16 @@ public final class ClusterName {
         .toList();
   }
 
-  private static Optional<String> ask(RaftStoreConfig config, List<String> others) {
+  private static Optional<String> query(RaftStoreConfig config, List<String> others) {
     LocalMember local =
         new LocalMember(
             "", config.self().name(), config.selfAddress(), config.bindHost(), config.bindPort());
     try (NetworkPort port =
         MemberEnvironment.real(config).network().open(local, from -> new Question())) {
-      List<Question> questions = others.stream().map(address -> ask(port, address)).toList();
+      List<Question> questions = others.stream().map(address -> query(port, address)).toList();
       List<String> names =
           questions.stream()
-              .map(question -> question.answer.join())
+              .map(question -> question.response.join())
               .flatMap(Optional::stream)
               .distinct()
               .toList();
@@ -64,7 +64,7 @@ public final class ClusterName {
     }
   }
 
-  private static Question ask(NetworkPort port, String address) {
+  private static Question query(NetworkPort port, String address) {
     Question question = new Question();
     port.connect(new RemoteMember(address, ""), question);
     return question;
@@ -72,7 +72,7 @@ public final class ClusterName {
 
   /** A connection that the peer rejects; the rejection reason contains the cluster name. */
   private static final class Question implements ConnectionListener {
-    final CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
+    final CompletableFuture<Optional<String>> response = new CompletableFuture<>();
 
     @Override
     public void onOpen(Connection connection) {
@@ -84,7 +84,7 @@ public final class ClusterName {
 
     @Override
     public void onClosed(String reason) {
-      answer.complete(Hello.clusterIn(reason));
+      response.complete(Hello.clusterIn(reason));
     }
   }
 }

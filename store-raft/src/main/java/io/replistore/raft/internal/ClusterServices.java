@@ -63,8 +63,8 @@ final class ClusterServices {
   private final MemberChangeRequests changes;
   private final MembershipView membership;
   private final SettingsReporter announcer;
-  private final Autopilot arranging;
-  private final AutopilotView arranged;
+  private final Autopilot autopilot;
+  private final AutopilotView autopilotView;
   private final MemberAttributes attributes;
   private final PeerIdentities others;
   private final ConfiguredPeers peers;
@@ -107,7 +107,7 @@ final class ClusterServices {
             context,
             new JRaftConfiguration(node, context.ticker(), () -> proposeNothing(proposer)),
             bound -> proposer.proposeInTerm(bound.command(), bound.term(), bound.timeout()),
-            replication::handOver,
+            replication::transfer,
             others::idFor,
             others::commonVersion);
     peers = new ConfiguredPeers(context, leader, others, state::fail);
@@ -118,19 +118,19 @@ final class ClusterServices {
     state.checkDataWith(corruptionCheck);
     attributes = new MemberAttributes(context);
     announcer = new SettingsReporter(context, () -> state.serving().failure() == null);
-    arranging = new Autopilot(context, leader, reports, replication, announcer);
+    autopilot = new Autopilot(context, leader, reports, replication, announcer);
     AddressUpdates addresses = new AddressUpdates(context, leader, reports);
     AddressLookup lookup = new AddressLookup(context, events);
     RejoinCoordinator renewals =
-        new RejoinCoordinator(context, leader, others::incarnation, this::isAnswering);
+        new RejoinCoordinator(context, leader, others::incarnation, this::isResponding);
     ReplicationWatchdog watchdog =
         new ReplicationWatchdog(context, reports, replication, others::withoutData);
-    arranged = new AutopilotView(context, arranging, announcer);
+    autopilotView = new AutopilotView(context, autopilot, announcer);
     readiness =
         new Readiness(
             context,
             reports,
-            new ReadinessSources(state, node, others, context.calls(), announcer, arranged));
+            new ReadinessSources(state, node, others, context.calls(), announcer, autopilotView));
     monitor =
         new HealthMonitor(
             context,
@@ -140,10 +140,10 @@ final class ClusterServices {
             watchdog::isStalled,
             others::withoutData,
             () -> onRound(watchdog, addresses, lookup, renewals));
-    arranging.pollWith(monitor::pollNow);
+    autopilot.pollWith(monitor::pollNow);
     health = new HealthView(context, monitor, reports, readiness);
     changes = new MemberChangeRequests(context, leader, state.serving()::reason);
-    membership = new MembershipView(context, changes, requests, arranged);
+    membership = new MembershipView(context, changes, requests, autopilotView);
     Runnable unused = context.leadership().addListener(this::onLeadership);
     Runnable unusedToo = context.members().addListener(this::onTable);
     Runnable unusedAlso =
@@ -176,14 +176,14 @@ final class ClusterServices {
       AddressUpdates addresses,
       AddressLookup lookup,
       RejoinCoordinator renewals) {
-    renewals.look();
+    renewals.check();
     peers.onRound();
     splitBrain.onRound();
-    watchdog.look();
-    addresses.look();
-    lookup.look();
-    announcer.look();
-    arranging.onRound();
+    watchdog.check();
+    addresses.check();
+    lookup.check();
+    announcer.check();
+    autopilot.onRound();
     readiness.onRound();
     corruptionCheck.onRound();
     if (context.members().table().version().isBefore(ClusterVersion.CURRENT)) {
@@ -219,7 +219,7 @@ final class ClusterServices {
   }
 
   private Optional<String> waitingAt(MemberId id) {
-    return arranging.waitingAt(id);
+    return autopilot.waitingAt(id);
   }
 
   /**
@@ -232,30 +232,30 @@ final class ClusterServices {
   }
 
   /** Whether {@code id} responds to this member's Raft node, which is the leader. */
-  private boolean isAnswering(MemberId id) {
+  private boolean isResponding(MemberId id) {
     JRaftNode running = node.get();
-    return running != null && running.isAnswering(id);
+    return running != null && running.isResponding(id);
   }
 
   /**
    * This member's status report.
    *
-   * @param header the header that {@code asker} sent; null if it runs an older release
+   * @param header the header that {@code requester} sent; null if it runs an older release
    */
-  ReportResponse reportTo(MemberId asker, @Nullable MessageHeader header) {
-    others.onQuestion(asker, header);
+  ReportResponse reportTo(MemberId requester, @Nullable MessageHeader header) {
+    others.onQuestion(requester, header);
     int incarnation = header == null ? Incarnation.FIRST : header.incarnation();
-    return reports.answer(new Incarnation(asker, incarnation)).with(readiness.state());
+    return reports.response(new Incarnation(requester, incarnation)).with(readiness.state());
   }
 
   /** Starts a leadership transfer; returns whether it started. */
-  boolean handOver() {
-    return replication.handOver();
+  boolean transfer() {
+    return replication.transfer();
   }
 
-  /** See {@link AutopilotView#handOverVote}. */
-  void handOverVote() {
-    arranged.handOverVote();
+  /** See {@link AutopilotView#transferVote}. */
+  void transferVote() {
+    autopilotView.transferVote();
   }
 
   MembershipLeader leader() {
@@ -266,8 +266,8 @@ final class ClusterServices {
     return announcer;
   }
 
-  Autopilot arranging() {
-    return arranging;
+  Autopilot autopilot() {
+    return autopilot;
   }
 
   MemberAttributes attributes() {

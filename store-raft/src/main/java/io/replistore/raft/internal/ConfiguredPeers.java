@@ -101,7 +101,7 @@ final class ConfiguredPeers {
     MemberTable table = members.table();
     List<MemberId> missing = compare(table);
     warnIfLasting(missing, table);
-    if (!context.leadership().view().isLeading() || table.founding() == 0 || !isGrowing()) {
+    if (!context.leadership().view().isLeading() || table.clusterId() == 0 || !isGrowing()) {
       return;
     }
     missing.forEach(this::probe);
@@ -175,12 +175,12 @@ final class ConfiguredPeers {
     if (address.isEmpty() || !probing.add(id)) {
       return;
     }
-    byte[] asker = RpcCodec.encodeMember(members.self());
+    byte[] requester = RpcCodec.encodeMember(members.self());
     Retries.begin(
-        () -> context.calls().callAt(address, id, RpcCodec.Kind.REPORT, asker, PROBE_TIMEOUT),
+        () -> context.calls().callAt(address, id, RpcCodec.Kind.REPORT, requester, PROBE_TIMEOUT),
         (response, error) -> {
           probing.remove(id);
-          if (response instanceof RpcCodec.Answer.Done && others.awaitsAdmission(id)) {
+          if (response instanceof RpcCodec.Response.Done && others.awaitsAdmission(id)) {
             change(new MemberChange.AddLearner(id, address));
           } else if (error != null && isOtherCluster(error) && members.isOnlyVoter()) {
             stop.accept(splitBrain(id, address));

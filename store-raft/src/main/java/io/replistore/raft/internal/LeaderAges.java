@@ -64,7 +64,7 @@ final class LeaderAges implements AutoCloseable {
                 (response, failure) -> {
                   if (failure != null) {
                     fetchLater(leader, view, delay);
-                  } else if (response instanceof RpcCodec.Answer.Done done) {
+                  } else if (response instanceof RpcCodec.Response.Done done) {
                     ages.merge(AgesCodec.decode(done.payload().bytes()));
                   }
                 });

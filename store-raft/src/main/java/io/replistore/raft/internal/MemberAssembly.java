@@ -64,7 +64,7 @@ final class MemberAssembly implements AutoCloseable {
   private final MemberDisk disk;
   private final MemberThreads threads;
   private final LocalState state;
-  private final ClusterIdGuard founding;
+  private final ClusterIdGuard clusterId;
   private final PeerIdentities others;
   private final MemberContext context;
   private final MemberNode node;
@@ -116,9 +116,9 @@ final class MemberAssembly implements AutoCloseable {
       LeaseClockSwitch leaseClock = new LeaseClockSwitch(threads.ticker(), config);
       base.leases().accept(leaseClock.listener());
       closer.add(leaseClock::close);
-      founding = new ClusterIdGuard(disk);
+      clusterId = new ClusterIdGuard(disk);
       joinTable();
-      others = new PeerIdentities(members, founding, threads.ticker());
+      others = new PeerIdentities(members, clusterId, threads.ticker());
       RpcCalls calls = new RpcCalls(members, others, threads.calls(), threads.urgent());
       MemberClock timing = MemberClock.of(threads.ticker(), threads.calls());
       context = new MemberContext(config, members, leadership, timing, calls);
@@ -176,7 +176,7 @@ final class MemberAssembly implements AutoCloseable {
     closer.add(members.follow(state.members()));
     Runnable record =
         () -> {
-          founding.onCommitted(members.table().founding());
+          clusterId.onCommitted(members.table().clusterId());
           disk.recordVersion(members.table().version());
         };
     record.run();
@@ -184,7 +184,7 @@ final class MemberAssembly implements AutoCloseable {
     if (members.isRemoved()) {
       throw new MemberRemovedException(config.self());
     }
-    members.otherAddress().ifPresent(known -> OperatorEvents.tellMove(log, config, known));
+    members.otherAddress().ifPresent(known -> OperatorEvents.logMove(log, config, known));
   }
 
   private RaftStateMachine newStateMachine() {
@@ -209,7 +209,7 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   private void countApplied(MemberMetrics metrics) {
-    machine.tellTimes(state.timings());
+    machine.reportTimes(state.timings());
     machine.whenApplied(
         (entries, passedOver, bytes) -> {
           metrics.onApplied(entries);
@@ -227,8 +227,8 @@ final class MemberAssembly implements AutoCloseable {
             started -> end(connections, started));
     closer.add(nodeStart::close);
     closer.add(this::leave);
-    closer.add(this::refuse);
-    Runnable unused = clusterParts.health().addListener(snapshots::look);
+    closer.add(this::reject);
+    Runnable unused = clusterParts.health().addListener(snapshots::check);
     Runnable unusedToo = clusterParts.health().addListener(this::checkSuperseded);
     int incarnation = incarnationOnDisk();
     if (state.serving().failure() != null) {
@@ -283,7 +283,7 @@ final class MemberAssembly implements AutoCloseable {
 
   private Optional<String> reasonWithoutLeader() {
     return others
-        .strangers()
+        .foreignPeers()
         .or(context.calls()::rejection)
         .or(bootstrap::reason)
         .or(others::lostMajority);
@@ -310,8 +310,8 @@ final class MemberAssembly implements AutoCloseable {
     snapshots.counts().onStarted();
     requests.connect(started);
     // A snapshot covers the node's applied index, which the node updates after each batch.
-    started.parts().whenApplied(snapshots::look);
-    RejectedSnapshots.follow(started, snapshotReads, clusterParts::handOver);
+    started.parts().whenApplied(snapshots::check);
+    RejectedSnapshots.follow(started, snapshotReads, clusterParts::transfer);
     node.onStarted(started);
   }
 
@@ -319,7 +319,7 @@ final class MemberAssembly implements AutoCloseable {
     AdaptiveElectionTimeout electionTimeout =
         new AdaptiveElectionTimeout(threads.ticker(), config.electionTimeout());
     RaftRpcClient client = connections.client(electionTimeout);
-    client.tellTimes(state.timings());
+    client.reportTimes(state.timings());
     GuardedNode created = requests.newNode(electionTimeout);
     try {
       return JRaftNode.start(
@@ -366,8 +366,8 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   /** This member's cluster ID; 0 if there is none. */
-  long foundingId() {
-    return founding.own().id();
+  long clusterId() {
+    return clusterId.own().id();
   }
 
   MemberNode node() {
@@ -380,16 +380,16 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   /** Prepares a graceful shutdown, while this member still takes part in the cluster. */
-  void handOverVote() {
+  void transferVote() {
     if (!gate.isEnded() && state.serving().failure() == null) {
-      clusterParts.handOverVote();
+      clusterParts.transferVote();
     }
   }
 
   /** Rejects new requests and fails pending ones. */
-  void refuse() {
+  void reject() {
     clusterParts.close();
-    requests.close(state.serving().isRepairing() ? refusal() : new StoreClosedException());
+    requests.close(state.serving().isRepairing() ? rejection() : new StoreClosedException());
   }
 
   /**
@@ -409,8 +409,8 @@ final class MemberAssembly implements AutoCloseable {
             () -> AppliedEntry.of(state.store().meta()), loaded, created::currentTerm, this::stop);
     created.guardHistory(history);
     client.guardHistory(history);
-    founding.onLoaded(
-        loaded.foundingLog(created::currentTerm, disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX),
+    clusterId.onLoaded(
+        loaded.bootstrapLog(created::currentTerm, disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX),
         !members.founders().isEmpty());
     long skipped =
         loaded.skipApplied(state.machine().appliedIndex(), state.machine().appliedTerm());
@@ -418,14 +418,14 @@ final class MemberAssembly implements AutoCloseable {
     snapshots.onLoaded(loaded, skipped);
   }
 
-  private StoreException refusal() {
+  private StoreException rejection() {
     return Objects.requireNonNullElseGet(state.serving().reason(), StoreClosedException::new);
   }
 
   /** Stops the rest of this member after its state has failed. Any thread; called once. */
   private void onFailure(StoreException cause) {
-    requests.fail(refusal());
-    clusterParts.fail(refusal());
+    requests.fail(rejection());
+    clusterParts.fail(rejection());
     if (!node.isRemoved()) {
       log.error(
           state.serving().isRepairing()

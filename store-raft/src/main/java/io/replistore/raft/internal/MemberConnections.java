@@ -75,20 +75,20 @@ final class MemberConnections implements AutoCloseable {
   /** The RPC client for a Raft node. */
   RaftRpcClient client(AdaptiveElectionTimeout electionTimeout) {
     return new RaftRpcClient(
-        peers, context, offers, others, electionTimeout, this::isHandledAtOnce);
+        peers, context, offers, others, electionTimeout, this::isHandledInline);
   }
 
-  private boolean isHandledAtOnce(MemberId from, Object request, Object answer) {
+  private boolean isHandledInline(MemberId from, Object request, Object response) {
     JRaftNode node = direct;
-    return node != null && node.isQuick(from, request, answer);
+    return node != null && node.isQuick(from, request, response);
   }
 
   /** Starts delivering incoming messages to {@code node}. */
   void connect(JRaftNode node) {
     Optional<Executor> network = peers.ownThread();
     if (network.isPresent()) {
-      incoming.handleAtOnceBy(node::handleAtOnce);
-      node.appendAtOnceBy(network.get());
+      incoming.setInlineHandler(node::handleInline);
+      node.setInlineAppend(network.get());
       direct = node;
     }
     incoming.connect(node.service());

@@ -38,16 +38,16 @@ final class MemberObserver {
   Runnable begin(Executor executor, BooleanSupplier isOver) {
     Members members = context.members();
     OperatorEvents lines =
-        new OperatorEvents(log, members.cluster(), members.self(), context.ticker(), look());
+        new OperatorEvents(log, members.cluster(), members.self(), context.ticker(), check());
     StateNotifier<OperatorEvents.Sight> notifier =
         new StateNotifier<>(
-            new StateNotifier.Source<>(executor, this::look, (told, now) -> false, isOver),
-            lines::look);
-    Runnable unused = health.addListener(notifier::notifyNews);
+            new StateNotifier.Source<>(executor, this::check, (reported, now) -> false, isOver),
+            lines::check);
+    Runnable unused = health.addListener(notifier::signal);
     return notifier::close;
   }
 
-  private OperatorEvents.Sight look() {
+  private OperatorEvents.Sight check() {
     return new OperatorEvents.Sight(
         health.local(),
         context.leadership().reasonOfAbsence(),

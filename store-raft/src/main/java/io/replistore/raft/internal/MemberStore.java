@@ -181,9 +181,9 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   }
 
   /** Rejects new requests and fails pending ones. */
-  void refuse() {
+  void reject() {
     cluster.close();
-    parts().refuse();
+    parts().reject();
   }
 
   @Override
@@ -243,7 +243,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   @Override
   public void close() {
     try {
-      parts().handOverVote();
+      parts().transferVote();
     } finally {
       threads.beginClosing();
       closer.run();

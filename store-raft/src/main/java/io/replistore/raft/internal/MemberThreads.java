@@ -73,9 +73,9 @@ final class MemberThreads implements AutoCloseable {
     completer = pool("completer", 1);
     callbacks = elasticPool("callback", 2);
     calls = pool("call", 4);
-    raft = refusing(pool("rpc", 4));
-    serve = refusing(pool("serve", 4));
-    urgent = refusing(pool("urgent", 2));
+    raft = rejecting(pool("rpc", 4));
+    serve = rejecting(pool("serve", 4));
+    urgent = rejecting(pool("urgent", 2));
     snapshots = pool("snapshot", 2);
     background = pool("background", 2);
     compaction = pool("compaction", 1);
@@ -96,7 +96,7 @@ final class MemberThreads implements AutoCloseable {
   }
 
   /** An executor that rejects tasks when too many are queued or no thread can be created. */
-  static Executor refusing(ExecutorService pool) {
+  static Executor rejecting(ExecutorService pool) {
     Semaphore free = new Semaphore(REQUESTS_MAX);
     return task -> {
       if (!free.tryAcquire()) {

@@ -24,10 +24,10 @@ import org.slf4j.Logger;
  */
 final class OperatorEvents {
   /** How long a leader or member must be missing before a warning is logged. */
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** The same for an empty peer, which has no leader until the leader has found and added it. */
-  static final Duration ADMISSION_PATIENCE = Duration.ofSeconds(30);
+  static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String OF_MEMBER = " store={} member={} other={} address={} role={}";
   private static final String ADDED = "member added" + OF_MEMBER;
@@ -42,8 +42,8 @@ final class OperatorEvents {
   private Optional<MemberId> leader = Optional.empty();
   private long term;
   private long leaderlessSince;
-  private boolean isLossTold;
-  private boolean isReasonTold;
+  private boolean isLossLogged;
+  private boolean isReasonLogged;
   private final Map<MemberId, Long> silentSince = new HashMap<>();
   private final Set<MemberId> silent = new HashSet<>();
   private Map<MemberId, Member> members = Map.of();
@@ -94,7 +94,7 @@ final class OperatorEvents {
   /**
    * Logs that the cluster knows this member by the address {@code known}, not the configured one.
    */
-  static void tellMove(Logger log, RaftStoreConfig config, String known) {
+  static void logMove(Logger log, RaftStoreConfig config, String known) {
     log.info(
         "configured address differs from the one in the member table; notifying the other members"
             + " store={} member={} configured={} known={}",
@@ -105,17 +105,17 @@ final class OperatorEvents {
   }
 
   /** Logs what has changed since the last observation. */
-  synchronized void look(Sight now) {
-    lookAtLeader(now.health(), now.reason(), now.awaitsAdmission() ? ADMISSION_PATIENCE : PATIENCE);
-    lookAtSilence(now.health());
-    lookAtMembers(now.members());
-    lookAtData(now);
+  synchronized void check(Sight now) {
+    checkLeader(now.health(), now.reason(), now.awaitsAdmission() ? ADMISSION_TIMEOUT : TIMEOUT);
+    checkSilence(now.health());
+    checkMembers(now.members());
+    checkData(now);
   }
 
-  private void lookAtLeader(ClusterHealth health, Optional<String> reason, Duration patience) {
+  private void checkLeader(ClusterHealth health, Optional<String> reason, Duration timeout) {
     if (health.leader().isPresent()) {
       long newTerm = health.term().value();
-      if (isLossTold) {
+      if (isLossLogged) {
         log.info(
             "quorum regained store={} member={} leader={} term={} seconds={}",
             store,
@@ -134,13 +134,13 @@ final class OperatorEvents {
       leader = health.leader();
       term = newTerm;
       leaderlessSince = ticker.nanos();
-      isLossTold = false;
-      isReasonTold = false;
-    } else if (isOver(leaderlessSince, patience)) {
+      isLossLogged = false;
+      isReasonLogged = false;
+    } else if (isOver(leaderlessSince, timeout)) {
       if (reason.isPresent() && isReasonNeeded(health)) {
-        tellReason(reason.get());
-      } else if (!isLossTold) {
-        isLossTold = tellLoss(health);
+        logReason(reason.get());
+      } else if (!isLossLogged) {
+        isLossLogged = logLoss(health);
       }
     }
   }
@@ -154,16 +154,16 @@ final class OperatorEvents {
   }
 
   /** Logged even after a general warning, because starting members or waiting would not help. */
-  private void tellReason(String reason) {
-    if (!isReasonTold) {
+  private void logReason(String reason) {
+    if (!isReasonLogged) {
       log.warn("no leader: {} store={} member={}", reason, store, self);
-      isReasonTold = true;
-      isLossTold = true;
+      isReasonLogged = true;
+      isLossLogged = true;
     }
   }
 
   /** Returns whether anything was logged; a stopped member logs its failure elsewhere. */
-  private boolean tellLoss(ClusterHealth health) {
+  private boolean logLoss(ClusterHealth health) {
     LeaderAbsence absence = health.leaderAbsence().orElseGet(LeaderAbsence.Electing::new);
     if (absence instanceof LeaderAbsence.NoQuorum lost) {
       log.warn(
@@ -196,7 +196,7 @@ final class OperatorEvents {
   }
 
   /** Only the leader monitors all other members. */
-  private void lookAtSilence(ClusterHealth health) {
+  private void checkSilence(ClusterHealth health) {
     if (!health.leader().equals(Optional.of(self))) {
       silentSince.clear();
       silent.clear();
@@ -209,7 +209,7 @@ final class OperatorEvents {
         if (silent.remove(id)) {
           log.info("member is reachable again store={} member={} other={}", store, self, id);
         }
-      } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos()), PATIENCE)
+      } else if (isOver(silentSince.computeIfAbsent(id, key -> ticker.nanos()), TIMEOUT)
           && silent.add(id)) {
         log.warn(
             "member is unreachable: start it, or replace it if it is permanently lost store={} member={} other={} reason={}",
@@ -221,11 +221,11 @@ final class OperatorEvents {
     }
   }
 
-  private boolean isOver(long sinceNanos, Duration patience) {
-    return ticker.nanos() - sinceNanos >= patience.toNanos();
+  private boolean isOver(long sinceNanos, Duration timeout) {
+    return ticker.nanos() - sinceNanos >= timeout.toNanos();
   }
 
-  private void lookAtMembers(List<Member> now) {
+  private void checkMembers(List<Member> now) {
     Map<MemberId, Member> before = members;
     Map<MemberId, Member> present = new HashMap<>();
     now.forEach(member -> present.put(member.id(), member));
@@ -250,7 +250,7 @@ final class OperatorEvents {
         .forEach(id -> log.info("member removed store={} member={} other={}", store, self, id));
   }
 
-  private void lookAtData(Sight now) {
+  private void checkData(Sight now) {
     if (now.isFull() && !isFull) {
       log.warn(
           "quota exceeded, rejecting puts: delete keys and compact, or restart all members with a larger quotaBytes store={} member={}",

@@ -75,7 +75,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
 
   @Override
   public CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout) {
-    return requests.leases().answer(RpcCodec.Kind.KEEP_ALIVE, id, timeout);
+    return requests.leases().respond(RpcCodec.Kind.KEEP_ALIVE, id, timeout);
   }
 
   @Override
@@ -85,7 +85,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
 
   @Override
   public CompletableFuture<Outcome> timeToLive(LeaseId id, Duration timeout) {
-    return requests.leases().answer(RpcCodec.Kind.TIME_TO_LIVE, id, timeout);
+    return requests.leases().respond(RpcCodec.Kind.TIME_TO_LIVE, id, timeout);
   }
 
   @Override
@@ -97,7 +97,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   public CompletableFuture<Outcome> requestTransfer(MemberId target, Duration timeout) {
     return requests
         .leaderRequests()
-        .ask(
+        .query(
             new LeaderRequests.Request(
                 RpcCodec.Kind.TRANSFER_LEADERSHIP,
                 () -> RpcCodec.encodeMember(target),
@@ -118,7 +118,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
     if (target.equals(members.self())) {
       return CompletableFuture.completedFuture(new Outcome.Done(acknowledgement()));
     }
-    if (!running.isAnswering(target)) {
+    if (!running.isResponding(target)) {
       // A leader accepts no writes until a leadership transfer succeeds or is aborted.
       return CompletableFuture.failedFuture(
           new UnavailableException("the target of the leadership transfer is unreachable"));
@@ -148,8 +148,8 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   }
 
   @Override
-  public ReportResponse report(MemberId asker, @Nullable MessageHeader header) {
-    return cluster.reportTo(asker, header);
+  public ReportResponse report(MemberId requester, @Nullable MessageHeader header) {
+    return cluster.reportTo(requester, header);
   }
 
   @Override
@@ -161,14 +161,14 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
 
   @Override
   public CompletableFuture<ClusterHealth> relayHealth() {
-    return leadership.view().isLeading() ? health() : cluster.health().askLeader();
+    return leadership.view().isLeading() ? health() : cluster.health().queryLeader();
   }
 
   @Override
-  public CompletableFuture<Boolean> announce(MemberSettings wishes, boolean isForAnybody) {
+  public CompletableFuture<Boolean> announce(MemberSettings settings, boolean isForAnybody) {
     return isForAnybody && !leadership.view().isLeading()
-        ? cluster.announcer().passOn(wishes)
-        : cluster.arranging().onWishes(wishes);
+        ? cluster.announcer().passOn(settings)
+        : cluster.autopilot().onSettings(settings);
   }
 
   @Override
@@ -195,7 +195,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
 
   @Override
   public Optional<Arrangement> leadersArrangement() {
-    return cluster.arranging().arrangement();
+    return cluster.autopilot().arrangement();
   }
 
   private Outcome.Acknowledged acknowledgement() {

@@ -23,7 +23,7 @@ public final class RaftMember {
   private static final Logger log = LoggerFactory.getLogger(RaftMember.class);
 
   /** The polling interval while waiting for the log to be applied. */
-  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private final RaftStoreConfig config;
   private final PauseGate gate;
@@ -128,13 +128,13 @@ public final class RaftMember {
   private void awaitUnlessStopped(BooleanSupplier condition) {
     while (!condition.getAsBoolean()) {
       node().checkRuns();
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
   /** The cluster ID of this member's data, formatted for display; empty if it has none. */
-  public Optional<String> founding() {
-    long id = member.parts().foundingId();
+  public Optional<String> clusterId() {
+    long id = member.parts().clusterId();
     return id == 0 ? Optional.empty() : Optional.of(ClusterId.text(id));
   }
 
@@ -177,7 +177,7 @@ public final class RaftMember {
    * returns. The caller must first disconnect this member from the network.
    */
   public void kill() {
-    member.refuse();
+    member.reject();
     gate.end();
     store().close();
   }

@@ -62,11 +62,11 @@ record ReadinessSources(
 
   @Override
   public boolean isRejected() {
-    return others.strangers().or(calls::rejection).isPresent();
+    return others.foreignPeers().or(calls::rejection).isPresent();
   }
 
   @Override
   public CompletableFuture<Arrangement> arrangement() {
-    return autopilot.ask();
+    return autopilot.query();
   }
 }

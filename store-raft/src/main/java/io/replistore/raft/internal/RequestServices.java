@@ -136,22 +136,22 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
 
   @Override
   public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
-    return accepts(timeout) ? proposer.propose(command, timeout) : refused();
+    return accepts(timeout) ? proposer.propose(command, timeout) : rejected();
   }
 
   @Override
   public CompletableFuture<Void> await(Duration timeout) {
-    return accepts(timeout) ? barrier.await(timeout) : refused();
+    return accepts(timeout) ? barrier.await(timeout) : rejected();
   }
 
   @Override
   public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {
-    return accepts(timeout) ? leases.keepAlive(id, timeout) : refused();
+    return accepts(timeout) ? leases.keepAlive(id, timeout) : rejected();
   }
 
   @Override
   public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return accepts(timeout) ? leases.timeToLive(id, timeout) : refused();
+    return accepts(timeout) ? leases.timeToLive(id, timeout) : rejected();
   }
 
   private boolean accepts(Duration timeout) {
@@ -159,7 +159,7 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
     return members.isServing();
   }
 
-  private <T> CompletableFuture<T> refused() {
+  private <T> CompletableFuture<T> rejected() {
     return CompletableFuture.failedFuture(new LearnerException(members.self()));
   }
 

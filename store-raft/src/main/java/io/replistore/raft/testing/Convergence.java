@@ -21,14 +21,14 @@ final class Convergence {
   /** Stands for a quorum of the voters. */
   static final int MAJORITY = 0;
 
-  private static final long LOOK_MILLIS = 1;
+  private static final long POLL_MILLIS = 1;
 
   private final List<TestMember> members;
-  private final Duration patience;
+  private final Duration timeout;
 
-  Convergence(List<TestMember> members, Duration patience) {
+  Convergence(List<TestMember> members, Duration timeout) {
     this.members = members;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
@@ -84,7 +84,7 @@ final class Convergence {
 
   /** Waits until all running members have the same content. */
   void converged() {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     List<StoreHash> unused =
         await(
             "the members did not converge",
@@ -119,22 +119,22 @@ final class Convergence {
         .toList();
   }
 
-  private <T> T await(String failure, Supplier<Optional<T>> look) {
-    long deadline = System.nanoTime() + patience.toNanos();
-    Optional<T> found = look.get();
+  private <T> T await(String failure, Supplier<Optional<T>> check) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Optional<T> found = check.get();
     while (found.isEmpty()) {
       if (deadline - System.nanoTime() <= 0) {
-        throw new AssertionError(failure + " within " + patience + ": " + describe());
+        throw new AssertionError(failure + " within " + timeout + ": " + describe());
       }
       pauseAWhile();
-      found = look.get();
+      found = check.get();
     }
     return found.get();
   }
 
   private static void pauseAWhile() {
     try {
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted while waiting for the cluster", e);

@@ -37,15 +37,15 @@ public final class TestCluster implements AutoCloseable {
   /** Longer than the default, so that requests also succeed on a busy machine. */
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
-  private final ClusterDirectory home;
+  private final ClusterDirectory context;
   private final TestClusterOptions options;
   private final InProcessNetwork wires;
   private final List<TestMember> members;
   private final TestNetwork network;
   private final Convergence agreement;
 
-  private TestCluster(ClusterDirectory home, TestClusterOptions options) {
-    this.home = home;
+  private TestCluster(ClusterDirectory context, TestClusterOptions options) {
+    this.context = context;
     this.options = options;
     wires = new InProcessNetwork(options.seed());
     List<String> names =
@@ -58,7 +58,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private String[] list(List<String> names) {
-    return names.stream().map(name -> name + "=" + home.address(name)).toArray(String[]::new);
+    return names.stream().map(name -> name + "=" + context.address(name)).toArray(String[]::new);
   }
 
   private TestMember newMember(String name, UnaryOperator<RaftStoreConfig.Builder> others) {
@@ -67,16 +67,16 @@ public final class TestCluster implements AutoCloseable {
     RaftStoreConfig config =
         others
             .apply(builder)
-            .clusterName(home.name())
-            .self(name, home.address(name))
-            .dataDirectory(home.directory(name))
+            .clusterName(context.name())
+            .self(name, context.address(name))
+            .dataDirectory(context.directory(name))
             // The members of a test cluster do not open ports.
             .allowPlaintextOutsideLoopback()
             .build();
     Optional<MemoryDisk> memory =
         options.directory().isPresent()
             ? Optional.empty()
-            : Optional.of(new MemoryDisk(home.directory(name)));
+            : Optional.of(new MemoryDisk(context.directory(name)));
     return new TestMember(name, config, wires, memory);
   }
 
@@ -94,11 +94,11 @@ public final class TestCluster implements AutoCloseable {
    */
   public static TestCluster open(UnaryOperator<TestClusterOptions> options) {
     TestClusterOptions chosen = options.apply(TestClusterOptions.DEFAULT);
-    ClusterDirectory home = ClusterDirectory.open(chosen.directory(), chosen.size());
+    ClusterDirectory context = ClusterDirectory.open(chosen.directory(), chosen.size());
     try {
-      return started(new TestCluster(home, chosen));
+      return started(new TestCluster(context, chosen));
     } catch (RuntimeException | Error e) {
-      home.close();
+      context.close();
       throw e;
     }
   }
@@ -221,6 +221,6 @@ public final class TestCluster implements AutoCloseable {
   public void close() {
     wires.heal();
     members.forEach(TestMember::close);
-    home.close();
+    context.close();
   }
 }

@@ -33,7 +33,7 @@ final class AppendClient extends Client {
 
   private void append(Bytes key, List<KeyValue> found, String value) {
     long modified = found.isEmpty() ? 0 : found.get(0).modRevision().value();
-    ask(
+    query(
         TxnRequest.when(Compare.modRevision(key).isEqualTo(modified))
             .then(Op.put(key, Bytes.utf8(value)))
             .orElse(Op.get(key)));

@@ -93,7 +93,7 @@ final class BackupClient extends Client {
       assertThat(store.status().revision().value())
           .as("where the restored store goes on")
           .isGreaterThan(traffic().recorder().newestRevision());
-      return answer(endpoint, made, store.kv().range(KeyRange.all()).keyValues().stream());
+      return response(endpoint, made, store.kv().range(KeyRange.all()).keyValues().stream());
     }
   }
 
@@ -109,12 +109,12 @@ final class BackupClient extends Client {
         new Request.Stream(range),
         () -> {
           try (Stream<KeyValue> entries = backup.entries(KeyRange.all(), past)) {
-            return answer(endpoint, new Header(header.member(), past, new Term(0)), entries);
+            return response(endpoint, new Header(header.member(), past, new Term(0)), entries);
           }
         });
   }
 
-  private static RangeResult answer(Endpoint endpoint, Header header, Stream<KeyValue> entries) {
+  private static RangeResult response(Endpoint endpoint, Header header, Stream<KeyValue> entries) {
     List<KeyValue> written =
         entries
             .map(

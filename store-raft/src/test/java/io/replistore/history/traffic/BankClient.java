@@ -39,7 +39,7 @@ final class BankClient extends Client {
 
   private void open() {
     String value = Tags.value(tag(), String.valueOf(START));
-    ask(
+    query(
         TxnRequest.when(Compare.version(account(0)).isEqualTo(0))
             .then(
                 IntStream.range(0, ACCOUNTS)
@@ -52,7 +52,7 @@ final class BankClient extends Client {
     int to = (from + 1 + random().nextInt(accounts.size() - 1)) % accounts.size();
     int amount = 1 + random().nextInt(AMOUNT_MAX);
     String tag = tag();
-    ask(
+    query(
         TxnRequest.when(unchanged(accounts.get(from)), unchanged(accounts.get(to)))
             .then(put(accounts.get(from), tag, -amount), put(accounts.get(to), tag, amount)));
   }

@@ -23,7 +23,7 @@ abstract class Client implements Runnable {
   private final String workload;
   private final int number;
   private final Random random;
-  private int home;
+  private int context;
   private int tags;
 
   Client(Traffic traffic, String workload, int number) {
@@ -31,7 +31,7 @@ abstract class Client implements Runnable {
     this.workload = workload;
     this.number = number;
     this.random = new Random(traffic.options().seed() * 31 + name().hashCode());
-    this.home = number;
+    this.context = number;
   }
 
   /** Tidies up; called when the client has stopped. */
@@ -107,15 +107,15 @@ abstract class Client implements Runnable {
   /** The member that the client asks at present, if it runs. */
   final Optional<Endpoint> endpoint() {
     List<String> names = traffic.members().names();
-    return traffic.members().find(names.get(home % names.size()));
+    return traffic.members().find(names.get(context % names.size()));
   }
 
   final void move() {
-    home++;
+    context++;
   }
 
   /** What came of a request; empty if the member does not run, so that nobody was asked. */
-  final Optional<Operation> ask(Request request) {
+  final Optional<Operation> query(Request request) {
     Optional<Endpoint> endpoint = endpoint();
     if (endpoint.isEmpty()) {
       pause(PAUSE_WITHOUT_MEMBER);
@@ -125,24 +125,24 @@ abstract class Client implements Runnable {
     Operation operation =
         traffic
             .recorder()
-            .ask(name(), workload, endpoint.get(), request, traffic.options().timeout());
+            .query(name(), workload, endpoint.get(), request, traffic.options().timeout());
     if (!operation.isOk() && chance(MOVES_AFTER_FAILURE)) {
       move();
     }
     return Optional.of(operation);
   }
 
-  final Optional<Operation> ask(Op op) {
-    return ask(new Request.Kv(op));
+  final Optional<Operation> query(Op op) {
+    return query(new Request.Kv(op));
   }
 
-  final Optional<Operation> ask(TxnRequest txn) {
-    return ask(Op.nested(txn));
+  final Optional<Operation> query(TxnRequest txn) {
+    return query(Op.nested(txn));
   }
 
   /** The entries that a read answered; empty if it did not. */
   final Optional<List<KeyValue>> read(Op.Range range) {
-    return ask(range)
+    return query(range)
         .filter(Operation::isOk)
         .map(operation -> ((RangeResult) operation.result()).keyValues());
   }

@@ -32,8 +32,8 @@ final class CompactClient extends Client {
   }
 
   private void compact(long revision) {
-    ask(new Request.Compact(Revision.of(revision), chance(0.3)))
-        .filter(operation -> !(operation.outcome() instanceof Outcome.Refused))
+    query(new Request.Compact(Revision.of(revision), chance(0.3)))
+        .filter(operation -> !(operation.outcome() instanceof Outcome.Rejected))
         .ifPresent(operation -> traffic().compacted().accumulateAndGet(revision, Math::max));
   }
 }

@@ -85,12 +85,12 @@ final class ElectionClient extends RecipeClient {
   }
 
   private static Sighting sighting(
-      String observer, OptionalLong asked, long told, Optional<Leader> leader) {
+      String observer, OptionalLong requested, long reported, Optional<Leader> leader) {
     return new Sighting(
         observer,
         ELECTION,
-        asked,
-        told,
+        requested,
+        reported,
         leader.map(l -> OptionalLong.of(l.token().value())).orElse(OptionalLong.empty()),
         leader.map(Leader::value).orElse(Bytes.empty()));
   }
@@ -99,15 +99,15 @@ final class ElectionClient extends RecipeClient {
       Election election, Session session, Incarnation incarnation, List<Wait> waits) {
     Candidate candidate = new Candidate();
     boolean patient = chance(0.5);
-    long asked = now();
+    long requested = now();
     try (Candidacy candidacy = election.join(tag(), candidate)) {
-      for (int i = 0; session.isAlive() && goesOn(i, patient, asked); i++) {
-        ask(election);
+      for (int i = 0; session.isAlive() && continues(i, patient, requested); i++) {
+        query(election);
         Elected elected = await(candidate);
         if (elected != null) {
-          waits.add(new Wait(asked, elected.told()));
-          lead(elected, incarnation, asked);
-          asked = now();
+          waits.add(new Wait(requested, elected.told()));
+          lead(elected, incarnation, requested);
+          requested = now();
           if (chance(0.5)) {
             elected.leadership().resign();
           } else {
@@ -115,13 +115,13 @@ final class ElectionClient extends RecipeClient {
           }
         }
       }
-      waits.add(new Wait(asked, now()));
+      waits.add(new Wait(requested, now()));
     }
   }
 
   /** One that is patient waits for its turn also in the end, when the others leave. */
-  private boolean goesOn(int round, boolean patient, long asked) {
-    return patient ? now() - asked < WAIT_MAX.toNanos() : round < ROUNDS && !traffic().isOver();
+  private boolean continues(int round, boolean patient, long requested) {
+    return patient ? now() - requested < WAIT_MAX.toNanos() : round < ROUNDS && !traffic().isOver();
   }
 
   private Elected await(Candidate candidate) {
@@ -133,17 +133,17 @@ final class ElectionClient extends RecipeClient {
     }
   }
 
-  private void ask(Election election) {
-    long asked = now();
+  private void query(Election election) {
+    long requested = now();
     try {
       Optional<Leader> leader = election.leader();
-      traffic().recorder().sighting(sighting(name(), OptionalLong.of(asked), now(), leader));
+      traffic().recorder().sighting(sighting(name(), OptionalLong.of(requested), now(), leader));
     } catch (StoreException e) {
       // Then nobody knows.
     }
   }
 
-  private void lead(Elected elected, Incarnation incarnation, long asked) {
+  private void lead(Elected elected, Incarnation incarnation, long requested) {
     Leadership leadership = elected.leadership();
     long until = elected.told();
     for (int i = random().nextInt(3); i >= 0; i--) {
@@ -161,7 +161,7 @@ final class ElectionClient extends RecipeClient {
                 ELECTION,
                 key(leadership),
                 leadership.token().value(),
-                asked,
+                requested,
                 elected.told(),
                 until));
   }

@@ -26,38 +26,38 @@ public final class Ending {
   private final Members members;
   private final Recorder recorder;
   private final WholeWatches wholeWatches;
-  private final Duration patience;
+  private final Duration timeout;
 
   /**
-   * @param patience how long to wait for each thing; what has not come then is left to the checks,
+   * @param timeout how long to wait for each thing; what has not come then is left to the checks,
    *     which will not accept it
    */
-  public Ending(Members members, Recorder recorder, WholeWatches wholeWatches, Duration patience) {
+  public Ending(Members members, Recorder recorder, WholeWatches wholeWatches, Duration timeout) {
     this.members = members;
     this.recorder = recorder;
     this.wholeWatches = wholeWatches;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /** Waits, then notes down what the members hold. */
   public void conclude(String phase) {
-    awaitOrGoOn("no key on a lease", () -> !hasKeysOnLeases());
+    awaitOrResume("no key on a lease", () -> !hasKeysOnLeases());
     long newest = newestRevision();
     Map<String, MemberEnd> ends = new TreeMap<>();
     for (String name : members.names()) {
-      awaitOrGoOn(name + " at " + newest, () -> revision(name) >= newest);
+      awaitOrResume(name + " at " + newest, () -> revision(name) >= newest);
       members
           .find(name)
           .filter(endpoint -> endpoint.revision() >= newest)
           .ifPresent(endpoint -> ends.put(name, endpoint.end()));
     }
-    awaitOrGoOn("all watches at " + newest, () -> watchesHaveComeTo(newest));
+    awaitOrResume("all watches at " + newest, () -> watchesHaveComeTo(newest));
     recorder.end(new End(phase, recorder.now(), newest, ends, members.names()));
   }
 
-  private void awaitOrGoOn(String what, Callable<Boolean> condition) {
+  private void awaitOrResume(String what, Callable<Boolean> condition) {
     try {
-      await(what).atMost(patience).pollDelay(Duration.ZERO).pollInterval(POLL).until(condition);
+      await(what).atMost(timeout).pollDelay(Duration.ZERO).pollInterval(POLL).until(condition);
     } catch (ConditionTimeoutException e) {
       recorder.surprise("did not come to pass: " + what, e);
     }
@@ -72,7 +72,7 @@ public final class Ending {
         .until(
             () -> {
               for (String name : members.names()) {
-                last[0] = members.find(name).map(this::ask).orElse(null);
+                last[0] = members.find(name).map(this::query).orElse(null);
                 if (last[0] != null && last[0].isOk()) {
                   return true;
                 }
@@ -82,9 +82,9 @@ public final class Ending {
     return (RangeResult) last[0].result();
   }
 
-  private Operation ask(Endpoint endpoint) {
+  private Operation query(Endpoint endpoint) {
     Request all = new Request.Kv(Op.range(KeyRange.all()));
-    return recorder.ask("ending", "ending", endpoint, all, patience);
+    return recorder.query("ending", "ending", endpoint, all, timeout);
   }
 
   private boolean hasKeysOnLeases() {

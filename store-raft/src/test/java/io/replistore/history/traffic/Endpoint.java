@@ -20,7 +20,7 @@ public interface Endpoint {
   Incarnation incarnation();
 
   /** Carries out a request; throws what the store throws. */
-  Result carryOut(Request request, Duration timeout);
+  Result execute(Request request, Duration timeout);
 
   /** Its newest revision, by its own local knowledge. */
   long revision();

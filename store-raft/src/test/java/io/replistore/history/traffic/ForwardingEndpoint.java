@@ -28,8 +28,8 @@ public class ForwardingEndpoint implements Endpoint {
   }
 
   @Override
-  public Result carryOut(Request request, Duration timeout) {
-    return target.carryOut(request, timeout);
+  public Result execute(Request request, Duration timeout) {
+    return target.execute(request, timeout);
   }
 
   @Override

@@ -8,13 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The lists that grow at present; one that has become long is left alone. */
 final class GrowingLists {
   private static final int LENGTH_MAX = 600;
-  private static final int AT_ONCE = 2;
+  private static final int IMMEDIATE = 2;
 
   private final AtomicInteger first = new AtomicInteger();
 
   /** The name of one of them. */
   String any(Random random) {
-    return String.valueOf(first.get() + random.nextInt(AT_ONCE));
+    return String.valueOf(first.get() + random.nextInt(IMMEDIATE));
   }
 
   /** A list with {@code tag} at its end; empty if it is long enough. */

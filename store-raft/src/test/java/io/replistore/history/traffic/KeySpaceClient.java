@@ -37,11 +37,11 @@ final class KeySpaceClient extends RecipeClient {
             value ->
                 change(
                     incarnation,
-                    () -> space.compareAndSet(name, read, value).orElseThrow(this::refused),
+                    () -> space.compareAndSet(name, read, value).orElseThrow(this::rejected),
                     List.of(Op.put(space.keyOf(name), space.valueOf(value)))));
   }
 
-  private ConflictException refused() {
+  private ConflictException rejected() {
     return new ConflictException(1);
   }
 }

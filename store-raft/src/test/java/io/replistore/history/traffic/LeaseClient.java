@@ -16,7 +16,7 @@ import java.util.List;
 /** Puts keys on a lease, renews it for a while, then lets it expire or revokes it. */
 final class LeaseClient extends Client {
   private static final int KEYS = 6;
-  private static final int LOOKS_MAX = 60;
+  private static final int CHECKS_MAX = 60;
 
   LeaseClient(Traffic traffic, String workload, int number) {
     super(traffic, workload, number);
@@ -25,7 +25,7 @@ final class LeaseClient extends Client {
   @Override
   void step() {
     Duration ttl = traffic().ttl().multipliedBy(1 + random().nextInt(3));
-    ask(new Request.Grant(ttl))
+    query(new Request.Grant(ttl))
         .filter(Operation::isOk)
         .ifPresent(operation -> use((Lease) operation.result()));
   }
@@ -41,17 +41,17 @@ final class LeaseClient extends Client {
       put(oneOf(keys.toArray(String[]::new)), LeaseId.NONE);
     }
     if (chance(0.15)) {
-      ask(
+      query(
           new Op.Delete(
               KeyRange.single(oneOf(keys.toArray(String[]::new))), DeleteOptions.DEFAULT));
     }
     renew(lease);
     if (chance(0.35)) {
-      ask(new Request.Revoke(lease.id()));
+      query(new Request.Revoke(lease.id()));
     } else {
       awaitEnd(lease);
     }
-    ask(new Request.KeepAlive(lease.id()));
+    query(new Request.KeepAlive(lease.id()));
     put(keys.get(0), lease.id());
   }
 
@@ -60,7 +60,7 @@ final class LeaseClient extends Client {
   }
 
   private void put(String key, LeaseId lease) {
-    ask(
+    query(
         new Op.Put(
             Bytes.utf8(key), Bytes.utf8(tag()), PutOptions.DEFAULT.lease(lease).withPrevious()));
   }
@@ -68,9 +68,9 @@ final class LeaseClient extends Client {
   private void renew(Lease lease) {
     for (int i = random().nextInt(4); i > 0; i--) {
       pause(lease.ttl().dividedBy(3));
-      ask(new Request.KeepAlive(lease.id()));
+      query(new Request.KeepAlive(lease.id()));
       if (chance(0.3)) {
-        ask(new Request.TimeToLive(lease.id()));
+        query(new Request.TimeToLive(lease.id()));
       }
     }
   }
@@ -78,12 +78,12 @@ final class LeaseClient extends Client {
   /** Looks at the keys until they are gone, or for no longer. */
   private void awaitEnd(Lease lease) {
     Duration between = lease.ttl().dividedBy(10);
-    for (int i = 0; i < LOOKS_MAX && !traffic().isOver(); i++) {
+    for (int i = 0; i < CHECKS_MAX && !traffic().isOver(); i++) {
       boolean gone =
           read((Op.Range) Op.range(KeyRange.prefix(prefix())))
               .map(found -> found.stream().noneMatch(e -> e.lease().equals(lease.id())))
               .orElse(false);
-      if (gone || (i > LOOKS_MAX / 2 && chance(0.1))) {
+      if (gone || (i > CHECKS_MAX / 2 && chance(0.1))) {
         return;
       }
       pause(between);

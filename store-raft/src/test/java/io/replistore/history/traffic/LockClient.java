@@ -42,11 +42,11 @@ final class LockClient extends RecipeClient {
     try (session) {
       FencedLock lock = session.lock(LOCK.name());
       for (int i = 0; i < LOCKS_PER_SESSION && session.isAlive() && !traffic().isOver(); i++) {
-        long asked = traffic().recorder().now();
+        long requested = traffic().recorder().now();
         Optional<HeldLock> held = take(lock);
-        long told = traffic().recorder().now();
-        waits.add(new Wait(asked, told));
-        held.ifPresent(each -> hold(incarnation, session, each, asked, told));
+        long reported = traffic().recorder().now();
+        waits.add(new Wait(requested, reported));
+        held.ifPresent(each -> hold(incarnation, session, each, requested, reported));
       }
     } finally {
       long left = traffic().recorder().now();
@@ -63,22 +63,23 @@ final class LockClient extends RecipeClient {
   }
 
   private void hold(
-      Incarnation incarnation, Session session, HeldLock held, long asked, long told) {
-    long until = told;
+      Incarnation incarnation, Session session, HeldLock held, long requested, long reported) {
+    long until = reported;
     long token = held.token().value();
     for (int i = random().nextInt(WRITES_MAX); i >= 0; i--) {
       long now = traffic().recorder().now();
       until = held.isHeld() ? now : until;
       // Also if it is not held any more: then it is refused.
       String value = Tags.value(tag(), String.valueOf(token));
-      ask(TxnRequest.when(held.guard()).then(Op.put(GUARDED_KEY, value)));
+      query(TxnRequest.when(held.guard()).then(Op.put(GUARDED_KEY, value)));
       pause(traffic().options().pause());
     }
     traffic()
         .recorder()
-        .holding(new Holding(name(), incarnation, LOCK, key(held), token, asked, told, until));
+        .holding(
+            new Holding(name(), incarnation, LOCK, key(held), token, requested, reported, until));
     if (chance(0.15)) {
-      ask(new Request.Revoke(session.lease()));
+      query(new Request.Revoke(session.lease()));
     }
     held.close();
   }

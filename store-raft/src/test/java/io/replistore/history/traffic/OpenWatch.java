@@ -38,12 +38,12 @@ public final class OpenWatch {
 
   void register() {
     before = endpoint.revision();
-    Endpoint.Watching registered = endpoint.watch(range, options, this::told);
+    Endpoint.Watching registered = endpoint.watch(range, options, this::reported);
     after = endpoint.revision();
     watching = registered;
   }
 
-  private void told(WatchSignal signal) {
+  private void reported(WatchSignal signal) {
     deliveries.add(new Delivery(clock.getAsLong(), signal));
     if (signal instanceof WatchSignal.Events events) {
       covered = Math.max(covered, events.revision().value());

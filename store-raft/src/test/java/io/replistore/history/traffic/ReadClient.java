@@ -30,9 +30,9 @@ final class ReadClient extends Client {
       readPages();
     } else if (dice < 0.15) {
       Op.Range range = new Op.Range(Ranges.any(random()), Ranges.DEFAULT.atRevision(past()));
-      ask(new Request.Stream(range));
+      query(new Request.Stream(range));
     } else {
-      ask(new Op.Range(Ranges.any(random()), when(shape())));
+      query(new Op.Range(Ranges.any(random()), when(shape())));
     }
   }
 
@@ -67,7 +67,7 @@ final class ReadClient extends Client {
     KeyRange range = KeyRange.atLeast(TxnClient.DELETES);
     RangeOptions options = Ranges.DEFAULT.limit(PAGE);
     for (int i = 0; i < PAGES_MAX; i++) {
-      Optional<Operation> page = ask(new Op.Range(range, options)).filter(Operation::isOk);
+      Optional<Operation> page = query(new Op.Range(range, options)).filter(Operation::isOk);
       List<KeyValue> found =
           page.map(each -> ((RangeResult) each.result()).keyValues()).orElse(List.of());
       if (found.size() < PAGE) {

@@ -55,11 +55,11 @@ abstract class RecipeClient extends Client {
             name(),
             workload(),
             incarnation,
-            () -> answer(change.get(), puts),
+            () -> response(change.get(), puts),
             () -> new Request.Kv(Op.nested(TxnRequest.when().then(puts.toArray(Op[]::new)))));
   }
 
-  private static Result answer(Revision revision, List<Op> puts) {
+  private static Result response(Revision revision, List<Op> puts) {
     Header header = new Header(MemberId.of("any"), revision, new Term(0));
     OpResult put = new PutResult(header, null);
     return new TxnResult(header, true, Collections.nCopies(puts.size(), put));

@@ -41,7 +41,7 @@ public final class Recorder {
   private volatile Origin origin = Origin.EMPTY;
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong newestRevision = new AtomicLong(1);
-  private final AtomicInteger answered = new AtomicInteger();
+  private final AtomicInteger responded = new AtomicInteger();
   private final Collection<Operation> operations = new ConcurrentLinkedQueue<>();
   private final Collection<OpenWatch> watches = new ConcurrentLinkedQueue<>();
   private final Collection<Disturbance> disturbances = new ConcurrentLinkedQueue<>();
@@ -103,8 +103,8 @@ public final class Recorder {
   }
 
   /** How many operations were carried out and answered. */
-  public int answered() {
-    return answered.get();
+  public int responded() {
+    return responded.get();
   }
 
   /** Whether a lock was held and given back. */
@@ -113,13 +113,13 @@ public final class Recorder {
   }
 
   /** Asks a member for something, and notes down what came of it. */
-  public Operation ask(
+  public Operation query(
       String client, String workload, Endpoint endpoint, Request request, Duration timeout) {
     return note(
         client,
         workload,
         endpoint.incarnation(),
-        () -> endpoint.carryOut(request, timeout),
+        () -> endpoint.execute(request, timeout),
         () -> request);
   }
 
@@ -149,7 +149,7 @@ public final class Recorder {
             outcome);
     operations.add(operation);
     if (operation.isOk()) {
-      answered.incrementAndGet();
+      responded.incrementAndGet();
     }
     return operation;
   }
@@ -162,7 +162,7 @@ public final class Recorder {
     } catch (IndeterminateException e) {
       return new Outcome.Unknown(e.appliedAt(), e.toString());
     } catch (StoreException e) {
-      return new Outcome.Refused(reason(e), e.toString());
+      return new Outcome.Rejected(reason(e), e.toString());
     } catch (RuntimeException e) {
       surprise(client + " asked for " + request.get(), e);
       return new Outcome.Unknown(java.util.Optional.empty(), e.toString());

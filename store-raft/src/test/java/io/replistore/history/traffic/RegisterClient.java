@@ -54,17 +54,17 @@ final class RegisterClient extends Client {
     Bytes key = registers.choose(random());
     double dice = random().nextDouble();
     if (dice < 0.45) {
-      ask(new Op.Range(KeyRange.single(key), Ranges.DEFAULT)).ifPresent(this::learn);
+      query(new Op.Range(KeyRange.single(key), Ranges.DEFAULT)).ifPresent(this::learn);
     } else if (dice < 0.7) {
       Bytes value = Bytes.utf8(tag());
       PutOptions options = chance(0.5) ? PutOptions.DEFAULT.withPrevious() : PutOptions.DEFAULT;
-      ask(new Op.Put(key, value, options))
+      query(new Op.Put(key, value, options))
           .filter(Operation::isOk)
           .ifPresent(operation -> registers.seen.put(key, value));
     } else if (dice < 0.93) {
       putIfUnchanged(key);
     } else {
-      ask(
+      query(
           new Op.Delete(
               KeyRange.single(key),
               chance(0.5) ? DeleteOptions.DEFAULT.withPrevious() : DeleteOptions.DEFAULT));
@@ -74,9 +74,10 @@ final class RegisterClient extends Client {
   private void putIfUnchanged(Bytes key) {
     Bytes value = Bytes.utf8(tag());
     Bytes expected = registers.seen.getOrDefault(key, Bytes.utf8("nothing"));
-    ask(TxnRequest.when(Compare.value(key).isEqualTo(expected))
-            .then(Op.put(key, value))
-            .orElse(Op.get(key)))
+    query(
+            TxnRequest.when(Compare.value(key).isEqualTo(expected))
+                .then(Op.put(key, value))
+                .orElse(Op.get(key)))
         .ifPresent(this::learn);
   }
 

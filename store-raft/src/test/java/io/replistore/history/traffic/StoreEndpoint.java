@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 public record StoreEndpoint(Incarnation incarnation, ReplicatedStore store) implements Endpoint {
 
   @Override
-  public Result carryOut(Request request, Duration timeout) {
+  public Result execute(Request request, Duration timeout) {
     if (request instanceof Request.Kv kv) {
-      return carryOut(kv.op(), timeout);
+      return execute(kv.op(), timeout);
     }
     if (request instanceof Request.Stream stream) {
       return stream(stream.range());
@@ -55,7 +55,7 @@ public record StoreEndpoint(Incarnation incarnation, ReplicatedStore store) impl
     return store.leases().revoke(((Request.Revoke) request).lease());
   }
 
-  private Result carryOut(Op op, Duration timeout) {
+  private Result execute(Op op, Duration timeout) {
     if (op instanceof Op.Put put) {
       return store.kv().put(put.key(), put.value(), o -> put.options().timeout(timeout));
     }

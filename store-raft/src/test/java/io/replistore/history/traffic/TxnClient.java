@@ -45,15 +45,15 @@ final class TxnClient extends Client {
       read((Op.Range) Op.range(KeyRange.prefix(PUTS)))
           .ifPresent(all -> all.forEach(e -> seen.entries.put(e.keyUtf8(), e)));
     } else if (dice < 0.3) {
-      ask(
+      query(
           new Op.Put(
               Bytes.utf8(DELETES + random().nextInt(KEYS)),
               Bytes.utf8(tag()),
               PutOptions.DEFAULT.withPrevious()));
     } else if (dice < 0.4) {
-      ask(TxnRequest.when(compare()).then(range(), range()).orElse(range()));
+      query(TxnRequest.when(compare()).then(range(), range()).orElse(range()));
     } else {
-      ask(
+      query(
           new TxnRequest(
               compares(), ops(tag(), true, new HashSet<>()), ops(tag(), true, new HashSet<>())));
     }

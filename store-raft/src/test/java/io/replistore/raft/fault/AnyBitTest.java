@@ -56,7 +56,7 @@ class AnyBitTest {
           member.restart();
           assertThat(content(member)).as("seed %s: %s", seed, damage).isEqualTo(expected);
         } catch (StoreException e) {
-          assertThat(e).as("seed %s: %s", seed, damage).matches(AnyBitTest::tellsOfDamage);
+          assertThat(e).as("seed %s: %s", seed, damage).matches(AnyBitTest::reportsOfDamage);
         }
         if (member.isUp()) {
           member.stop();
@@ -86,7 +86,7 @@ class AnyBitTest {
     return member.store().kv().range(KeyRange.all()).keyValues();
   }
 
-  private static boolean tellsOfDamage(Throwable e) {
+  private static boolean reportsOfDamage(Throwable e) {
     return e instanceof CorruptionException
         || e instanceof StorageException
         || e instanceof DataDirectoryMismatchException

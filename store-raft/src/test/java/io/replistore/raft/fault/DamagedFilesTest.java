@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class DamagedFilesTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Bytes KEY = Bytes.utf8("/damaged");
 
   /** Longer than what is kept beside the index, so it is there once. */
@@ -49,7 +49,7 @@ class DamagedFilesTest {
         TestCluster.open(
             o ->
                 o.directory(directory)
-                    .patience(PATIENCE)
+                    .patience(TIMEOUT)
                     .config(c -> c.snapshotEntries(snapshotEntries)));
     cluster.leader().store().kv().put(KEY, Bytes.of(VALUE));
     cluster.awaitConverged();
@@ -68,7 +68,7 @@ class DamagedFilesTest {
   private void lead(TestMember member) {
     MemberId id = MemberId.of(member.name());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreException(UnavailableException.class)
         .until(
             () -> {
@@ -94,7 +94,7 @@ class DamagedFilesTest {
   }
 
   private static void awaitCorruption(TestMember member) {
-    await().atMost(PATIENCE).until(() -> member.store().status().failure().isPresent());
+    await().atMost(TIMEOUT).until(() -> member.store().status().failure().isPresent());
     assertThat(member.store().status().failure()).get().isInstanceOf(CorruptionException.class);
   }
 
@@ -118,7 +118,7 @@ class DamagedFilesTest {
     assertThatThrownBy(() -> store.kv().get("/a", o -> o.serializable()))
         .isInstanceOf(CorruptionException.class);
     assertThatThrownBy(() -> store.kv().put("/a", "1")).isInstanceOf(CorruptionException.class);
-    await().atMost(PATIENCE).until(() -> signals.stream().anyMatch(DamagedFilesTest::isCorruption));
+    await().atMost(TIMEOUT).until(() -> signals.stream().anyMatch(DamagedFilesTest::isCorruption));
     assertOthersServe(damaged);
   }
 
@@ -135,7 +135,7 @@ class DamagedFilesTest {
     Damage.flipBitOf(VALUE, part(damaged, "state"));
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(StoreException.class) // of the member that is just stopping
         .until(
             () -> {
@@ -156,7 +156,7 @@ class DamagedFilesTest {
   /** In the write-ahead file of the log, or in a table, to which that becomes with a start. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void open_logIsDamaged_isRefused(boolean inTable) {
+  void open_logIsDamaged_isRejected(boolean inTable) {
     open(100_000);
     TestMember damaged = follower();
     damaged.stop();
@@ -205,7 +205,7 @@ class DamagedFilesTest {
     Damage.flipBitOf(VALUE, part(damaged, "snapshot"));
 
     ReplicatedStore back = empty.restart();
-    back.cluster().awaitReady(PATIENCE);
+    back.cluster().awaitReady(TIMEOUT);
 
     assertThat(back.kv().get(KEY).value()).isEqualTo(Bytes.of(VALUE));
     assertThat(cluster.leader()).isNotEqualTo(damaged);
@@ -217,7 +217,7 @@ class DamagedFilesTest {
    */
   private void awaitFreshSnapshot(TestMember leader, int snapshotEntries) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> {
               var metrics = leader.store().metrics();
@@ -232,11 +232,11 @@ class DamagedFilesTest {
   }
 
   @Test
-  void open_snapshotIsDamagedAndNeeded_isRefused() throws IOException {
+  void open_snapshotIsDamagedAndNeeded_isRejected() throws IOException {
     open(30);
     putMany(cluster.leader(), 40);
     TestMember damaged = follower();
-    await().atMost(PATIENCE).until(() -> damaged.store().metrics().snapshots().made() > 0);
+    await().atMost(TIMEOUT).until(() -> damaged.store().metrics().snapshots().made() > 0);
     damaged.stop();
     DurableFiles.deleteTree(part(damaged, "state"));
     Damage.flipBitOf(VALUE, part(damaged, "snapshot"));
@@ -250,7 +250,7 @@ class DamagedFilesTest {
   /** As a disk leaves it that has only said that it had written. */
   @ParameterizedTest
   @ValueSource(ints = {1, 5_000})
-  void open_tailOfTheLogIsGone_isRefused(int bytes) {
+  void open_tailOfTheLogIsGone_isRejected(int bytes) {
     open(100_000);
     putMany(cluster.leader(), 100);
     cluster.awaitConverged(); // so it knows that all of that is committed

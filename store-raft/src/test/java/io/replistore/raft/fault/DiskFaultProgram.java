@@ -15,7 +15,7 @@ import java.util.List;
 
 /** What {@link DiskFaultTest} has run where disks can fail. */
 final class DiskFaultProgram {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int WRITES = 300;
 
   private DiskFaultProgram() {}
@@ -26,7 +26,7 @@ final class DiskFaultProgram {
       Path directory = Path.of(arguments[0]);
       switch (arguments[1]) {
         case "lies" -> losePowerOfALiar(directory);
-        case "stands-still" -> standStill(directory);
+        case "stands-still" -> stall(directory);
         default ->
             runTraffic(directory, Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
       }
@@ -58,7 +58,7 @@ final class DiskFaultProgram {
     DiskFaults disks = DiskFaults.ofThisProcess();
     Path cluster = directory.resolve("cluster");
     try (LoopDisk disk = LoopDisk.create(directory.resolve("image"), cluster.resolve("c"));
-        TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(PATIENCE))) {
+        TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(TIMEOUT))) {
       TestMember liar = members.member("c");
       write(members, 0);
       disks.begin(Kind.SYNC_LIES, cluster.resolve("c"));
@@ -67,7 +67,7 @@ final class DiskFaultProgram {
       disk.losePower();
       List<TestMember> others = List.of(members.member("a"), members.member("b"));
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 others.get(0).store().kv().put("/more", "1");
@@ -92,12 +92,12 @@ final class DiskFaultProgram {
   }
 
   /** The others could commit without the disk of their leader, until its memory is full. */
-  private static void standStill(Path directory) throws IOException {
+  private static void stall(Path directory) throws IOException {
     Path cluster = directory.resolve("cluster");
-    try (TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(PATIENCE))) {
+    try (TestCluster members = TestCluster.open(o -> o.directory(cluster).patience(TIMEOUT))) {
       DiskFaults disks = DiskFaults.ofThisProcess();
       TestMember leader = members.leader();
-      disks.begin(Kind.SYNC_IS_SLOW, cluster.resolve(leader.name()), PATIENCE.dividedBy(3));
+      disks.begin(Kind.SYNC_IS_SLOW, cluster.resolve(leader.name()), TIMEOUT.dividedBy(3));
       members.followers().get(0).store().kv().put("/more", "1");
       members.leaderOtherThan(leader).store().kv().put("/more", "2");
       disks.end();

@@ -54,7 +54,7 @@ class DiskFaultTest {
   }
 
   @Test
-  void standStill_diskOfTheLeader_anotherMemberLeads() throws Exception {
+  void stall_diskOfTheLeader_anotherMemberLeads() throws Exception {
     assumeTrue(FULL, ONLY_FULL);
     run(List.of(directory.toString(), "stands-still"));
   }

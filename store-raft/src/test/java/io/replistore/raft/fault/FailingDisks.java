@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Members in this JVM whose disks fail. One that cannot write must stop itself, and say why. */
 final class FailingDisks implements FaultCluster {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SLOW = Duration.ofMillis(1_500);
 
   private final InProcessCluster cluster;
@@ -49,10 +49,10 @@ final class FailingDisks implements FaultCluster {
 
   private void stop(TestMember member, Kind kind) {
     // One that is receiving a snapshot goes on, and is sent it again.
-    member.store().cluster().awaitReady(PATIENCE);
+    member.store().cluster().awaitReady(TIMEOUT);
     disks.begin(kind, diskOf(member));
     await(kind + " at " + member)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> member.store().status().failure().isPresent());
     assertThat(member.store().status().failure()).get().isInstanceOf(StorageException.class);
   }

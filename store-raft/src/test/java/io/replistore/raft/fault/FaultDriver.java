@@ -149,7 +149,7 @@ public final class FaultDriver {
     clients
         .computeIfAbsent(
             request.path("c").asText(), name -> Executors.newSingleThreadExecutor(Daemon::new))
-        .execute(() -> answer(request));
+        .execute(() -> respond(request));
   }
 
   private static final class Daemon extends Thread {
@@ -159,18 +159,18 @@ public final class FaultDriver {
     }
   }
 
-  private void answer(JsonNode request) {
-    CountDownLatch answered = new CountDownLatch(1);
-    ObjectNode answer;
+  private void respond(JsonNode request) {
+    CountDownLatch responded = new CountDownLatch(1);
+    ObjectNode response;
     try {
-      answer = carryOut(request, answered).put("ok", true);
+      response = execute(request, responded).put("ok", true);
     } catch (StoreException e) {
-      answer = wire.error(e, e instanceof IndeterminateException);
+      response = wire.error(e, e instanceof IndeterminateException);
     } catch (RuntimeException e) {
-      answer = wire.error(e, true);
+      response = wire.error(e, true);
     }
-    write(out, answer.put("id", request.get("id").asLong()));
-    answered.countDown();
+    write(out, response.put("id", request.get("id").asLong()));
+    responded.countDown();
   }
 
   private static void write(PrintStream out, ObjectNode line) {
@@ -181,7 +181,7 @@ public final class FaultDriver {
     }
   }
 
-  private ObjectNode carryOut(JsonNode request, CountDownLatch answered) {
+  private ObjectNode execute(JsonNode request, CountDownLatch responded) {
     Duration timeout = Duration.ofMillis(request.path("timeout_ms").asLong(4000));
     return switch (request.get("op").asText()) {
       case "put" -> wire.put(store, request, timeout);
@@ -204,7 +204,7 @@ public final class FaultDriver {
       case "hash" -> hash(request);
       case "backup" ->
           head(store.maintenance().backup(Path.of(request.get("file").asText())).header());
-      case "watch" -> watch(request, answered);
+      case "watch" -> watch(request, responded);
       case "cancel" -> cancel(request);
       case "lead" -> {
         store.cluster().transferLeadership(store.cluster().self());
@@ -254,12 +254,12 @@ public final class FaultDriver {
 
   private ObjectNode timeToLive(JsonNode request) {
     LeaseStatus status = store.leases().timeToLive(lease(request));
-    ObjectNode answer =
+    ObjectNode response =
         head(status.header())
             .put("ttl", status.remaining().toMillis())
             .put("granted", status.granted().toMillis());
-    status.keys().forEach(key -> answer.withArray("keys").add(Wire.text(key)));
-    return answer;
+    status.keys().forEach(key -> response.withArray("keys").add(Wire.text(key)));
+    return response;
   }
 
   private ObjectNode status() {
@@ -292,11 +292,11 @@ public final class FaultDriver {
   }
 
   /** The first event waits until the answer is written. */
-  private ObjectNode watch(JsonNode request, CountDownLatch answered) {
+  private ObjectNode watch(JsonNode request, CountDownLatch responded) {
     String id = request.get("wid").asText();
-    ObjectNode answer = status();
+    ObjectNode response = status();
     long start = request.path("start").asLong();
-    Revision from = Revision.of(start > 0 ? start : answer.get("rev").asLong() + 1);
+    Revision from = Revision.of(start > 0 ? start : response.get("rev").asLong() + 1);
     watchers.put(
         id,
         store
@@ -305,10 +305,10 @@ public final class FaultDriver {
                 Wire.range(request),
                 o -> Wire.options(o, request).from(from).progressEvery(PROGRESS),
                 signal -> {
-                  await(answered);
+                  await(responded);
                   write(out, wire.signal(id, signal));
                 }));
-    return answer;
+    return response;
   }
 
   private static void await(CountDownLatch latch) {

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * same state, and all that clients saw is checked.
  */
 final class FaultRun {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration LEASE_SLACK = Duration.ofSeconds(30);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
@@ -81,7 +81,7 @@ final class FaultRun {
   Report on(Function<FaultRun, FaultCluster> opener) throws InterruptedException {
     Random random = new Random(seed);
     try (FaultCluster cluster = opener.apply(this)) {
-      Ending ending = new Ending(cluster, recorder, wholeWatches, PATIENCE);
+      Ending ending = new Ending(cluster, recorder, wholeWatches, TIMEOUT);
       TrafficOptions options =
           new TrafficOptions(seed, REQUEST_TIMEOUT, plan.pause(), plan.leaseTtl());
       Traffic traffic = new Traffic(cluster, recorder, wholeWatches, options);
@@ -126,10 +126,10 @@ final class FaultRun {
 
   /** Members that are left alone serve, on however slow a machine. */
   private void awaitProgress() {
-    int enough = recorder.answered() + PROGRESS_OPERATIONS;
+    int enough = recorder.responded() + PROGRESS_OPERATIONS;
     await("operations that are answered")
-        .atMost(PATIENCE)
-        .until(() -> recorder.answered() >= enough);
+        .atMost(TIMEOUT)
+        .until(() -> recorder.responded() >= enough);
   }
 
   private void pause(Random random) {

@@ -43,7 +43,7 @@ class FaultRunTest {
             .on(run -> new InProcessCluster(run, o -> seed % 2 == 0 ? o.directory(directory) : o));
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
-    assertThat(report.looks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 
   /** Two are learners, and get the votes of those that are away for longer than a second. */
@@ -63,6 +63,6 @@ class FaultRunTest {
                         o -> o.size(5).config(c -> c.voters(3).patience(Duration.ofSeconds(1)))));
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
-    assertThat(report.looks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 }

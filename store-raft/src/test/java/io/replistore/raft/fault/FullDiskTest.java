@@ -38,13 +38,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class FullDiskTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Bytes VALUE = Bytes.of(Damage.incompressible(2_000));
 
   @TempDir Path directory;
 
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-  private final Set<String> refused = ConcurrentHashMap.newKeySet();
+  private final Set<String> rejected = ConcurrentHashMap.newKeySet();
   private int number;
 
   @BeforeEach
@@ -66,7 +66,7 @@ class FullDiskTest {
                 o ->
                     o.size(size)
                         .directory(disk.root())
-                        .patience(PATIENCE)
+                        .patience(TIMEOUT)
                         .config(
                             c -> c.snapshotEntries(500).requestTimeout(Duration.ofSeconds(3))))) {
       for (int i = 0; i < 1_200; i++) {
@@ -74,7 +74,7 @@ class FullDiskTest {
       }
       Path ballast = disk.fill();
       // The last one of three has nobody any more to write with.
-      await().atMost(PATIENCE).until(() -> failures(cluster).size() > size / 2);
+      await().atMost(TIMEOUT).until(() -> failures(cluster).size() > size / 2);
       assertThat(failures(cluster))
           .allMatch(failure -> failure instanceof StorageException)
           .allMatch(failure -> failure.getMessage().contains("No space left on device"));
@@ -88,7 +88,7 @@ class FullDiskTest {
       for (TestMember member : cluster.members()) {
         List<KeyValue> all = member.store().kv().range(KeyRange.prefix("k")).keyValues();
         assertThat(all).extracting(KeyValue::keyUtf8).containsAll(acknowledged);
-        assertThat(all).noneMatch(entry -> refused.contains(entry.keyUtf8()));
+        assertThat(all).noneMatch(entry -> rejected.contains(entry.keyUtf8()));
         assertThat(all).allMatch(entry -> entry.version() == 1);
         write(member.store());
       }
@@ -100,7 +100,7 @@ class FullDiskTest {
   @Test
   void backup_toFullDisk_leavesTheOneBefore() throws IOException {
     try (LoopDisk disk = LoopDisk.create(directory);
-        TestCluster cluster = TestCluster.open(o -> o.patience(PATIENCE))) {
+        TestCluster cluster = TestCluster.open(o -> o.patience(TIMEOUT))) {
       ReplicatedStore store = cluster.members().get(0).store();
       for (int i = 0; i < 500; i++) {
         write(store);
@@ -137,7 +137,7 @@ class FullDiskTest {
     } catch (IndeterminateException e) {
       // It may be there or not: both are right.
     } catch (StoreException e) {
-      refused.add(key);
+      rejected.add(key);
     }
   }
 }

@@ -24,7 +24,7 @@ final class InProcessCluster implements FaultCluster {
   /** So few that a member that was away needs a snapshot. */
   private static final int SNAPSHOT_ENTRIES = 60;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
   private static final Duration LEASE_TTL_MIN = Duration.ofMillis(400);
   private static final Duration DELAY_MIN = Duration.ofMillis(5);
@@ -42,7 +42,7 @@ final class InProcessCluster implements FaultCluster {
         TestCluster.open(
             o ->
                 options.apply(
-                    o.patience(PATIENCE)
+                    o.patience(TIMEOUT)
                         .config(
                             c ->
                                 c.snapshotEntries(SNAPSHOT_ENTRIES)
@@ -100,7 +100,7 @@ final class InProcessCluster implements FaultCluster {
   /** Only when all have what they need: of three members, a second one would be too many. */
   private void loseDisk(Supplier<TestMember> which) {
     await("all vote")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> cluster.members().stream().allMatch(InProcessCluster::votes));
     TestMember lost = which.get();
     kill(lost);

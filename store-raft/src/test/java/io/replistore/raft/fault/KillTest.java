@@ -40,6 +40,6 @@ class KillTest {
     Report report = new FaultRun(seed, PLAN).on(run -> new ProcessCluster(directory, run));
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
-    assertThat(report.looks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 }

@@ -50,13 +50,13 @@ record LentLease(ReplicatedStore store, LeaseId id) {
   }
 
   /** A {@code target} of which one method answers something else. */
-  private static <T> T replace(Class<T> type, T target, String replaced, Supplier<?> answer) {
+  private static <T> T replace(Class<T> type, T target, String replaced, Supplier<?> response) {
     return Proxies.of(
         type,
         target,
         (method, arguments) ->
             method.getName().equals(replaced)
-                ? answer.get()
+                ? response.get()
                 : Proxies.call(target, method, arguments));
   }
 }

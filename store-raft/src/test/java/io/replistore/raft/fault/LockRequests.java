@@ -170,8 +170,8 @@ final class LockRequests {
         store
             .kv()
             .range(candidates, o -> o.sort(Sort.ascending(Sort.Target.CREATE_REVISION)).limit(1));
-    ObjectNode answer = wire.head(first.header());
-    answer.set("kv", first.keyValues().stream().findFirst().map(wire::keyValue).orElse(null));
-    return answer;
+    ObjectNode response = wire.head(first.header());
+    response.set("kv", first.keyValues().stream().findFirst().map(wire::keyValue).orElse(null));
+    return response;
   }
 }

@@ -28,11 +28,11 @@ import java.util.function.Consumer;
 /** A JVM that runs {@link FaultDriver}, and the lines between it and this one. */
 final class MemberProcess implements AutoCloseable {
   private static final Duration READY_MAX = Duration.ofMinutes(5);
-  private static final Duration ANSWER_SLACK = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_SLACK = Duration.ofSeconds(10);
   private static final List<String> JVM_ARGUMENTS =
       List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto");
 
-  private static final int LINES_TOLD = 40;
+  private static final int LINES_NOTIFIED = 40;
 
   private final ObjectMapper json = new ObjectMapper();
   private final Path log;
@@ -78,7 +78,8 @@ final class MemberProcess implements AutoCloseable {
   private String lastLogged() {
     try {
       List<String> lines = Files.readAllLines(log);
-      return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_TOLD), lines.size()));
+      return String.join(
+          "\n", lines.subList(Math.max(0, lines.size() - LINES_NOTIFIED), lines.size()));
     } catch (IOException e) {
       return e.toString();
     }
@@ -101,9 +102,9 @@ final class MemberProcess implements AutoCloseable {
     if (line.has("watch")) {
       watches.get(line.get("watch").asText()).accept(line);
     } else if (line.has("id")) {
-      CompletableFuture<JsonNode> answer = waiting.remove(line.get("id").asLong());
-      if (answer != null) {
-        answer.complete(line);
+      CompletableFuture<JsonNode> response = waiting.remove(line.get("id").asLong());
+      if (response != null) {
+        response.complete(line);
       }
     } else if (line.has("ready")) {
       ready.complete(true);
@@ -121,13 +122,13 @@ final class MemberProcess implements AutoCloseable {
    * @throws UnavailableException if the process had ended before
    * @throws IndeterminateException if it ended meanwhile, or did not answer in time
    */
-  JsonNode ask(ObjectNode request, Duration timeout) {
+  JsonNode query(ObjectNode request, Duration timeout) {
     if (over) {
       throw new UnavailableException("the process has ended");
     }
     long id = ids.incrementAndGet();
-    CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-    waiting.put(id, answer);
+    CompletableFuture<JsonNode> response = new CompletableFuture<>();
+    waiting.put(id, response);
     request
         .put("id", id)
         .put("c", Thread.currentThread().getName())
@@ -135,9 +136,9 @@ final class MemberProcess implements AutoCloseable {
     in.println(request);
     try {
       if (over) {
-        answer.completeExceptionally(new IOException("ended"));
+        response.completeExceptionally(new IOException("ended"));
       }
-      return answer.get(timeout.plus(ANSWER_SLACK).toMillis(), TimeUnit.MILLISECONDS);
+      return response.get(timeout.plus(RESPONSE_SLACK).toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IndeterminateException("no answer", e);
     } catch (InterruptedException e) {

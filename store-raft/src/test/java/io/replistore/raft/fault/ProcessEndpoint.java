@@ -29,13 +29,13 @@ final class ProcessEndpoint implements Endpoint {
   private final Incarnation incarnation;
   private final MemberProcess process;
   private final RequestLine requests = new RequestLine(new ObjectMapper());
-  private final AnswerLine answers;
+  private final AnswerLine responses;
   private final AtomicLong watches = new AtomicLong();
 
   ProcessEndpoint(Incarnation incarnation, MemberProcess process) {
     this.incarnation = incarnation;
     this.process = process;
-    this.answers = new AnswerLine(incarnation.member());
+    this.responses = new AnswerLine(incarnation.member());
   }
 
   @Override
@@ -44,8 +44,8 @@ final class ProcessEndpoint implements Endpoint {
   }
 
   @Override
-  public Result carryOut(Request request, Duration timeout) {
-    return answers.result(request, process.ask(requests.of(request), timeout));
+  public Result execute(Request request, Duration timeout) {
+    return responses.result(request, process.query(requests.of(request), timeout));
   }
 
   private JsonNode local(ObjectNode request) {
@@ -53,11 +53,11 @@ final class ProcessEndpoint implements Endpoint {
   }
 
   private JsonNode local(ObjectNode request, Duration timeout) {
-    JsonNode answer = process.ask(request, timeout);
-    if (answer.has("error")) {
-      throw new UnavailableException(answer.toString());
+    JsonNode response = process.query(request, timeout);
+    if (response.has("error")) {
+      throw new UnavailableException(response.toString());
     }
-    return answer;
+    return response;
   }
 
   @Override
@@ -77,7 +77,7 @@ final class ProcessEndpoint implements Endpoint {
   @Override
   public Watching watch(KeyRange range, WatchOptions options, WatchListener listener) {
     String id = "w" + watches.incrementAndGet();
-    process.onSignal(id, line -> listener.onSignal(answers.signal(line)));
+    process.onSignal(id, line -> listener.onSignal(responses.signal(line)));
     local(requests.watch(id, range, options));
     return new Watching() {
       @Override
@@ -94,7 +94,7 @@ final class ProcessEndpoint implements Endpoint {
 
   @Override
   public Header backup(Path file) {
-    return answers.header(
+    return responses.header(
         local(requests.named("backup").put("file", file.toString()), BACKUP_TIMEOUT));
   }
 
@@ -106,10 +106,10 @@ final class ProcessEndpoint implements Endpoint {
   @Override
   public MemberEnd end() {
     Op all = Op.range(KeyRange.all(), RangeOptions::serializable);
-    RangeResult entries = (RangeResult) carryOut(new Request.Kv(all), LOCAL_TIMEOUT);
+    RangeResult entries = (RangeResult) execute(new Request.Kv(all), LOCAL_TIMEOUT);
     long revision = entries.revision().value();
     JsonNode hash = local(requests.named("hash").put("rev", revision));
-    return new MemberEnd(entries.keyValues(), answers.hash(hash, revision));
+    return new MemberEnd(entries.keyValues(), responses.hash(hash, revision));
   }
 
   /** Kills it. */

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class Replacing extends Thread {
   private static final Pattern GENERATION = Pattern.compile(".*?([0-9]+)");
   private static final int GENERATIONS_MAX = 1_000;
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
 
   private final ReplicatedStore store;
 
@@ -82,7 +82,7 @@ final class Replacing extends Thread {
   public void run() {
     while (true) {
       try {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         if (store.status().isLeader()) {
           store.cluster().members().stream()
               .filter(member -> !member.voter())

@@ -45,7 +45,7 @@ class RollingUpgradeTest {
         new FaultRun(1, PLAN).on(run -> ProcessCluster.ofRelease(directory, run, jars(release)));
 
     assertThat(report.violated()).as("from %s: %s", release, report).isEmpty();
-    assertThat(report.looks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 
   private static String jars(Path release) {

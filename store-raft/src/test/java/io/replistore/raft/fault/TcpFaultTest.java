@@ -46,6 +46,6 @@ class TcpFaultTest {
     Report report = new FaultRun(seed, PLAN).on(run -> new RelayedCluster(directory, run, options));
 
     assertThat(report.violated()).as("seed %s: %s", seed, report).isEmpty();
-    assertThat(report.looks(Check.K3)).as("operations with a revision").isGreaterThan(100);
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(100);
   }
 }

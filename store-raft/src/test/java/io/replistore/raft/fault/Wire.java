@@ -98,9 +98,9 @@ final class Wire {
     return request.path("prev").asBoolean() ? leased.withPrevious() : leased;
   }
 
-  private ObjectNode put(ObjectNode answer, PutResult result) {
-    answer.set("prev", keyValue(result.previous()));
-    return answer;
+  private ObjectNode put(ObjectNode response, PutResult result) {
+    response.set("prev", keyValue(result.previous()));
+    return response;
   }
 
   ObjectNode range(ReplicatedStore store, JsonNode request, Duration timeout) {
@@ -136,10 +136,10 @@ final class Wire {
     return request.path("count_only").asBoolean() ? o.countOnly() : o;
   }
 
-  private ObjectNode range(ObjectNode answer, RangeResult result) {
-    ArrayNode entries = answer.putArray("kvs");
+  private ObjectNode range(ObjectNode response, RangeResult result) {
+    ArrayNode entries = response.putArray("kvs");
     result.keyValues().forEach(entry -> entries.add(keyValue(entry)));
-    return answer.put("count", result.count()).put("more", result.more());
+    return response.put("count", result.count()).put("more", result.more());
   }
 
   ObjectNode delete(ReplicatedStore store, JsonNode request, Duration timeout) {
@@ -152,10 +152,10 @@ final class Wire {
     return request.path("prev").asBoolean() ? options.withPrevious() : options;
   }
 
-  private ObjectNode delete(ObjectNode answer, DeleteResult result) {
-    ArrayNode previous = answer.put("deleted", result.deleted()).putArray("prevs");
+  private ObjectNode delete(ObjectNode response, DeleteResult result) {
+    ArrayNode previous = response.put("deleted", result.deleted()).putArray("prevs");
     result.previous().forEach(entry -> previous.add(keyValue(entry)));
-    return answer;
+    return response;
   }
 
   ObjectNode txn(ReplicatedStore store, JsonNode request, Duration timeout) {
@@ -215,10 +215,10 @@ final class Wire {
     return new Compare.OfNumber(range(node), target, operator, node.get("v").asLong());
   }
 
-  private ObjectNode txn(ObjectNode answer, TxnResult result) {
-    ArrayNode responses = answer.put("succeeded", result.succeeded()).putArray("responses");
+  private ObjectNode txn(ObjectNode response, TxnResult result) {
+    ArrayNode responses = response.put("succeeded", result.succeeded()).putArray("responses");
     result.results().forEach(each -> responses.add(response(each)));
-    return answer;
+    return response;
   }
 
   private ObjectNode response(OpResult result) {

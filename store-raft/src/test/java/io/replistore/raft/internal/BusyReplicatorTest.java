@@ -62,12 +62,12 @@ class BusyReplicatorTest {
   }
 
   @Test
-  void handOver_leaderIsSendingToAMember_anotherOneIsToLead() {
+  void transfer_leaderIsSendingToAMember_anotherOneIsToLead() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       RaftMember leader = cluster.member(cluster.leader());
       leader.store().kv().put("k", "v");
 
-      assertThat(whileSending(cluster, leader, leader.node().get()::handOver)).isTrue();
+      assertThat(whileSending(cluster, leader, leader.node().get()::transfer)).isTrue();
     }
   }
 }

@@ -62,7 +62,7 @@ class FailStopTest {
   }
 
   @Test
-  void put_noMemoryToSayThatItIsApplied_memberStops() {
+  void put_noMemoryToReportThatItIsApplied_memberStops() {
     RaftMember member = open();
     member.node().get().parts().applier().addLastAppliedLogIndexListener(this::allocate);
 

@@ -44,7 +44,7 @@ class FailedLogTest {
 
   private volatile boolean isHeld;
 
-  private final List<Object> answers = new CopyOnWriteArrayList<>();
+  private final List<Object> responses = new CopyOnWriteArrayList<>();
 
   /** The leader hears nothing for a while, and sends its entries again. */
   @Test
@@ -59,8 +59,8 @@ class FailedLogTest {
       append(member, request);
       failure.complete(null);
 
-      await().until(() -> answers.size() == 2);
-      assertThat(answers)
+      await().until(() -> responses.size() == 2);
+      assertThat(responses)
           .noneMatch(a -> a instanceof AppendEntriesResponse appended && appended.getSuccess());
     } finally {
       failure.complete(null);
@@ -70,7 +70,7 @@ class FailedLogTest {
 
   /** A vote waits until the log is written. */
   @Test
-  void vote_writeFailsMeanwhile_isAnsweredWithAnError() {
+  void vote_writeFailsMeanwhile_getsAResponseWithAnError() {
     RaftMember member = open();
     try {
       member.store().kv().put("k", "v");
@@ -78,15 +78,15 @@ class FailedLogTest {
       isHeld = true;
       append(member, request);
       writing.join();
-      CompletableFuture<Message> answer = new CompletableFuture<>();
-      Thread voter = new Thread(() -> answer.complete(vote(member, request.getTerm() + 1)));
+      CompletableFuture<Message> response = new CompletableFuture<>();
+      Thread voter = new Thread(() -> response.complete(vote(member, request.getTerm() + 1)));
       voter.setDaemon(true);
       voter.start();
       await().until(() -> voter.getState() == Thread.State.WAITING);
       failure.complete(null);
 
-      await().until(answer::isDone);
-      assertThat(answer.join()).isInstanceOf(ErrorResponse.class);
+      await().until(response::isDone);
+      assertThat(response.join()).isInstanceOf(ErrorResponse.class);
     } finally {
       failure.complete(null);
       member.store().close();
@@ -149,8 +149,8 @@ class FailedLogTest {
         type,
         target,
         (method, args) -> {
-          Object answer = Proxies.call(target, method, args);
-          return part.isInstance(answer) ? replacement.apply(part.cast(answer)) : answer;
+          Object response = Proxies.call(target, method, args);
+          return part.isInstance(response) ? replacement.apply(part.cast(response)) : response;
         });
   }
 
@@ -176,19 +176,19 @@ class FailedLogTest {
   }
 
   private void append(RaftMember member, AppendEntriesRequest request) {
-    Object answer =
+    Object response =
         member
             .node()
             .get()
             .service()
-            .handleAppendEntriesRequest(request, new RpcRequestClosure(new Asker()));
-    assertThat(answer).as("an answer before anything is written").isNull();
+            .handleAppendEntriesRequest(request, new RpcRequestClosure(new Requester()));
+    assertThat(response).as("an answer before anything is written").isNull();
   }
 
-  private final class Asker implements RpcContext {
+  private final class Requester implements RpcContext {
     @Override
     public void sendResponse(Object response) {
-      answers.add(response);
+      responses.add(response);
     }
 
     @Override

@@ -73,7 +73,7 @@ class FullApplyQueueTest {
   }
 
   @Test
-  void put_snapshotIsDue_isTakenWhenThereIsRoom() {
+  void put_snapshotIsDue_isTakenWhenThereIsSpace() {
     SnapshotCounts counts = new SnapshotCounts(0);
     RaftMember member = open(counts);
     Filler filler = new Filler(member, () -> {});

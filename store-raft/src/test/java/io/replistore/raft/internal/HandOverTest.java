@@ -24,7 +24,7 @@ class HandOverTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void handOver_aMemberIsDown_theOtherOneLeads(int down) {
+  void transfer_aMemberIsDown_theOtherOneLeads(int down) {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String killed = cluster.others(leader).get(down);
@@ -34,9 +34,9 @@ class HandOverTest {
       cluster.get(leader).kv().put("k", "v");
       await().until(() -> node.entriesMissingAt(id(killed)) + node.entriesMissingAt(id(next)) == 0);
       cluster.kill(killed);
-      await().until(() -> !node.isAnswering(id(killed)));
+      await().until(() -> !node.isResponding(id(killed)));
 
-      assertThat(node.handOver()).isTrue();
+      assertThat(node.transfer()).isTrue();
       await().until(() -> cluster.get(next).status().role() == Role.LEADER);
     }
   }
@@ -47,7 +47,7 @@ class HandOverTest {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String next = cluster.others(leader).get(0);
-      await().until(() -> cluster.member(leader).node().get().isAnswering(id(next)));
+      await().until(() -> cluster.member(leader).node().get().isResponding(id(next)));
       Lock busy = (Lock) Internals.read(cluster.member(leader).node().get().node(), "writeLock");
       CompletableFuture<Void> transfer;
       busy.lock();

@@ -20,7 +20,7 @@ class LeaderWithoutVoteTest {
   @TempDir Path root;
 
   private static Status read(NodeImpl node) {
-    CompletableFuture<Status> answer = new CompletableFuture<>();
+    CompletableFuture<Status> response = new CompletableFuture<>();
     node.handleReadIndexRequest(
         ReadIndexRequest.newBuilder()
             .setGroupId(node.getGroupId())
@@ -29,15 +29,15 @@ class LeaderWithoutVoteTest {
         new RpcResponseClosureAdapter<ReadIndexResponse>() {
           @Override
           public void run(Status status) {
-            answer.complete(status);
+            response.complete(status);
           }
         });
-    return answer.join();
+    return response.join();
   }
 
   /** The other one, which votes alone from now on, may have elected itself. */
   @Test
-  void read_leaderIsCutOffWhileItIsRemoved_isRefused() {
+  void read_leaderIsPartitionedWhileItIsRemoved_isRejected() {
     try (ChangingCluster cluster = ChangingCluster.calm(root, "a", "b")) {
       String leader = cluster.leader();
       cluster.get(leader).kv().put("k", "v");

@@ -22,18 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A member with so much data that a compaction and a snapshot take many minutes. */
 class LongWorkTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int SNAPSHOT_ENTRIES = 5;
 
   /** The compaction, and the reading of the files of a snapshot. */
   private final CountDownLatch begun = new CountDownLatch(2);
 
-  private final CompletableFuture<Void> goOn = new CompletableFuture<>();
+  private final CompletableFuture<Void> resume = new CompletableFuture<>();
 
   @TempDir Path directory;
 
   @Test
-  void view_whileCompactionAndSnapshotStandStill_becomesReady() throws Exception {
+  void view_whileCompactionAndSnapshotStall_becomesReady() throws Exception {
     ReplicatedStore store = open();
     try {
       for (int i = 0; i < SNAPSHOT_ENTRIES; i++) {
@@ -42,16 +42,16 @@ class LongWorkTest {
       store.kv().compact(store.kv().put("a", "2").revision());
       begun.await();
 
-      assertThat(store.watch().view(KeyRange.all()).ready()).succeedsWithin(PATIENCE);
+      assertThat(store.watch().view(KeyRange.all()).ready()).succeedsWithin(TIMEOUT);
     } finally {
-      goOn.complete(null);
+      resume.complete(null);
       store.close();
     }
   }
 
-  private void standStill() {
+  private void stall() {
     begun.countDown();
-    goOn.join();
+    resume.join();
   }
 
   private ReplicatedStore open() {
@@ -73,10 +73,10 @@ class LongWorkTest {
         MemberDisk.class,
         disk,
         (method, args) -> {
-          Object answer = Proxies.call(disk, method, args);
-          return answer instanceof OrderedStorage storage
-              ? ObservedCompaction.in(storage, this::standStill)
-              : answer;
+          Object response = Proxies.call(disk, method, args);
+          return response instanceof OrderedStorage storage
+              ? ObservedCompaction.in(storage, this::stall)
+              : response;
         });
   }
 
@@ -88,7 +88,7 @@ class LongWorkTest {
     @Override
     protected void at(Step step) {
       if (step == Step.LISTED) {
-        standStill();
+        stall();
       }
     }
   }

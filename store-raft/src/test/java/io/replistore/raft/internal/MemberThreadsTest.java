@@ -33,11 +33,11 @@ class MemberThreadsTest {
   }
 
   @Test
-  void refusing_noThreadCanBeMade_refusesTheTaskAndNeverRunsIt() {
+  void rejecting_noThreadCanBeMade_rejectsTheTaskAndNeverRunsIt() {
     AtomicInteger runs = new AtomicInteger();
     StarvedPool pool = new StarvedPool();
 
-    assertThatThrownBy(() -> MemberThreads.refusing(pool).execute(runs::incrementAndGet))
+    assertThatThrownBy(() -> MemberThreads.rejecting(pool).execute(runs::incrementAndGet))
         .isInstanceOf(RejectedExecutionException.class);
     pool.getQueue().remove().run();
 
@@ -47,7 +47,7 @@ class MemberThreadsTest {
 
   /** As for all requests of other members: otherwise the connection would be lost. */
   @Test
-  void urgent_cannotTakeMore_refusesTheRequest() {
+  void urgent_cannotTakeMore_rejectsTheRequest() {
     MemberThreads threads = new MemberThreads(MemberId.of("a"), new PauseGate());
     CompletableFuture<Void> end = new CompletableFuture<>();
 

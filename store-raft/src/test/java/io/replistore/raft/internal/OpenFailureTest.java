@@ -86,12 +86,12 @@ class OpenFailureTest {
           if (Thread.currentThread() == opener && callsLeft-- == 0) {
             throw new OutOfMemoryError("as if for " + method);
           }
-          Object answer = Proxies.call(target, method, args);
+          Object response = Proxies.call(target, method, args);
           return PARTS.stream()
-              .filter(part -> part.isInstance(answer))
+              .filter(part -> part.isInstance(response))
               .findFirst()
-              .<Object>map(part -> watched(part, answer))
-              .orElse(answer);
+              .<Object>map(part -> watched(part, response))
+              .orElse(response);
         });
   }
 

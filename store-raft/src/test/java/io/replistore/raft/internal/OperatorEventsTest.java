@@ -67,161 +67,161 @@ class OperatorEventsTest {
         health, reason, members, awaitsAdmission, isFull, compactRevision, snapshots);
   }
 
-  private List<String> look() {
-    log.look(sight());
+  private List<String> check() {
+    log.check(sight());
     return lines.take();
   }
 
-  private List<String> lookAfter(Duration time) {
+  private List<String> checkAfter(Duration time) {
     ticker.advance(time);
-    return look();
+    return check();
   }
 
   @Test
-  void look_newLeaderOrTerm_isOneLine() {
-    assertThat(look()).containsExactly("INFO leader elected store=s member=a leader=b term=1");
-    assertThat(look()).isEmpty();
+  void check_newLeaderOrTerm_isOneLine() {
+    assertThat(check()).containsExactly("INFO leader elected store=s member=a leader=b term=1");
+    assertThat(check()).isEmpty();
 
     term = 2;
-    assertThat(look()).containsExactly("INFO leader elected store=s member=a leader=b term=2");
+    assertThat(check()).containsExactly("INFO leader elected store=s member=a leader=b term=2");
   }
 
   @Test
-  void look_quickChangeOfLeader_doesNotWarn() {
-    look();
+  void check_quickChangeOfLeader_doesNotWarn() {
+    check();
     leader = Optional.empty();
-    assertThat(lookAfter(OperatorEvents.PATIENCE.minus(MOMENT))).isEmpty();
+    assertThat(checkAfter(OperatorEvents.TIMEOUT.minus(MOMENT))).isEmpty();
 
     leader = Optional.of(SELF);
     term = 2;
-    assertThat(look()).containsExactly("INFO leader elected store=s member=a leader=a term=2");
+    assertThat(check()).containsExactly("INFO leader elected store=s member=a leader=a term=2");
   }
 
   @Test
-  void look_noQuorumForSeconds_warnsOnceNamesWhomItCannotReachAndTheEnd() {
-    look();
+  void check_noQuorumForSeconds_warnsOnceNamesWhomItCannotReachAndTheEnd() {
+    check();
     leader = Optional.empty();
     absence = new LeaderAbsence.NoQuorum(Set.of(OTHER), 2);
     conditionOfOther = Condition.UNREACHABLE;
 
-    assertThat(lookAfter(OperatorEvents.PATIENCE))
+    assertThat(checkAfter(OperatorEvents.TIMEOUT))
         .singleElement()
         .asString()
         .startsWith("WARN no quorum, writes are unavailable: start the unreachable members")
         .endsWith("store=s member=a unreachable=[b (refused)] quorum=2");
-    assertThat(lookAfter(Duration.ofHours(1))).isEmpty();
+    assertThat(checkAfter(Duration.ofHours(1))).isEmpty();
 
     leader = Optional.of(OTHER);
     term = 4;
-    assertThat(look())
+    assertThat(check())
         .containsExactly("INFO quorum regained store=s member=a leader=b term=4 seconds=3605");
   }
 
   /** Those that did not answer were started, but with empty directories. */
   @Test
-  void look_membersAnswerWithoutData_saysWhyThereIsNoLeader() {
-    look();
+  void check_membersResponseWithoutData_reportsWhyThereIsNoLeader() {
+    check();
     leader = Optional.empty();
     absence = new LeaderAbsence.NoQuorum(Set.of(OTHER), 2);
     conditionOfOther = Condition.UNREACHABLE;
     reason = Optional.of("b does not answer");
-    assertThat(lookAfter(OperatorEvents.PATIENCE))
+    assertThat(checkAfter(OperatorEvents.TIMEOUT))
         .singleElement()
         .asString()
         .startsWith("WARN no quorum, writes are unavailable: start the unreachable members");
 
     conditionOfOther = Condition.HEALTHY;
     reason = Optional.of("b has no data");
-    assertThat(look()).containsExactly("WARN no leader: b has no data store=s member=a");
-    assertThat(lookAfter(Duration.ofHours(1))).isEmpty();
+    assertThat(check()).containsExactly("WARN no leader: b has no data store=s member=a");
+    assertThat(checkAfter(Duration.ofHours(1))).isEmpty();
   }
 
   @Test
-  void look_leaderMissesAMember_warnsAfterSecondsAndTellsTheEnd() {
+  void check_leaderMissesAMember_warnsAfterSecondsAndReportsTheEnd() {
     leader = Optional.of(SELF);
-    look();
+    check();
     conditionOfOther = Condition.UNREACHABLE;
-    assertThat(look()).isEmpty();
+    assertThat(check()).isEmpty();
 
-    assertThat(lookAfter(OperatorEvents.PATIENCE))
+    assertThat(checkAfter(OperatorEvents.TIMEOUT))
         .singleElement()
         .asString()
         .startsWith("WARN member is unreachable: start it, or replace it")
         .endsWith("store=s member=a other=b reason=refused");
-    assertThat(lookAfter(Duration.ofHours(1))).isEmpty();
+    assertThat(checkAfter(Duration.ofHours(1))).isEmpty();
 
     conditionOfOther = Condition.LAGGING;
-    assertThat(look()).containsExactly("INFO member is reachable again store=s member=a other=b");
+    assertThat(check()).containsExactly("INFO member is reachable again store=s member=a other=b");
   }
 
   @Test
-  void look_membersChange_namesThem() {
-    look();
+  void check_membersChange_namesThem() {
+    check();
     MemberId added = MemberId.of("c");
     members = List.of(member(SELF, true), member(added, false));
-    assertThat(look())
+    assertThat(check())
         .containsExactly(
             "INFO member added store=s member=a other=c address=c:1 role=learner",
             "INFO member removed store=s member=a other=b");
 
     members = List.of(member(SELF, true), member(added, true));
-    assertThat(look())
+    assertThat(check())
         .containsExactly("INFO member updated store=s member=a other=c address=c:1 role=voter");
   }
 
   @Test
-  void look_firstTableLacksConfiguredPeers_logsNoRemoval() {
+  void check_firstTableLacksConfiguredPeers_logsNoRemoval() {
     Members peers = new Members("s", SELF, Map.of(SELF, "a:1", OTHER, "b:1"));
     members = peers.replicated();
-    look();
+    check();
 
-    MemberChange alone = new MemberChange.Found(List.of(new MemberEntry(OTHER, "b:1", true)));
+    MemberChange alone = new MemberChange.Bootstrap(List.of(new MemberEntry(OTHER, "b:1", true)));
     peers.follow(new MemberTableHolder(MemberTable.EMPTY.begin(1, alone)));
     members = peers.replicated();
     assertThat(members).containsExactly(member(OTHER, true));
-    assertThat(look()).isEmpty();
+    assertThat(check()).isEmpty();
 
     members = List.of(member(SELF, false), member(OTHER, true));
-    assertThat(look())
+    assertThat(check())
         .containsExactly("INFO member added store=s member=a other=a address=a:1 role=learner");
   }
 
   @Test
-  void look_emptyPeerAwaitsAdmission_warnsOnlyIfThatPersists() {
+  void check_emptyPeerAwaitsAdmission_warnsOnlyIfThatPersists() {
     leader = Optional.empty();
     awaitsAdmission = true;
     reason = Optional.of("not admitted");
 
-    assertThat(lookAfter(OperatorEvents.ADMISSION_PATIENCE.minus(MOMENT))).isEmpty();
-    assertThat(lookAfter(MOMENT)).containsExactly("WARN no leader: not admitted store=s member=a");
+    assertThat(checkAfter(OperatorEvents.ADMISSION_TIMEOUT.minus(MOMENT))).isEmpty();
+    assertThat(checkAfter(MOMENT)).containsExactly("WARN no leader: not admitted store=s member=a");
   }
 
   @Test
-  void look_storeIsFull_warnsAndTellsTheEnd() {
-    look();
+  void check_storeIsFull_warnsAndReportsTheEnd() {
+    check();
     isFull = true;
-    assertThat(look())
+    assertThat(check())
         .singleElement()
         .asString()
         .startsWith("WARN quota exceeded, rejecting puts: delete keys and compact");
-    assertThat(look()).isEmpty();
+    assertThat(check()).isEmpty();
 
     isFull = false;
-    assertThat(look())
+    assertThat(check())
         .containsExactly("INFO quota alarm cleared, accepting puts again store=s member=a");
   }
 
   @Test
-  void look_compactionAndSnapshots_areOneLineEach() {
-    look();
+  void check_compactionAndSnapshots_areOneLineEach() {
+    check();
     compactRevision = 70;
-    assertThat(look()).containsExactly("INFO history compacted store=s member=a revision=70");
+    assertThat(check()).containsExactly("INFO history compacted store=s member=a revision=70");
 
     snapshots = new StoreMetrics.Snapshots(1, 0, 0, 500);
-    assertThat(look()).containsExactly("INFO snapshot taken store=s member=a index=500");
+    assertThat(check()).containsExactly("INFO snapshot taken store=s member=a index=500");
 
     snapshots = new StoreMetrics.Snapshots(1, 0, 1, 900);
-    assertThat(look()).containsExactly("INFO snapshot received store=s member=a index=900");
-    assertThat(look()).isEmpty();
+    assertThat(check()).containsExactly("INFO snapshot received store=s member=a index=900");
+    assertThat(check()).isEmpty();
   }
 }

@@ -115,7 +115,7 @@ class PauseGateTest {
   }
 
   @Test
-  void ticker_gateIsShut_timeGoesOnButTasksWait() throws InterruptedException {
+  void ticker_gateIsShut_timeContinuesButTasksWait() throws InterruptedException {
     try (GatedTicker ticker = new GatedTicker("ticker-test", gate)) {
       gate.shut();
       CountDownLatch acted = new CountDownLatch(1);

@@ -49,21 +49,21 @@ class ReplicationStallTest {
   }
 
   @Test
-  void replication_standsStill_isSeenInTheHealthAndGoesOnByItself() {
+  void replication_stalls_isSeenInTheHealthAndContinuesByItself() {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       String leader = cluster.leader();
       String stalled = cluster.followers().get(0);
       ReplicatedStore store = cluster.get(leader);
       store.kv().put("k", "before");
       await().until(() -> cluster.get(stalled).kv().get("k", o -> o.serializable()).exists());
-      List<Condition> heard = new CopyOnWriteArrayList<>();
+      List<Condition> received = new CopyOnWriteArrayList<>();
       store
           .cluster()
           .addHealthListener(
               health ->
                   health.members().stream()
                       .filter(m -> m.member().id().equals(id(stalled)))
-                      .forEach(m -> heard.add(m.condition())));
+                      .forEach(m -> received.add(m.condition())));
       loseTheWakeUp(cluster.member(leader), stalled);
       long term = store.status().term().value();
       store.kv().put("k", "after");
@@ -74,14 +74,14 @@ class ReplicationStallTest {
               () ->
                   cluster.get(stalled).kv().get("k", o -> o.serializable()).utf8().equals("after"));
       assertThat(store.status().term().value()).as("the leader stayed").isEqualTo(term);
-      await().until(() -> heard.contains(Condition.STALLED));
-      await().until(() -> heard.get(heard.size() - 1) == Condition.HEALTHY);
+      await().until(() -> received.contains(Condition.STALLED));
+      await().until(() -> received.get(received.size() - 1) == Condition.HEALTHY);
     }
   }
 
   /** So nothing can be committed, and the member is not behind with what is. */
   @Test
-  void replication_standsStillAndIsNeededForAMajority_goesOnByItself() {
+  void replication_stallsAndIsNeededForAMajority_continuesByItself() {
     try (ChangingCluster cluster = new ChangingCluster(root, ChangingCluster.LONG, "a", "b")) {
       RaftMember leader = cluster.member(cluster.leader());
       leader.store().kv().put("k", "before");
@@ -98,7 +98,7 @@ class ReplicationStallTest {
    * implementation close the snapshot, and wait for the end of its transfer all the same.
    */
   @Test
-  void replication_waitsForASnapshotThatIsClosed_goesOnByItself() throws Exception {
+  void replication_waitsForASnapshotThatIsClosed_continuesByItself() throws Exception {
     try (ChangingCluster cluster = new ChangingCluster(root, "a", "b", "c")) {
       RaftMember leader = cluster.member(cluster.leader());
       String stalled = cluster.followers().get(0);

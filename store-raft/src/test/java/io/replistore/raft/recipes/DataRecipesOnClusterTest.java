@@ -111,7 +111,7 @@ class DataRecipesOnClusterTest {
   }
 
   @Test
-  void configOfAMemberThatIsCutOff_staysInForceAndCatchesUp() {
+  void configOfAMemberThatIsPartitioned_staysInForceAndCatchesUp() {
     ConfigView<Integer> here = config(host);
     here.await(config(leader).change(edit -> edit.put("rate", "7")).revision()).join();
     cluster.network().isolate(host);

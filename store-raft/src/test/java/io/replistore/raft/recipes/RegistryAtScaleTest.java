@@ -35,7 +35,7 @@ class RegistryAtScaleTest {
   private static final int COUNT = FULL ? 30_000 : 900;
   private static final Duration TTL = Duration.ofSeconds(FULL ? 15 : 3);
   private static final Duration PAUSE = Duration.ofSeconds(FULL ? 20 : 3);
-  private static final Duration PATIENCE = Duration.ofMinutes(FULL ? 5 : 2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(FULL ? 5 : 2);
 
   private final ExecutorService application = Executors.newFixedThreadPool(48);
   private final Queue<Registration> registrations = new ConcurrentLinkedQueue<>();
@@ -49,7 +49,7 @@ class RegistryAtScaleTest {
         TestCluster.open(
             o ->
                 (FULL ? o.directory(directory) : o)
-                    .patience(PATIENCE)
+                    .patience(TIMEOUT)
                     .config(c -> c.requestTimeout(Duration.ofSeconds(5))));
   }
 
@@ -101,7 +101,7 @@ class RegistryAtScaleTest {
     TestMember old = cluster.leader();
     MemberId target = MemberId.of(cluster.followers().get(0).name());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsMatching(RegistryAtScaleTest::isTransient)
         .until(
             () -> {
@@ -121,7 +121,7 @@ class RegistryAtScaleTest {
   private void awaitRecovery(String phase) {
     long begin = System.nanoTime();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(FULL ? 500 : 100))
         .ignoreExceptionsMatching(RegistryAtScaleTest::isTransient)
         .untilAsserted(

@@ -22,7 +22,7 @@ class RegistryOnClusterTest {
   /** The shortest that there is; who is slow may lose such a lease at any time, and comes back. */
   private static final Duration SHORT = Duration.ofMillis(1_500);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration LONG = Duration.ofMinutes(10);
   private static final ServiceInstance INSTANCE = ServiceInstance.of("orders", "here").id("1");
 
@@ -63,12 +63,12 @@ class RegistryOnClusterTest {
   }
 
   private void awaitSeen(String last) {
-    await().atMost(PATIENCE).until(() -> seen.contains(last));
+    await().atMost(TIMEOUT).until(() -> seen.contains(last));
   }
 
   private void awaitBack(Registration registration) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 registration.state() == State.REGISTERED
@@ -84,7 +84,7 @@ class RegistryOnClusterTest {
     awaitBack(next);
 
     host.kill();
-    await().atMost(PATIENCE).until(() -> registry(other).discover("orders").isEmpty());
+    await().atMost(TIMEOUT).until(() -> registry(other).discover("orders").isEmpty());
     awaitSeen("down");
   }
 
@@ -99,7 +99,7 @@ class RegistryOnClusterTest {
   }
 
   @Test
-  void hostCutOff_comesBackByItself() {
+  void hostPartitioned_comesBackByItself() {
     Registration registration = register(SHORT);
     cluster.network().isolate(host);
     awaitSeen("down");

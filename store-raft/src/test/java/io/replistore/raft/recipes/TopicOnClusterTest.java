@@ -87,7 +87,7 @@ class TopicOnClusterTest {
   }
 
   @Test
-  void subscriberCutOff_getsWhatItMissed() {
+  void subscriberPartitioned_getsWhatItMissed() {
     topic(host).subscribe(TopicStart.oldest(), recorder);
     publish(host, 5);
     cluster.network().isolate(host);
@@ -135,7 +135,7 @@ class TopicOnClusterTest {
   }
 
   @Test
-  void awayForTooLong_isToldOfTheGap() {
+  void awayForTooLong_isNotifiedOfTheGap() {
     TopicSubscription subscription = topic(host).subscribe(TopicStart.oldest(), recorder);
     publish(other, 5);
     awaitAll();

@@ -36,7 +36,7 @@ class WaitingWithoutLeaderTest {
   private static final List<AutoCloseable> open = new ArrayList<>();
 
   @BeforeAll
-  static void cutOff() {
+  static void partitioned() {
     cluster = TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofHours(1))));
     TestMember lonely = cluster.followers().get(0);
     ReplicatedStore store = lonely.store();
@@ -71,7 +71,7 @@ class WaitingWithoutLeaderTest {
     cluster.close();
   }
 
-  private static void assertSaysSo(ThrowingCallable call) {
+  private static void assertReportsIt(ThrowingCallable call) {
     assertThatThrownBy(call).isInstanceOf(NoLeaderException.class);
   }
 
@@ -84,28 +84,28 @@ class WaitingWithoutLeaderTest {
 
   @Test
   void lock() {
-    assertSaysSo(() -> recipes.lock("l").lock(SHORT));
-    assertSaysSo(() -> session.lock("l").lock(SHORT));
-    assertSaysSo(() -> session.readWriteLock("l").readLock().lock(SHORT));
+    assertReportsIt(() -> recipes.lock("l").lock(SHORT));
+    assertReportsIt(() -> session.lock("l").lock(SHORT));
+    assertReportsIt(() -> session.readWriteLock("l").readLock().lock(SHORT));
   }
 
   @Test
   void semaphore() {
-    assertSaysSo(() -> recipes.semaphore("s", 2).acquire(SHORT));
-    assertSaysSo(() -> session.semaphore("s", 2).acquire(SHORT));
+    assertReportsIt(() -> recipes.semaphore("s", 2).acquire(SHORT));
+    assertReportsIt(() -> session.semaphore("s", 2).acquire(SHORT));
   }
 
   @Test
   void queue() {
-    assertSaysSo(() -> recipes.queue("q").consumer().take(SHORT));
-    assertSaysSo(() -> session.queue("q").consumer().take(SHORT));
+    assertReportsIt(() -> recipes.queue("q").consumer().take(SHORT));
+    assertReportsIt(() -> session.queue("q").consumer().take(SHORT));
   }
 
   @Test
   void barriers() {
-    assertSaysSo(() -> recipes.latch("l").await(SHORT));
-    assertSaysSo(() -> recipes.barrier("b").await(SHORT));
-    assertSaysSo(() -> recipes.doubleBarrier("b", 2).enter(SHORT));
-    assertSaysSo(() -> session.doubleBarrier("b", 2).enter(SHORT));
+    assertReportsIt(() -> recipes.latch("l").await(SHORT));
+    assertReportsIt(() -> recipes.barrier("b").await(SHORT));
+    assertReportsIt(() -> recipes.doubleBarrier("b", 2).enter(SHORT));
+    assertReportsIt(() -> session.doubleBarrier("b", 2).enter(SHORT));
   }
 }

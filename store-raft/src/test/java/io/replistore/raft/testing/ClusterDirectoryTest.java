@@ -31,11 +31,11 @@ class ClusterDirectoryTest {
 
   @Test
   void close_inMemory_removesTheDirectory() throws IOException {
-    ClusterDirectory home = ClusterDirectory.open(Optional.empty(), 1);
-    Path member = Files.createDirectory(home.directory("a"));
+    ClusterDirectory context = ClusterDirectory.open(Optional.empty(), 1);
+    Path member = Files.createDirectory(context.directory("a"));
     Files.createFile(member.resolve("file"));
 
-    home.close();
+    context.close();
 
     assertThat(member.getParent()).doesNotExist();
   }
@@ -43,11 +43,11 @@ class ClusterDirectoryTest {
   @Test
   void close_onDisk_keepsTheDirectoryAndTheName() {
     String name;
-    try (ClusterDirectory home = ClusterDirectory.open(Optional.of(root), 3)) {
-      name = home.name();
+    try (ClusterDirectory context = ClusterDirectory.open(Optional.of(root), 3)) {
+      name = context.name();
     }
-    try (ClusterDirectory home = ClusterDirectory.open(Optional.of(root), 3)) {
-      assertThat(home.name()).isEqualTo(name);
+    try (ClusterDirectory context = ClusterDirectory.open(Optional.of(root), 3)) {
+      assertThat(context.name()).isEqualTo(name);
     }
     assertThatThrownBy(() -> ClusterDirectory.open(Optional.of(root), 5))
         .isInstanceOf(InvalidConfigException.class);

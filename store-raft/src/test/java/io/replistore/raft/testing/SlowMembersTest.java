@@ -13,7 +13,7 @@ class SlowMembersTest {
 
   /** Each time at which the leader stays is enough: a machine that is really busy may lose it. */
   @Test
-  void answersTakeMostOfAnElectionTimeout_leaderStays() {
+  void respondsTakeMostOfAnElectionTimeout_leaderStays() {
     try (TestCluster cluster =
         TestCluster.open(o -> o.config(config -> config.electionTimeout(ELECTION)))) {
       await().until(() -> stays(slowLeader(cluster)));

@@ -96,14 +96,14 @@ class TestClusterTest {
   }
 
   @Test
-  void open_configThatCannotBeUsed_isRefusedAndNothingIsLeft() {
+  void open_configThatCannotBeUsed_isRejectedAndNothingIsLeft() {
     assertThatThrownBy(
             () -> TestCluster.open(o -> o.config(c -> c.electionTimeout(Duration.ofMillis(1)))))
         .isInstanceOf(InvalidConfigException.class);
   }
 
   @Test
-  void directory_opensAgain_goesOnFromWhatItHolds() {
+  void directory_opensAgain_continuesFromWhatItHolds() {
     for (int round = 0; round < 2; round++) {
       try (TestCluster cluster = TestCluster.open(o -> o.directory(directory))) {
         ReplicatedStore store = cluster.leader().store();
@@ -142,7 +142,7 @@ class TestClusterTest {
   }
 
   @Test
-  void awaitConverged_memberIsCutOff_failsAndSaysWhatEachKnows() {
+  void awaitConverged_memberIsPartitioned_failsAndReportsWhatEachKnows() {
     try (TestCluster cluster = calm(0)) {
       TestMember away = cluster.followers().get(0);
       cluster.network().isolate(away);
@@ -158,7 +158,7 @@ class TestClusterTest {
   }
 
   @Test
-  void leader_mostAreDown_failsAndSaysSo() {
+  void leader_mostAreDown_failsAndReportsIt() {
     try (TestCluster cluster = TestCluster.open()) {
       cluster.followers().forEach(TestMember::kill);
       Convergence hasty = new Convergence(cluster.members(), MOMENT);

@@ -121,7 +121,7 @@ class TestMemberTest {
   }
 
   @Test
-  void kill_callerWaits_hearsThatTheOutcomeIsUnknown() {
+  void kill_callerWaits_receivesThatTheOutcomeIsUnknown() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember leader = cluster.leader();
       cluster.network().isolate(leader);
@@ -193,7 +193,7 @@ class TestMemberTest {
   }
 
   @Test
-  void pause_leader_anotherLeadsAndItDoesNotAnswerFromThePast() {
+  void pause_leader_anotherLeadsAndItDoesNotRespondFromThePast() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember old = cluster.leader();
       old.store().kv().put("k", "old");
@@ -284,7 +284,7 @@ class TestMemberTest {
   }
 
   @Test
-  void misuse_isRefusedAndSaysWhat() {
+  void misuse_isRejectedAndReportsWhat() {
     try (TestCluster cluster = TestCluster.open()) {
       TestMember member = cluster.member("a");
       assertThatThrownBy(member::restart).isInstanceOf(MemberStateException.class);

@@ -84,7 +84,7 @@ class TestNetworkTest {
   }
 
   @Test
-  void isolate_memberRestarts_staysCutOffUntilHeal() {
+  void isolate_memberRestarts_staysPartitionedUntilHeal() {
     TestMember away = followers.get(0);
     cluster.network().isolate(away);
     away.kill();
@@ -153,26 +153,26 @@ class TestNetworkTest {
   }
 
   @Test
-  void misuse_isRefused() {
+  void misuse_isRejected() {
     TestNetwork network = cluster.network();
     TestMember other = followers.get(0);
     try (TestCluster foreign = TestCluster.open(o -> o.size(1))) {
-      assertRefused(() -> network.isolate(foreign.member("a")));
-      assertRefused(() -> network.cut(leader, foreign.member("a")));
+      assertRejected(() -> network.isolate(foreign.member("a")));
+      assertRejected(() -> network.cut(leader, foreign.member("a")));
     }
-    assertRefused(() -> network.cut(leader, leader));
-    assertRefused(() -> network.partition(Set.of(leader), Set.of(leader, other)));
-    assertRefused(() -> network.drop(leader, other, -0.1));
-    assertRefused(() -> network.drop(leader, other, Double.NaN));
-    assertRefused(() -> network.delay(leader, other, SHORT, Duration.ZERO));
-    assertRefused(() -> network.delay(leader, other, SHORT.negated(), SHORT));
-    assertRefused(() -> cluster.member("d"));
-    assertRefused(() -> TestClusterOptions.DEFAULT.size(0));
-    assertRefused(() -> TestClusterOptions.DEFAULT.size(TestClusterOptions.SIZE_MAX + 1));
-    assertRefused(() -> TestClusterOptions.DEFAULT.patience(Duration.ZERO));
+    assertRejected(() -> network.cut(leader, leader));
+    assertRejected(() -> network.partition(Set.of(leader), Set.of(leader, other)));
+    assertRejected(() -> network.drop(leader, other, -0.1));
+    assertRejected(() -> network.drop(leader, other, Double.NaN));
+    assertRejected(() -> network.delay(leader, other, SHORT, Duration.ZERO));
+    assertRejected(() -> network.delay(leader, other, SHORT.negated(), SHORT));
+    assertRejected(() -> cluster.member("d"));
+    assertRejected(() -> TestClusterOptions.DEFAULT.size(0));
+    assertRejected(() -> TestClusterOptions.DEFAULT.size(TestClusterOptions.SIZE_MAX + 1));
+    assertRejected(() -> TestClusterOptions.DEFAULT.patience(Duration.ZERO));
   }
 
-  private static void assertRefused(org.assertj.core.api.ThrowableAssert.ThrowingCallable misuse) {
+  private static void assertRejected(org.assertj.core.api.ThrowableAssert.ThrowingCallable misuse) {
     assertThatThrownBy(misuse).isInstanceOf(InvalidArgumentException.class);
   }
 }

@@ -24,7 +24,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.1.0", "0.2.0"})
-  void open_dataOfARelease_isWholeAndGoesOn(String version) throws IOException {
+  void open_dataOfARelease_isWholeAndContinues(String version) throws IOException {
     unpack(version);
     List<String> written = Files.readAllLines(directory.resolve("content.txt"));
     List<Long> revisions =
@@ -38,14 +38,14 @@ class ReleasedDataTest {
       for (TestMember member : cluster.members()) {
         assertThat(ReleasedData.content(member.store(), revisions)).isEqualTo(written);
       }
-      assertRecipesGoOn(leader);
+      assertRecipesResume(leader);
     }
     try (TestCluster again = ReleasedData.open(directory)) {
       assertThat(again.leader().store().kv().get("/after").utf8()).isEqualTo("the upgrade");
     }
   }
 
-  private static void assertRecipesGoOn(ReplicatedStore store) {
+  private static void assertRecipesResume(ReplicatedStore store) {
     assertThat(store.leases().timeToLive(ReleasedData.LEASE).remaining())
         .isGreaterThan(Duration.ofDays(30_000));
     assertThat(store.coordination().counter("count").addAndGet(1).value()).isEqualTo(43);

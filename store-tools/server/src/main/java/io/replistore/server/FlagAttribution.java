@@ -49,15 +49,15 @@ final class FlagAttribution {
   private FlagAttribution() {}
 
   /** Empty if the cause is unknown. */
-  static Stream<String> of(RuntimeException refusal, Flags flags) {
-    String message = String.valueOf(refusal.getMessage());
-    if (refusal instanceof UsageException) {
+  static Stream<String> of(RuntimeException rejection, Flags flags) {
+    String message = String.valueOf(rejection.getMessage());
+    if (rejection instanceof UsageException) {
       return NAMED.matcher(message).results().map(found -> found.group(1));
     }
-    if (refusal instanceof AddressInUseException) {
+    if (rejection instanceof AddressInUseException) {
       return quoted(Stream.concat(Stream.of(PEERS), CLIENTS.stream()), message, flags);
     }
-    if (refusal instanceof InvalidConfigException invalid) {
+    if (rejection instanceof InvalidConfigException invalid) {
       List<String> names = OF_OPTION.getOrDefault(invalid.option(), List.of());
       return names.size() == 1 ? names.stream() : quoted(names.stream(), message, flags);
     }

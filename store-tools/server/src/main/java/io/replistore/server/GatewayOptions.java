@@ -42,11 +42,11 @@ final class GatewayOptions {
   GatewayConfig config() {
     List<URI> listen = new ArrayList<>(Urls.of(flags, "listen-client-urls", CLIENT_URL));
     listen.addAll(Urls.of(flags, "listen-client-http-urls", ""));
-    List<URI> told =
+    List<URI> reported =
         Urls.of(flags, "advertise-client-urls", flags.text("listen-client-urls", CLIENT_URL));
     GatewayConfig.Builder builder =
         GatewayConfig.builder()
-            .clientUrls(told.stream().map(URI::toString).toList())
+            .clientUrls(reported.stream().map(URI::toString).toList())
             .allowHosts(flags.list("host-whitelist", ""))
             .allowOrigins(flags.list("cors", ""))
             // An explicit http:// URL is the opt-in.
@@ -64,7 +64,7 @@ final class GatewayOptions {
       builder.console();
     }
     List<URI> metrics = Urls.of(flags, "listen-metrics-urls", "");
-    TlsFlags.checkClients(flags, listen, told, metrics).forEach(log::warn);
+    TlsFlags.checkClients(flags, listen, reported, metrics).forEach(log::warn);
     List<URI> encrypted =
         Stream.of(listen, metrics).flatMap(List::stream).filter(Urls::isEncrypted).toList();
     boolean hasTls = addTls(builder, encrypted);

@@ -31,7 +31,7 @@ final class KnownFlags {
           """);
 
   /** Rejected, because ignoring them would be dangerous: users rely on their effect. */
-  private static final Set<String> REFUSED =
+  private static final Set<String> REJECTED =
       words(
           """
           discovery discovery-srv discovery-token discovery-endpoints
@@ -91,7 +91,7 @@ final class KnownFlags {
   /** Throws for an unknown flag, so that a typo is not silently ignored. */
   static void check(Collection<String> names) {
     for (String name : names) {
-      boolean isKnown = USED.contains(name) || REFUSED.contains(name) || isIgnored(name);
+      boolean isKnown = USED.contains(name) || REJECTED.contains(name) || isIgnored(name);
       if (!isKnown) {
         throw new UsageException("unknown flag --" + name);
       }
@@ -100,7 +100,7 @@ final class KnownFlags {
 
   /** Throws if a flag requests an unsupported feature. */
   static void check(Flags flags) {
-    for (String name : REFUSED) {
+    for (String name : REJECTED) {
       if (isSwitch(name) ? flags.isOn(name) : flags.has(name)) {
         throw new UsageException("--" + name + " is not supported; start without it");
       }

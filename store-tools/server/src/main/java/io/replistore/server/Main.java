@@ -45,7 +45,7 @@ public final class Main {
   }
 
   private static void serve(List<String> words) throws InterruptedException {
-    Signals.endWell();
+    Signals.exitGracefully();
     Shutdown ending = Shutdown.watch(Shutdown.CLOSE_MAX);
     Flags flags = Flags.of(words, System.getenv());
     StoreServer server = flags.use(() -> open(flags));

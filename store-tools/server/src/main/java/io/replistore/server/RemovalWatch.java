@@ -20,10 +20,10 @@ final class RemovalWatch implements BooleanSupplier {
   private static final String ATTRIBUTE = "members";
 
   /** A new leader may not have applied this member's addition yet. */
-  private static final int LOOKS = 5;
+  private static final int CHECKS = 5;
 
   private final Cluster cluster;
-  private int looks;
+  private int checks;
 
   private RemovalWatch(Cluster cluster) {
     this.cluster = cluster;
@@ -32,12 +32,12 @@ final class RemovalWatch implements BooleanSupplier {
   /** Publishes the members of {@code cluster} while it is open. */
   static RemovalWatch watch(Cluster cluster) {
     RemovalWatch removal = new RemovalWatch(cluster);
-    cluster.addMembershipListener(removal::tell);
-    removal.tell(cluster.members());
+    cluster.addMembershipListener(removal::report);
+    removal.report(cluster.members());
     return removal;
   }
 
-  private void tell(List<Member> members) {
+  private void report(List<Member> members) {
     try {
       cluster.setAttribute(
           ATTRIBUTE,
@@ -50,8 +50,8 @@ final class RemovalWatch implements BooleanSupplier {
   /** Whether this member was removed. Call it about once a second, always from the same thread. */
   @Override
   public boolean getAsBoolean() {
-    looks = cluster.leader().isEmpty() && isLeftOut() ? looks + 1 : 0;
-    return looks >= LOOKS;
+    checks = cluster.leader().isEmpty() && isLeftOut() ? checks + 1 : 0;
+    return checks >= CHECKS;
   }
 
   private boolean isLeftOut() {

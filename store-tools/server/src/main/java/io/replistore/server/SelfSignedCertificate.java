@@ -106,9 +106,9 @@ final class SelfSignedCertificate {
     command.addAll(List.of("-keystore", file.toString()));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String reported = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (!Files.exists(file)) {
-      throw new IOException(said.trim());
+      throw new IOException(reported.trim());
     }
   }
 }

@@ -23,7 +23,7 @@ final class Shutdown {
   /** As in etcd: a supervisor that restarts failed processes should not restart this one. */
   private static final int REMOVED = 0;
 
-  private static final long LOOK_SECONDS = 1;
+  private static final long POLL_SECONDS = 1;
 
   private final CountDownLatch begun = new CountDownLatch(1);
 
@@ -56,7 +56,7 @@ final class Shutdown {
    */
   void await(Supplier<Optional<StoreException>> failureOfMember, BooleanSupplier isRemoved)
       throws InterruptedException {
-    while (!begun.await(LOOK_SECONDS, TimeUnit.SECONDS)) {
+    while (!begun.await(POLL_SECONDS, TimeUnit.SECONDS)) {
       try {
         Optional<StoreException> failure = failureOfMember.get();
         if (failure.filter(MemberRemovedException.class::isInstance).isPresent()
@@ -79,7 +79,7 @@ final class Shutdown {
   }
 
   private void end(int status, String reason) {
-    say(reason);
+    report(reason);
     try {
       if (begun.getCount() > 0) {
         System.exit(status); // closes the store; does not return
@@ -90,7 +90,7 @@ final class Shutdown {
     }
   }
 
-  private static void say(String reason) {
+  private static void report(String reason) {
     try {
       System.err.println("error: " + reason);
     } catch (OutOfMemoryError e) {
@@ -102,7 +102,7 @@ final class Shutdown {
     try {
       begun.await();
       Thread.sleep(closeMax.toMillis());
-      say("graceful shutdown timed out; exiting");
+      report("graceful shutdown timed out; exiting");
     } catch (InterruptedException e) {
       // Not expected; halt immediately.
     } finally {

@@ -10,16 +10,16 @@ final class Signals {
    * Makes the process exit with status 0 when it is stopped. The JVM's default is non-zero, which
    * systemd and other supervisors treat as a failure.
    */
-  static void endWell() {
-    endWell("INT");
-    endWell("TERM");
+  static void exitGracefully() {
+    exitGracefully("INT");
+    exitGracefully("TERM");
   }
 
   /**
    * Uses reflection, because the compiler warns about these classes although they have no
    * alternative.
    */
-  private static void endWell(String name) {
+  private static void exitGracefully(String name) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");

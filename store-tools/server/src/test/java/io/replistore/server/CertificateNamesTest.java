@@ -60,12 +60,12 @@ class CertificateNamesTest {
         "hostname=10.0.0.256",
         "hostname=10.0.0.1:2379"
       })
-  void of_nameIsNotInTheCertificate_refuses(String flag) throws Exception {
+  void of_nameIsNotInTheCertificate_rejects(String flag) throws Exception {
     assertThat(accepts("--peer-cert-allowed-" + flag)).isFalse();
   }
 
   @Test
-  void of_bothKindsOfNames_isRefused() {
+  void of_bothKindsOfNames_isRejected() {
     Flags both =
         Flags.of(List.of("--peer-cert-allowed-cn=a", "--peer-cert-allowed-hostname=b"), Map.of());
     assertThatThrownBy(() -> CertificateNames.of(both, "peer-cert-allowed"))

@@ -27,7 +27,7 @@ final class EndingProgram {
       case "does-not-close" -> {
         Shutdown.watch(Duration.ofMillis(100));
         Runtime.getRuntime().addShutdownHook(new Thread(EndingProgram::waitForEver));
-        Signals.endWell();
+        Signals.exitGracefully();
         System.out.println("ready");
         waitForEver();
       }

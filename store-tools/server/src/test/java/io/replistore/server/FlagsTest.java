@@ -80,7 +80,7 @@ class FlagsTest {
   }
 
   @Test
-  void commandLine_misspeltRefusedOrWithoutValue_saysWhich() {
+  void commandLine_misspeltRejectedOrWithoutValue_reportsWhich() {
     assertThatThrownBy(() -> flags("--nmae=a")).hasMessage("unknown flag --nmae");
     assertThatThrownBy(() -> flags("--discovery=d")).hasMessageContaining("--discovery");
     assertThatThrownBy(() -> flags("--name")).hasMessage("--name needs a value");
@@ -186,7 +186,7 @@ class FlagsTest {
   }
 
   @Test
-  void file_certificateIsMissing_isToldBeforeAnythingIsOpened() throws IOException {
+  void file_certificateIsMissing_isNotifiedBeforeAnythingIsOpened() throws IOException {
     Flags flags = file("client-transport-security:\n  key-file: no.key\n  cert-file: no.pem\n");
 
     assertThatThrownBy(() -> flags.use(new GatewayOptions(flags)::config))
@@ -194,7 +194,7 @@ class FlagsTest {
   }
 
   @Test
-  void file_theStoreRefusesAValue_namesItsLineAndNoOther() throws IOException {
+  void file_theStoreRejectsAValue_namesItsLineAndNoOther() throws IOException {
     Flags flags =
         file(
             """
@@ -205,26 +205,26 @@ class FlagsTest {
             listen-metrics-urls: http://127.0.0.1:9,http://127.0.0.1:2381
             """);
 
-    assertThat(told(flags, new InvalidConfigException("dataDirectory", "a", "is a file")))
+    assertThat(reported(flags, new InvalidConfigException("dataDirectory", "a", "is a file")))
         .contains("line 2: ");
-    assertThat(told(flags, new AddressInUseException("127.0.0.1:2379"))).contains("line 3: ");
-    assertThat(told(flags, new AddressInUseException("127.0.0.1:2381"))).contains("line 5: ");
-    assertThat(told(flags, new AddressInUseException("127.0.0.1:1"))).doesNotContain("line");
+    assertThat(reported(flags, new AddressInUseException("127.0.0.1:2379"))).contains("line 3: ");
+    assertThat(reported(flags, new AddressInUseException("127.0.0.1:2381"))).contains("line 5: ");
+    assertThat(reported(flags, new AddressInUseException("127.0.0.1:1"))).doesNotContain("line");
   }
 
-  private static String told(Flags flags, RuntimeException refusal) {
+  private static String reported(Flags flags, RuntimeException rejection) {
     return catchThrowable(
             () ->
                 flags.use(
                     () -> {
-                      throw refusal;
+                      throw rejection;
                     }))
         .getMessage();
   }
 
   /** It would otherwise serve clients without the TLS that was asked for. */
   @Test
-  void file_groupInOneLine_isRefused() throws IOException {
+  void file_groupInOneLine_isRejected() throws IOException {
     assertThatThrownBy(() -> file("client-transport-security: {cert-file: c.pem}\n"))
         .hasMessageContainingAll("line 1", "below it");
     assertThat(file("client-transport-security: {}\n").names()).isEmpty();
@@ -241,7 +241,7 @@ class FlagsTest {
   }
 
   @Test
-  void file_inUtf16WithoutAMark_saysSo() {
+  void file_inUtf16WithoutAMark_reportsIt() {
     assertThatThrownBy(() -> file(new String("name: a".getBytes(UTF_16LE), UTF_8)))
         .hasMessageContaining("not in UTF-8");
   }
@@ -275,7 +275,7 @@ class FlagsTest {
   }
 
   @Test
-  void refusedCertificates_whereNobodyShowsAny_areAMistake() {
+  void rejectedCertificates_whereNobodyShowsAny_areAMistake() {
     assertThatThrownBy(() -> new GatewayOptions(flags("--client-crl-file=f")).config())
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("--client-cert-auth");
@@ -371,14 +371,14 @@ class FlagsTest {
   }
 
   @Test
-  void member_dataOfEtcd_refused() throws IOException {
+  void member_dataOfEtcd_rejected() throws IOException {
     Files.createDirectories(directory.resolve("member/snap"));
     assertThatThrownBy(() -> new MemberOptions(flags("--data-dir", directory.toString())).config())
         .hasMessageContaining("contains etcd data");
   }
 
   @Test
-  void clients_withAndWithoutTls_eachWhereItWasAskedFor() {
+  void clients_withAndWithoutTls_eachWhereItWasRequested() {
     GatewayConfig config =
         new GatewayOptions(
                 flags(
@@ -426,7 +426,7 @@ class FlagsTest {
   }
 
   @Test
-  void console_onlyIfAsked() throws IOException {
+  void console_onlyIfRequested() throws IOException {
     assertThat(new GatewayOptions(flags()).config().hasConsole()).isFalse();
     assertThat(new GatewayOptions(flags("--console")).config().hasConsole()).isTrue();
     assertThat(new GatewayOptions(file("console: true")).config().hasConsole()).isTrue();

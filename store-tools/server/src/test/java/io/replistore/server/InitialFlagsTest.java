@@ -35,8 +35,8 @@ class InitialFlagsTest {
 
   @Test
   void memberStartsAgain_withOtherFlags_keepsItsDataAndItsCluster() {
-    String[] founding = {"--initial-cluster=a=" + here, "--initial-cluster-token=shop"};
-    try (ReplicatedStore store = RaftStore.open(config("a", here, founding))) {
+    String[] clusterId = {"--initial-cluster=a=" + here, "--initial-cluster-token=shop"};
+    try (ReplicatedStore store = RaftStore.open(config("a", here, clusterId))) {
       store.kv().put("k", "1");
     }
     RaftStoreConfig moved = config("a", there, "--initial-cluster=a=" + here + ",b=" + there);

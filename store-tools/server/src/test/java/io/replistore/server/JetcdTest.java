@@ -65,15 +65,15 @@ class JetcdTest {
     KV kv = client.getKVClient();
     long revision = kv.put(bytes("r/1"), bytes("a")).get().getHeader().getRevision();
     for (boolean isFirst : new boolean[] {true, false}) {
-      var answer =
+      var response =
           kv.txn()
               .If(new Cmp(bytes("r/1"), Cmp.Op.EQUAL, CmpTarget.modRevision(revision)))
               .Then(Op.put(bytes("r/1"), bytes("b"), PutOption.DEFAULT))
               .Else(Op.get(bytes("r/1"), GetOption.DEFAULT))
               .commit()
               .get();
-      assertThat(answer.isSucceeded()).isEqualTo(isFirst);
-      assertThat(answer.getGetResponses()).hasSize(isFirst ? 0 : 1);
+      assertThat(response.isSucceeded()).isEqualTo(isFirst);
+      assertThat(response.getGetResponses()).hasSize(isFirst ? 0 : 1);
     }
     kv.put(bytes("r/2"), bytes("a")).get();
     GetOption page =
@@ -152,12 +152,12 @@ class JetcdTest {
   }
 
   @Test
-  void watchAndWrites_goOn_afterARestartOfAllMembers() throws Exception {
+  void watchAndWrites_resume_afterARestartOfAllMembers() throws Exception {
     List<String> seen = new CopyOnWriteArrayList<>();
     Watch.Listener listener =
         Watch.listener(
-            answer ->
-                answer.getEvents().stream()
+            response ->
+                response.getEvents().stream()
                     .map(event -> event.getKeyValue().getValue().toString())
                     .forEach(seen::add));
     // From the beginning: the first put may be there before the watch is.

@@ -151,7 +151,7 @@ final class KubernetesApi implements AutoCloseable {
     HttpRequest watch = request(path + "?watch=true&resourceVersion=" + revision).build();
     client
         .sendAsync(watch, BodyHandlers.ofLines())
-        .thenAccept(answer -> answer.body().forEach(changes::add));
+        .thenAccept(response -> response.body().forEach(changes::add));
     return changes;
   }
 

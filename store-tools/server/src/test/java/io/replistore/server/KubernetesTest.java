@@ -125,13 +125,13 @@ class KubernetesTest {
   }
 
   @Test
-  void pageOfACompactedRevision_isRefused_theNextOneCanBeHad() throws Exception {
+  void pageOfACompactedRevision_isRejected_theNextOneCanBeHad() throws Exception {
     String secrets = namespace("compacted", "secrets");
     for (String name : names(3)) {
       api.create(secrets, object(name)).join();
     }
     String next = texts("continue", api.get(secrets + "?limit=1").body()).get(0);
-    HttpResponse<String> refused =
+    HttpResponse<String> rejected =
         await()
             .until(
                 () -> {
@@ -139,8 +139,8 @@ class KubernetesTest {
                   return api.get(secrets + "?limit=1&continue=" + next);
                 },
                 page -> page.statusCode() != 200);
-    assertThat(refused.statusCode()).isEqualTo(410);
-    String now = texts("continue", refused.body()).get(0);
+    assertThat(rejected.statusCode()).isEqualTo(410);
+    String now = texts("continue", rejected.body()).get(0);
     assertThat(texts("name", api.get(secrets + "?limit=2&continue=" + now).body()))
         .containsExactly("o101", "o102");
   }

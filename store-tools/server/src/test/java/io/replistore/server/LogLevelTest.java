@@ -14,7 +14,7 @@ class LogLevelTest {
   @TempDir Path directory;
 
   @Test
-  void error_saysNothingLess() throws Exception {
+  void error_reportsNothingLess() throws Exception {
     String[] flags = {"--log-level=ERROR", "--max-wals=5", "--initial-cluster-state=none"};
     try (ServerProcess server = ServerProcess.start(directory, "http", flags)) {
       assertThat(server.output())
@@ -24,7 +24,7 @@ class LogLevelTest {
   }
 
   @Test
-  void unknownLevel_isRefused() {
+  void unknownLevel_isRejected() {
     Flags flags = Flags.of(List.of("--log-level=loud"), Map.of());
     assertThatThrownBy(() -> LogLevel.set(flags))
         .isInstanceOf(UsageException.class)

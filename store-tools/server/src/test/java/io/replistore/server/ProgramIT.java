@@ -69,7 +69,7 @@ class ProgramIT {
   }
 
   @Test
-  void start_noJava_saysWhatToDo() throws Exception {
+  void start_noJava_reportsWhatToDo() throws Exception {
     ProcessBuilder program = program(BUILT, "--version");
     program.environment().put("JAVA_HOME", directory.toString());
 

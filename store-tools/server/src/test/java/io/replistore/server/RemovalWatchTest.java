@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RemovalWatchTest {
   @Test
-  void memberIsRemovedByAClient_noticesThat_theOthersGoOn() {
+  void memberIsRemovedByAClient_noticesThat_theOthersResume() {
     try (TestCluster cluster = TestCluster.open()) {
       Cluster leader = cluster.leader().store().cluster();
       Cluster other = cluster.followers().get(0).store().cluster();

@@ -33,13 +33,13 @@ class ShutdownTest {
   }
 
   @Test
-  void threadHasNoMemory_endsByItself_andSaysWhy() throws Exception {
+  void threadHasNoMemory_endsByItself_andReportsWhy() throws Exception {
     assertThat(start("thread-without-memory").waitFor()).isEqualTo(1);
     assertThat(output()).content().contains("error: out of memory; increase the heap (-Xmx)");
   }
 
   @Test
-  void memberHasStopped_endsByItself_andSaysWhy() throws Exception {
+  void memberHasStopped_endsByItself_andReportsWhy() throws Exception {
     assertThat(start("member-without-memory").waitFor()).isEqualTo(1);
     assertThat(output()).content().contains("error: this member has stopped: a change: not enough");
   }

@@ -35,7 +35,7 @@ class TlsVersionsTest {
   }
 
   @Test
-  void minVersion_clientWithAnOlderOne_isRefused() throws Exception {
+  void minVersion_clientWithAnOlderOne_isRejected() throws Exception {
     try (ServerProcess server =
         ServerProcess.start(directory, "https", "--auto-tls", "--tls-min-version=TLS1.3")) {
       assertThat(versionWith(server, "TLSv1.3")).isEqualTo("TLSv1.3");
@@ -44,7 +44,7 @@ class TlsVersionsTest {
   }
 
   @Test
-  void cipherSuites_thatAreNotNamed_areRefused() throws Exception {
+  void cipherSuites_thatAreNotNamed_areRejected() throws Exception {
     String wanted = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
     try (ServerProcess server =
         ServerProcess.start(directory, "https", "--auto-tls", "--cipher-suites=" + wanted)) {
@@ -57,7 +57,7 @@ class TlsVersionsTest {
   }
 
   @Test
-  void cipherSuites_unknownOrUnusable_refused() {
+  void cipherSuites_unknownOrUnusable_rejected() {
     assertThat(unwantedSuites("TLS_RSA_WITH_AES_128_CBC_SHA,TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305"))
         .hasSize(5)
         .doesNotContain("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");

@@ -14,7 +14,7 @@ class WarmUpTest {
   @TempDir Path directory;
 
   @Test
-  void ready_aCallWasAnswered_andChangedNothing() throws Exception {
+  void ready_aCallGotAResponse_andChangedNothing() throws Exception {
     try (ServerProcess server = ServerProcess.start(directory, "http")) {
       URI metrics = URI.create("http://127.0.0.1:" + server.clientPort() + "/metrics");
       String text =

@@ -28,7 +28,7 @@ public final class BackupHeaders {
     return new BackupHeader(
         BackupFormat.VERSION,
         cluster,
-        founding(state.members().founding()),
+        clusterId(state.members().clusterId()),
         member,
         revision,
         withHistory ? compact : Optional.of(revision),
@@ -38,7 +38,7 @@ public final class BackupHeaders {
   }
 
   /** Formats a cluster ID for a backup header; 0 means none. */
-  public static Optional<String> founding(long id) {
+  public static Optional<String> clusterId(long id) {
     return id == 0 ? Optional.empty() : Optional.of(String.format("%016x", id));
   }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the blocks of a backup. Not thread-safe. */
 public final class BlockBuilder {
   /** Spare capacity, so that the entry that fills a block rarely forces a larger array. */
-  private static final int ROOM_BYTES = 8 << 10;
+  private static final int SPACE_BYTES = 8 << 10;
 
   private final Runnable check;
   private final Consumer<Block> sink;
@@ -32,7 +32,7 @@ public final class BlockBuilder {
   }
 
   private static ByteWriter newContent() {
-    return new ByteWriter(BackupFormat.BLOCK_BYTES + ROOM_BYTES);
+    return new ByteWriter(BackupFormat.BLOCK_BYTES + SPACE_BYTES);
   }
 
   /**

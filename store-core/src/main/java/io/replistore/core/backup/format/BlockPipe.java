@@ -109,11 +109,11 @@ public final class BlockPipe<T, R> implements AutoCloseable {
 
   /** The reader's result, available after the last part. */
   public R result() {
-    R told = result;
-    if (told == null) {
+    R reported = result;
+    if (reported == null) {
       throw new IllegalStateException("the reader has not finished");
     }
-    return told;
+    return reported;
   }
 
   /** Interrupts the reader, which may be blocked on its source, and waits until it has exited. */

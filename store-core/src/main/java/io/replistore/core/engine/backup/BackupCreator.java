@@ -104,8 +104,8 @@ public final class BackupCreator {
   }
 
   /** The cluster ID in the format of backup headers. */
-  Optional<String> founding() {
-    return BackupHeaders.founding(state.members().table().founding());
+  Optional<String> clusterId() {
+    return BackupHeaders.clusterId(state.members().table().clusterId());
   }
 
   private BackupHeader header(StateCopy copy, boolean withHistory) {

@@ -36,9 +36,9 @@ final class BackupJob implements ScheduledBackups {
   private static final Logger log = LoggerFactory.getLogger(BackupJob.class);
 
   /** The longest interval between checks of whether a backup is due and this member leads. */
-  private static final Duration LOOK_MAX = Duration.ofMinutes(1);
+  private static final Duration CHECK_INTERVAL_MAX = Duration.ofMinutes(1);
 
-  private static final int LOOKS_PER_BACKUP = 10;
+  private static final int CHECKS_PER_BACKUP = 10;
 
   /** The longest retry delay after a failure. */
   private static final Duration RETRY_MAX = Duration.ofMinutes(15);
@@ -103,26 +103,26 @@ final class BackupJob implements ScheduledBackups {
     this.changes = new IncrementalBackupJob(maker, ticker, target, schedule, () -> newName(false));
     this.interval =
         Stream.of(
-                schedule.every().dividedBy(LOOKS_PER_BACKUP).plusNanos(1),
-                schedule.changesEvery().orElse(LOOK_MAX),
-                LOOK_MAX)
+                schedule.every().dividedBy(CHECKS_PER_BACKUP).plusNanos(1),
+                schedule.changesEvery().orElse(CHECK_INTERVAL_MAX),
+                CHECK_INTERVAL_MAX)
             .min(Comparator.naturalOrder())
             .orElseThrow();
   }
 
   /** Starts the periodic check. */
   void start() {
-    scheduleLook(Duration.ZERO);
+    scheduleCheck(Duration.ZERO);
   }
 
-  private void scheduleLook(Duration delay) {
-    next = ticker.schedule(delay, this::look);
+  private void scheduleCheck(Duration delay) {
+    next = ticker.schedule(delay, this::check);
     if (isClosed) {
-      cancelLook();
+      cancelCheck();
     }
   }
 
-  private void cancelLook() {
+  private void cancelCheck() {
     Ticker.Timer timer = next;
     if (timer != null) {
       timer.cancel();
@@ -130,9 +130,9 @@ final class BackupJob implements ScheduledBackups {
   }
 
   /** Runs on the ticker thread, so it must not block. */
-  private void look() {
+  private void check() {
     wake();
-    scheduleLook(interval);
+    scheduleCheck(interval);
   }
 
   private void wake() {
@@ -178,9 +178,9 @@ final class BackupJob implements ScheduledBackups {
    */
   private boolean keepChanges() {
     try {
-      boolean isNews = changes.isDue() && !hasFailed;
+      boolean isChange = changes.isDue() && !hasFailed;
       boolean isNeeded = changes.run();
-      if (isNews) {
+      if (isChange) {
         progress = progress.recovered(); // any recorded failure was an incremental backup's
       }
       return isNeeded;
@@ -220,7 +220,7 @@ final class BackupJob implements ScheduledBackups {
     long now = ticker.nanos();
     progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
     List<ArchiveFile> files = ownFiles.list();
-    changes.goOnAfter(files);
+    changes.resumeAfter(files);
     Optional<Instant> newest =
         files.stream().filter(ArchiveFile::isFull).findFirst().map(ArchiveFile::time);
     Duration age = newest.map(time -> age(time, schedule.every())).orElse(Duration.ZERO);
@@ -313,7 +313,7 @@ final class BackupJob implements ScheduledBackups {
   public void close() {
     if (!isClosed) {
       isClosed = true;
-      cancelLook();
+      cancelCheck();
       whenClosed.run();
     }
   }

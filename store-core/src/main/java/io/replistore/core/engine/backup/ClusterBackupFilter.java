@@ -53,7 +53,7 @@ final class ClusterBackupFilter {
     List<BackupName> names = listNames();
     known.keySet().retainAll(Set.copyOf(names));
     names.stream().filter(name -> !known.containsKey(name)).forEach(this::read);
-    Optional<String> id = maker.founding();
+    Optional<String> id = maker.clusterId();
     Revision revision = maker.revision();
     return known.values().stream()
         .flatMap(Optional::stream)

@@ -58,7 +58,7 @@ final class IncrementalBackupJob {
   }
 
   /** Resumes after {@code found}, sorted newest first, which another member may have written. */
-  void goOnAfter(List<ArchiveFile> found) {
+  void resumeAfter(List<ArchiveFile> found) {
     kept = found.stream().findFirst().map(ArchiveFile::revision);
     files = (int) found.stream().takeWhile(file -> !file.isFull()).count();
     dueNanos = ticker.nanos();

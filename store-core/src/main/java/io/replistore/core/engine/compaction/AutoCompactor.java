@@ -30,7 +30,7 @@ public final class AutoCompactor implements AutoCloseable {
   private final @Nullable CompactionPolicy policy;
   private final long originNanos;
 
-  /** The last proposal. Only used by {@link #look}. */
+  /** The last proposal. Only used by {@link #check}. */
   private CompletableFuture<?> proposed = CompletableFuture.completedFuture(null);
 
   /** When the last successful compaction was proposed; zero once the policy has been notified. */
@@ -67,7 +67,7 @@ public final class AutoCompactor implements AutoCloseable {
       Duration timeout) {
     AutoCompactor compactor = new AutoCompactor(rule, state, proposer, inCharge, timeout);
     if (compactor.policy != null) {
-      compactor.look(compactor.policy);
+      compactor.check(compactor.policy);
     }
     return compactor;
   }
@@ -76,10 +76,10 @@ public final class AutoCompactor implements AutoCloseable {
    * Checks whether a compaction is due, and schedules the next check. Runs on the ticker's thread,
    * except for the first time.
    */
-  private void look(CompactionPolicy kept) {
+  private void check(CompactionPolicy kept) {
     // Schedule first, because the rest may fail transiently, for example on OutOfMemoryError.
     if (!closed) {
-      next = state.ticker().schedule(kept.interval(), () -> look(kept));
+      next = state.ticker().schedule(kept.interval(), () -> check(kept));
     }
     cancelIfClosed();
     long compacted = compactedNanos.getAndSet(0);
@@ -90,7 +90,7 @@ public final class AutoCompactor implements AutoCloseable {
     // but never older.
     StoreMeta meta = state.store().meta();
     long now = state.ticker().nanos() - originNanos;
-    long target = Math.min(kept.look(now, meta.revision()), meta.revision());
+    long target = Math.min(kept.check(now, meta.revision()), meta.revision());
     boolean isDue = target > meta.compactRevision() && target > 0;
     if (isDue && proposed.isDone() && inCharge.getAsBoolean()) {
       proposed = compact(target, now);

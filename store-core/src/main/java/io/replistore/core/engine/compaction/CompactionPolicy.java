@@ -11,10 +11,10 @@ import java.util.Deque;
  * Decides which part of the history to keep. It is polled at regular intervals. Not thread-safe.
  */
 public interface CompactionPolicy {
-  /** The result of {@link #look} when nothing is to be compacted. */
+  /** The result of {@link #check} when nothing is to be compacted. */
   long NOTHING = -1;
 
-  /** How often to call {@link #look}. */
+  /** How often to call {@link #check}. */
   Duration interval();
 
   /**
@@ -23,7 +23,7 @@ public interface CompactionPolicy {
    *
    * @return the revision to compact at, or {@link #NOTHING}
    */
-  long look(long nowNanos, long revision);
+  long check(long nowNanos, long revision);
 
   /**
    * The compaction that was proposed at {@code nowNanos} has succeeded. Without this call, it is
@@ -58,7 +58,7 @@ public interface CompactionPolicy {
     }
 
     @Override
-    public long look(long nowNanos, long revision) {
+    public long check(long nowNanos, long revision) {
       return Math.max(revision - revisions, NOTHING);
     }
 
@@ -68,12 +68,12 @@ public interface CompactionPolicy {
 
   /**
    * Retains the revisions of a time window, by sampling the newest revision at each call of {@link
-   * #look}. {@link RevisionAges} is coarser, but also covers the time before this member started.
+   * #check}. {@link RevisionAges} is coarser, but also covers the time before this member started.
    */
   final class Periodic implements CompactionPolicy {
     private static final Duration PERIOD_MAX = Duration.ofHours(1);
     private static final Duration INTERVAL_MIN = Duration.ofMillis(1);
-    private static final int LOOKS_PER_PERIOD = 10;
+    private static final int CHECKS_PER_PERIOD = 10;
 
     private final long durationNanos;
     private final RevisionAges ages;
@@ -94,12 +94,12 @@ public interface CompactionPolicy {
 
     @Override
     public Duration interval() {
-      Duration tenth = period.dividedBy(LOOKS_PER_PERIOD);
+      Duration tenth = period.dividedBy(CHECKS_PER_PERIOD);
       return tenth.compareTo(INTERVAL_MIN) < 0 ? INTERVAL_MIN : tenth;
     }
 
     @Override
-    public long look(long nowNanos, long revision) {
+    public long check(long nowNanos, long revision) {
       seen.addLast(new Seen(nowNanos, revision));
       Seen oldEnough = null;
       for (Seen first = seen.peekFirst();

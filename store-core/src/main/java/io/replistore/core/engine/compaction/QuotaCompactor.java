@@ -84,8 +84,8 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
       Command command, long cost, Duration limit, long beganNanos, long compactRevision) {}
 
   private CompletableFuture<Outcome> onOutcome(Write write, Outcome outcome) {
-    if (!(outcome instanceof Outcome.Refused refused
-        && refused.reason() instanceof NoSpaceException)) {
+    if (!(outcome instanceof Outcome.Rejected rejected
+        && rejected.reason() instanceof NoSpaceException)) {
       CompletableFuture<?> unused = compactIfDue(0);
       return CompletableFuture.completedFuture(outcome);
     }
@@ -162,8 +162,8 @@ final class QuotaCompactor implements Proposer, AutoCloseable {
   }
 
   private boolean onCompacted(Outcome outcome, long revision, StoreMeta before) {
-    if (outcome instanceof Outcome.Refused refused) {
-      return refused.reason() instanceof CompactedException;
+    if (outcome instanceof Outcome.Rejected rejected) {
+      return rejected.reason() instanceof CompactedException;
     }
     log.info(
         "compacted the oldest history because the store was near its quota; raise the quota to"

@@ -59,8 +59,8 @@ public final class BlockingCalls {
     if (outcome instanceof Outcome.Done done) {
       return type.cast(done.result());
     }
-    if (outcome instanceof Outcome.Refused refused) {
-      throw Rethrown.here(refused.reason());
+    if (outcome instanceof Outcome.Rejected rejected) {
+      throw Rethrown.here(rejected.reason());
     }
     throw new IllegalStateException("unknown outcome");
   }

@@ -69,23 +69,23 @@ public final class Callbacks implements Executor {
    */
   public <T, R> CompletableFuture<R> afterUsing(
       Supplier<CompletableFuture<T>> request, BiConsumer<? super T, Consumer<R>> function) {
-    CompletableFuture<R> answer = new CompletableFuture<>();
+    CompletableFuture<R> response = new CompletableFuture<>();
     CompletableFuture<?> unused =
         after(
                 request,
                 value -> {
-                  if (!answer.isDone()) {
-                    function.accept(value, answer::complete);
+                  if (!response.isDone()) {
+                    function.accept(value, response::complete);
                   }
                   return true;
                 })
             .whenComplete(
                 (done, failure) -> {
                   if (failure != null) {
-                    answer.completeExceptionally(failure);
+                    response.completeExceptionally(failure);
                   }
                 });
-    return answer;
+    return response;
   }
 
   /**

@@ -33,14 +33,14 @@ public final class InFlightLimit {
       inside.decrementAndGet();
       return CompletableFuture.failedFuture(new OverloadedException(limit, maximum));
     }
-    CompletableFuture<T> answer;
+    CompletableFuture<T> response;
     try {
-      answer = request.get();
+      response = request.get();
     } catch (RuntimeException | Error e) {
       inside.decrementAndGet();
       throw e;
     }
-    return answer.whenComplete((done, failure) -> inside.decrementAndGet());
+    return response.whenComplete((done, failure) -> inside.decrementAndGet());
   }
 
   /** The number of requests in flight. */

@@ -71,7 +71,7 @@ public final class LessorAuthority implements LeaseAuthority {
           id,
           Duration.ofMillis(lease.ttlMillis()),
           Duration.ofMillis(remaining),
-          state.answers().give(meter -> LeaseTable.keys(view, id, meter)));
+          state.responses().give(meter -> LeaseTable.keys(view, id, meter)));
     }
   }
 

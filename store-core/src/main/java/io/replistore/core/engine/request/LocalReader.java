@@ -78,9 +78,9 @@ public final class LocalReader {
 
   /** Completes when this member may serve a read of {@code consistency}. */
   public CompletableFuture<Void> whenReady(ReadConsistency consistency, Duration timeout) {
-    StoreException refusal = state.serving().refusal();
-    if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
+    StoreException rejection = state.serving().rejection();
+    if (rejection != null) {
+      return CompletableFuture.failedFuture(rejection);
     }
     return consistency == ReadConsistency.SERIALIZABLE ? READY : barrier.await(timeout);
   }
@@ -112,13 +112,13 @@ public final class LocalReader {
   }
 
   public RangeResult range(KeyRange range, RangeOptions options) {
-    return range(range, options, answer -> {});
+    return range(range, options, response -> {});
   }
 
   /** Reads the range and passes the response to {@code use} before releasing its memory budget. */
   public RangeResult range(KeyRange range, RangeOptions options, Consumer<RangeResult> use) {
     return state
-        .answers()
+        .responses()
         .give(meter -> state.read(view -> range(view, range, options, meter)), use);
   }
 
@@ -148,13 +148,13 @@ public final class LocalReader {
 
   /** Executes a read-only transaction. */
   public TxnResult txn(TxnRequest request) {
-    return txn(request, answer -> {});
+    return txn(request, response -> {});
   }
 
   /** Also passes the response to {@code use} before releasing its memory budget. */
   public TxnResult txn(TxnRequest request, Consumer<TxnResult> use) {
     return state
-        .answers()
+        .responses()
         .give(
             meter -> state.read(view -> new TxnRunner(view, this::header, meter).run(request)),
             use);

@@ -67,21 +67,21 @@ public final class ReadYourWrites {
 
   /**
    * Returns the renewed lease once this member has reached the response's revision. If that takes
-   * longer than {@code patience}, the response carries this member's current revision instead,
+   * longer than {@code timeout}, the response carries this member's current revision instead,
    * because the caller must learn in time that its lease is still alive.
    */
-  public CompletableFuture<Lease> renewal(CompletableFuture<Lease> renewed, Duration patience) {
+  public CompletableFuture<Lease> renewal(CompletableFuture<Lease> renewed, Duration timeout) {
     return renewed.thenCompose(
         lease ->
-            gate.await(needed(lease), patience)
+            gate.await(needed(lease), timeout)
                 .handle((done, late) -> late == null ? lease : asOfHere(lease)));
   }
 
   private Lease asOfHere(Lease lease) {
     long here = Math.min(revision(lease), gate.current());
-    Header told = lease.header();
+    Header reported = lease.header();
     return new Lease(
-        new Header(told.member(), Revision.of(here), told.term()), lease.id(), lease.ttl());
+        new Header(reported.member(), Revision.of(here), reported.term()), lease.id(), lease.ttl());
   }
 
   /** What this member must have reached before it returns {@code result}. */
@@ -94,16 +94,16 @@ public final class ReadYourWrites {
   }
 
   private <T> CompletableFuture<T> hold(
-      CompletableFuture<T> answer,
+      CompletableFuture<T> response,
       Duration timeout,
       ToLongFunction<T> revision,
       UnaryOperator<StoreException> whenLate) {
     long begin = ticker.nanos();
-    return answer.thenCompose(
+    return response.thenCompose(
         given -> {
           long needed = revision.applyAsLong(given);
           if (gate.current() >= needed) {
-            return answer;
+            return response;
           }
           return gate.await(needed, timeout, begin)
               .handle(

@@ -91,7 +91,7 @@ public final class RequestProposer {
     validator.checkRange(range);
     return propose(
         Operation.DELETE,
-        new Command.Delete(new Op.Delete(range, options), state.answers().changeBytesMax()),
+        new Command.Delete(new Op.Delete(range, options), state.responses().changeBytesMax()),
         options.timeout());
   }
 
@@ -99,7 +99,7 @@ public final class RequestProposer {
   public CompletableFuture<Outcome> txn(TxnRequest request, TxnOptions options) {
     return propose(
         Operation.TXN,
-        new Command.Txn(request, state.answers().changeBytesMax(), quotaBytes),
+        new Command.Txn(request, state.responses().changeBytesMax(), quotaBytes),
         options.timeout());
   }
 
@@ -119,7 +119,7 @@ public final class RequestProposer {
               Duration left = timeout.minusNanos(state.ticker().nanos() - begin);
               CompletableFuture<Void> here =
                   options.physical() ? whenRemoved(revision, left) : whenCompacted(done, left);
-              return here.handle((none, failure) -> answer(done, failure));
+              return here.handle((none, failure) -> response(done, failure));
             });
   }
 
@@ -136,7 +136,7 @@ public final class RequestProposer {
         : barrier.await(timeout);
   }
 
-  private static Outcome answer(Outcome.Done done, @Nullable Throwable failure) {
+  private static Outcome response(Outcome.Done done, @Nullable Throwable failure) {
     if (failure != null) {
       throw new IndeterminateException(
           "the compaction was committed, but this member may still have old versions",
@@ -170,7 +170,8 @@ public final class RequestProposer {
   public CompletableFuture<Outcome> revoke(LeaseId id, KeyRange within, Duration timeout) {
     validator.checkRange(within);
     if (id.isNone()) {
-      return CompletableFuture.completedFuture(new Outcome.Refused(new LeaseNotFoundException(id)));
+      return CompletableFuture.completedFuture(
+          new Outcome.Rejected(new LeaseNotFoundException(id)));
     }
     return propose(
         Operation.LEASE_REVOKE, new Command.LeaseRevoke(id, within), Optional.of(timeout));
@@ -179,12 +180,12 @@ public final class RequestProposer {
   private CompletableFuture<Outcome> propose(
       Operation operation, Command command, Optional<Duration> timeout) {
     StackGuard.check();
-    StoreException refusal = state.serving().refusal();
-    return refusal == null
+    StoreException rejection = state.serving().rejection();
+    return rejection == null
         ? state
             .timings()
             .measureLater(
                 operation, () -> proposer.propose(command, timeout.orElse(defaultTimeout)))
-        : CompletableFuture.failedFuture(refusal);
+        : CompletableFuture.failedFuture(rejection);
   }
 }

@@ -135,12 +135,15 @@ public final class RequestValidator {
     return value.length();
   }
 
-  /** The TTL that is granted for {@code asked}, in milliseconds. */
-  long leaseTtlMillis(Duration asked) {
-    if (asked.isNegative() || asked.isZero() || asked.compareTo(limits.leaseTtlMax()) > 0) {
-      throw new InvalidDurationException("ttl", asked, limits.leaseTtlMax());
+  /** The TTL that is granted for {@code requested}, in milliseconds. */
+  long leaseTtlMillis(Duration requested) {
+    if (requested.isNegative()
+        || requested.isZero()
+        || requested.compareTo(limits.leaseTtlMax()) > 0) {
+      throw new InvalidDurationException("ttl", requested, limits.leaseTtlMax());
     }
-    Duration raised = asked.compareTo(limits.leaseTtlMin()) < 0 ? limits.leaseTtlMin() : asked;
+    Duration raised =
+        requested.compareTo(limits.leaseTtlMin()) < 0 ? limits.leaseTtlMin() : requested;
     return raised.plusNanos(999_999).toMillis();
   }
 

@@ -45,9 +45,9 @@ public final class LatencyRecorder implements TimingListener {
     }
     Measurement measurement = new Measurement(operation);
     try {
-      T answer = request.get();
+      T response = request.get();
       measurement.end(null);
-      return answer;
+      return response;
     } catch (RuntimeException e) {
       measurement.end(e);
       throw e;
@@ -61,21 +61,22 @@ public final class LatencyRecorder implements TimingListener {
       return request.get();
     }
     Measurement measurement = new Measurement(operation);
-    CompletableFuture<T> answer;
+    CompletableFuture<T> response;
     try {
-      answer = request.get();
+      response = request.get();
     } catch (RuntimeException e) {
       measurement.end(e);
       throw e;
     }
-    var unused = answer.whenComplete((value, failure) -> measurement.end(reasonOf(value, failure)));
-    return answer;
+    var unused =
+        response.whenComplete((value, failure) -> measurement.end(reasonOf(value, failure)));
+    return response;
   }
 
   /** The failure of a request, including a rejection by the state machine. */
   private static @Nullable Throwable reasonOf(Object value, @Nullable Throwable failure) {
-    if (value instanceof Outcome.Refused refused) {
-      return refused.reason();
+    if (value instanceof Outcome.Rejected rejected) {
+      return rejected.reason();
     }
     return failure == null ? null : Futures.cause(failure);
   }
@@ -86,25 +87,25 @@ public final class LatencyRecorder implements TimingListener {
   }
 
   @Override
-  public void onRoundTrip(MemberId other, boolean answered, long nanos) {
-    listeners.forEach(listener -> listener.onRoundTrip(other, answered, nanos));
+  public void onRoundTrip(MemberId other, boolean responded, long nanos) {
+    listeners.forEach(listener -> listener.onRoundTrip(other, responded, nanos));
   }
 
   /** One request and the listeners to notify when it ends. */
   private final class Measurement {
     private final Operation operation;
-    private final List<TimingListener> told = new ArrayList<>(listeners);
+    private final List<TimingListener> reported = new ArrayList<>(listeners);
     private final long began;
 
     Measurement(Operation operation) {
       this.operation = operation;
-      told.replaceAll(listener -> listener.onRequestBegun(operation));
+      reported.replaceAll(listener -> listener.onRequestBegun(operation));
       began = ticker.nanos();
     }
 
     void end(@Nullable Throwable failure) {
       long nanos = ticker.nanos() - began;
-      told.forEach(listener -> listener.onRequest(operation, failure, nanos));
+      reported.forEach(listener -> listener.onRequest(operation, failure, nanos));
     }
   }
 
@@ -124,8 +125,8 @@ public final class LatencyRecorder implements TimingListener {
     @Override
     public TimingListener onRequestBegun(Operation operation) {
       try {
-        TimingListener told = listener.onRequestBegun(operation);
-        return told == listener ? this : new Added(told);
+        TimingListener reported = listener.onRequestBegun(operation);
+        return reported == listener ? this : new Added(reported);
       } catch (Throwable e) { // errors too, as for every listener call
         log.warn("{} failed", NAME, e);
         return this;
@@ -143,8 +144,8 @@ public final class LatencyRecorder implements TimingListener {
     }
 
     @Override
-    public void onRoundTrip(MemberId other, boolean answered, long nanos) {
-      ListenerCall.run(NAME, () -> listener.onRoundTrip(other, answered, nanos));
+    public void onRoundTrip(MemberId other, boolean responded, long nanos) {
+      ListenerCall.run(NAME, () -> listener.onRoundTrip(other, responded, nanos));
     }
   }
 }

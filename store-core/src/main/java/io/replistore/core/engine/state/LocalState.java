@@ -65,7 +65,7 @@ public final class LocalState implements AutoCloseable {
 
   private final MemberId self;
   private final StoreLimits limits;
-  private final ResponseBudget answers;
+  private final ResponseBudget responses;
   private final StateThreads threads;
   private final ServingState serving = new ServingState();
   private final MvccStore store;
@@ -106,7 +106,7 @@ public final class LocalState implements AutoCloseable {
     this.limits = limits;
     this.quota = new Quota(limits.quotaBytes());
     this.quotaAlarm = new QuotaAlarm(quota);
-    this.answers = new ResponseBudget(limits.answerBytesMax(), ANSWER_BYTES_MAX);
+    this.responses = new ResponseBudget(limits.answerBytesMax(), ANSWER_BYTES_MAX);
     this.ticker = ticker;
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
@@ -127,7 +127,7 @@ public final class LocalState implements AutoCloseable {
       this.compactor = new Compactor(store, threads.compaction());
       this.machine =
           new MvccStateMachine(
-              self, store, leases, compactor, leaseListener, answers.changeBytesMax());
+              self, store, leases, compactor, leaseListener, responses.changeBytesMax());
       this.ages = new StoredAges(store, ticker, threads.compaction());
       compactor.start();
     } catch (RuntimeException | Error e) {
@@ -238,8 +238,8 @@ public final class LocalState implements AutoCloseable {
   }
 
   /** The memory budget for responses. */
-  public ResponseBudget answers() {
-    return answers;
+  public ResponseBudget responses() {
+    return responses;
   }
 
   /** The data. */
@@ -296,7 +296,7 @@ public final class LocalState implements AutoCloseable {
     }
     // Members of 0.1.0 do not know this alarm and could not decode the report.
     MemberTable table = members().table();
-    if ((table.isEmpty() || table.founding() != 0) && lacksBackup.getAsBoolean()) {
+    if ((table.isEmpty() || table.clusterId() != 0) && lacksBackup.getAsBoolean()) {
       alarms.add(Alarm.NO_BACKUP);
     }
     if (dataCheck.isDisputed()) {

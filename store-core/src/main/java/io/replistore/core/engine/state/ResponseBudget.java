@@ -46,16 +46,16 @@ public final class ResponseBudget {
    * @throws OverloadedException if other responses hold the budget that it needs
    */
   public <T> T give(Function<ResponseSize, T> read) {
-    return give(read, answer -> {});
+    return give(read, response -> {});
   }
 
   /** Runs {@code read} and passes its response to {@code use} before releasing the budget. */
   public <T> T give(Function<ResponseSize, T> read, Consumer<? super T> use) {
     Share share = new Share();
     try {
-      T answer = read.apply(new ResponseSize(answerBytesMax, share::grow));
-      use.accept(answer);
-      return answer;
+      T response = read.apply(new ResponseSize(answerBytesMax, share::grow));
+      use.accept(response);
+      return response;
     } finally {
       taken.addAndGet(-share.bytes);
     }

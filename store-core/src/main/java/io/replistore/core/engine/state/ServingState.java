@@ -130,16 +130,16 @@ public final class ServingState {
   }
 
   /** As {@link #reason}, for a new request. */
-  public @Nullable StoreException refusal() {
+  public @Nullable StoreException rejection() {
     admit();
     return reason();
   }
 
   /** Throws if this member does not serve. */
   public void check() {
-    StoreException refusal = refusal();
-    if (refusal != null) {
-      throw refusal;
+    StoreException rejection = rejection();
+    if (rejection != null) {
+      throw rejection;
     }
   }
 

@@ -199,13 +199,13 @@ public final class EmptyRanges {
     }
     within.clear();
     if (gaps.size() >= GAPS_MAX) {
-      makeRoom();
+      evict();
     }
     gaps.put(from, new Gap(to, latest));
   }
 
   /** Evicts single-key gaps first, since they help only scans that pass over them. */
-  private void makeRoom() {
+  private void evict() {
     gaps.entrySet().removeIf(gap -> gap.getValue().endsAt(after(gap.getKey())));
     if (gaps.size() > GAPS_MAX / 2) {
       gaps.clear();

@@ -62,7 +62,7 @@ public final class WriteCache {
     int slot = slotFor(key);
     if (slot >= 0) {
       write(slot, entry);
-      makeRoom();
+      evict();
     }
   }
 
@@ -72,7 +72,7 @@ public final class WriteCache {
     if (slot >= 0) {
       versions[slot * FIELDS] = revision;
       versions[slot * FIELDS + VERSION_FIELD] = 0;
-      makeRoom();
+      evict();
     }
   }
 
@@ -94,7 +94,7 @@ public final class WriteCache {
     return slot;
   }
 
-  private void makeRoom() {
+  private void evict() {
     while (keyBytes + (long) keys.length * SLOT_BYTES > bytesMax) {
       empty(hand);
       hand = (hand + 1) % keys.length;

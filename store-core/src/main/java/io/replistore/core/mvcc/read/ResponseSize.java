@@ -24,7 +24,7 @@ public final class ResponseSize {
   public static final int ENTRY_OVERHEAD_BYTES = 128;
 
   private final long bytesMax;
-  private final LongConsumer room;
+  private final LongConsumer space;
   private long bytes;
   private boolean hasEntry;
 
@@ -36,11 +36,11 @@ public final class ResponseSize {
   /**
    * A meter for a response that shares a memory budget with others.
    *
-   * @param room called with the new size before the response grows; may throw to reject it
+   * @param space called with the new size before the response grows; may throw to reject it
    */
-  public ResponseSize(long bytesMax, LongConsumer room) {
+  public ResponseSize(long bytesMax, LongConsumer space) {
     this.bytesMax = bytesMax;
-    this.room = room;
+    this.space = space;
   }
 
   /** A meter for a response that was already measured. */
@@ -59,7 +59,7 @@ public final class ResponseSize {
     if (bytes > bytesMax && hasEntry) {
       throw new AnswerTooLargeException(bytesMax, bytes);
     }
-    room.accept(bytes);
+    space.accept(bytes);
     hasEntry = true;
   }
 

@@ -157,7 +157,7 @@ final class BarrierRounds {
           .when(session.gate().unmoved(gate), Compare.notExists(ready))
           .then(Op.put(key, Bytes.empty(), o -> o.lease(session.lease())))
           .then(Op.range(waiting, RangeOptions::countOnly))
-          .orElse(session.gate().look())
+          .orElse(session.gate().check())
           .orElse(Op.range(waiting, RangeOptions::countOnly), Op.get(ready))
           .commit(o -> o.timeout(deadline.forRequest(store)));
     } catch (LeaseNotFoundException e) {
@@ -166,9 +166,9 @@ final class BarrierRounds {
   }
 
   /** Ends a round whose participants have all died. */
-  private void deleteReadyOf(TxnResult refused, Deadline deadline) {
-    KeyValue left = refused.range(2).first();
-    if (refused.range(1).count() > 0 || left == null) {
+  private void deleteReadyOf(TxnResult rejected, Deadline deadline) {
+    KeyValue left = rejected.range(2).first();
+    if (rejected.range(1).count() > 0 || left == null) {
       throw new TooManyParticipantsException(participants);
     }
     TxnResult unused =

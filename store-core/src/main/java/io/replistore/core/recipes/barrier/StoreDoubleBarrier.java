@@ -110,7 +110,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
   private Optional<Revision> awaitAll(Member member, Deadline deadline) {
     Progress now = rounds.progress(member, deadline);
     while (now.begun().isEmpty()) {
-      if (awaitNews(member, now.seen(), deadline) == EventWait.End.TIME_OVER) {
+      if (awaitChange(member, now.seen(), deadline) == EventWait.End.TIME_OVER) {
         return Optional.empty();
       }
       now = rounds.progress(member, deadline);
@@ -119,7 +119,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
     return now.begun();
   }
 
-  private EventWait.End awaitNews(Member member, Revision since, Deadline deadline) {
+  private EventWait.End awaitChange(Member member, Revision since, Deadline deadline) {
     EventWait wait = new EventWait();
     SessionLease.Dependent stop = reason -> wait.stop();
     member.session().sessionLease().add(stop);
@@ -128,14 +128,14 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
           sessions.part().watch(),
           rounds.all(),
           since.next(),
-          events -> events.stream().anyMatch(event -> isNews(event, member)),
+          events -> events.stream().anyMatch(event -> isChange(event, member)),
           deadline);
     } finally {
       member.session().sessionLease().remove(stop);
     }
   }
 
-  private boolean isNews(Event event, Member member) {
+  private boolean isChange(Event event, Member member) {
     return event.type() == Event.Type.PUT
         ? event.key().equals(rounds.ready())
         : event.key().equals(member.key());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigListeners<T> {
   private final Executor executor;
-  private final List<Turn> turns = new CopyOnWriteArrayList<>();
+  private final List<Notification> turns = new CopyOnWriteArrayList<>();
   private volatile State<T> newest = new State<>(ConfigState.nothing(), false, null);
 
   /** The state to report. */
@@ -29,9 +29,9 @@ final class ConfigListeners<T> {
   }
 
   Subscription add(ConfigListener<T> listener) {
-    Turn turn = new Turn(listener, newest.known());
+    Notification turn = new Notification(listener, newest.known());
     turns.add(turn);
-    turn.notifyNews(); // the view may already be closed
+    turn.signal(); // the view may already be closed
     return turn;
   }
 
@@ -41,43 +41,43 @@ final class ConfigListeners<T> {
   }
 
   /** Reports a new state. Must not be called concurrently. */
-  void tell(ConfigState<T> now) {
+  void report(ConfigState<T> now) {
     newest = new State<>(now, false, null);
-    turns.forEach(Turn::notifyNews);
+    turns.forEach(Notification::signal);
   }
 
   /** Reports that the view has ended. */
   void close(@Nullable StoreException failure) {
     newest = new State<>(newest.known(), true, failure);
-    turns.forEach(Turn::notifyNews);
+    turns.forEach(Notification::signal);
   }
 
   /** One call of {@code add}; the same listener may be added twice. */
-  private final class Turn extends ListenerNotifier implements Subscription {
+  private final class Notification extends ListenerNotifier implements Subscription {
     private final ConfigListener<T> listener;
 
     /** The state last reported to the listener. Only accessed by the running turn. */
-    private ConfigState<T> told;
+    private ConfigState<T> reported;
 
-    Turn(ConfigListener<T> listener, ConfigState<T> told) {
+    Notification(ConfigListener<T> listener, ConfigState<T> reported) {
       super("a configuration listener", executor);
       this.listener = listener;
-      this.told = told;
+      this.reported = reported;
     }
 
     @Override
-    protected void tell() {
+    protected void report() {
       State<T> now = newest;
-      tell(now.known());
+      report(now.known());
       if (now.isClosed()) {
         call(() -> listener.onClosed(now.failure()));
         close();
       }
     }
 
-    private void tell(ConfigState<T> now) {
-      ConfigState<T> before = told;
-      told = now;
+    private void report(ConfigState<T> now) {
+      ConfigState<T> before = reported;
+      reported = now;
       T old = before.current().map(ConfigVersion::value).orElse(null);
       now.current()
           .filter(version -> version.value() != old) // equal ones are the same object

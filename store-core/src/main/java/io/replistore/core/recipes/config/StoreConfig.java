@@ -190,7 +190,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
     private void follow(ViewSnapshot snapshot) {
       process(snapshot);
-      listeners.tell(known);
+      listeners.report(known);
     }
 
     @Override

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates the recipes of a store and its scopes, which share its sessions.
  *
- * @param home the sessions
- * @param refusal creates the exception for a write, given the operation's name; null if writes are
- *     allowed
+ * @param registry the sessions
+ * @param rejection creates the exception for a write, given the operation's name; null if writes
+ *     are allowed
  */
 public record Recipes(
-    SessionRegistry home, @Nullable Function<String, NotPermittedException> refusal) {
-  /** Recipes that may write, with the sessions of {@code home}. */
-  public Recipes(SessionRegistry home) {
-    this(home, null);
+    SessionRegistry registry, @Nullable Function<String, NotPermittedException> rejection) {
+  /** Recipes that may write, with the sessions of {@code registry}. */
+  public Recipes(SessionRegistry registry) {
+    this(registry, null);
   }
 
   /** The recipes whose keys are in {@code part}. */
@@ -29,23 +29,23 @@ public record Recipes(
     return new StoreCoordination(part, this);
   }
 
-  /** A variant that rejects writes with the exception from {@code refusal}. */
-  public Recipes refusing(Function<String, NotPermittedException> refusal) {
-    return new Recipes(home, refusal);
+  /** A variant that rejects writes with the exception from {@code rejection}. */
+  public Recipes rejecting(Function<String, NotPermittedException> rejection) {
+    return new Recipes(registry, rejection);
   }
 
   /** Throws the rejection for {@code operation} if writes are not allowed. */
   void checkPermitted(String operation) {
-    if (refusal != null) {
-      throw refusal.apply(operation);
+    if (rejection != null) {
+      throw rejection.apply(operation);
     }
   }
 
   /** The default session of the store, for the recipes in a part of it. */
   public record SharedSession(ReplicatedStore part, Recipes recipes) implements SessionSource {
     @Override
-    public SessionRegistry home() {
-      return recipes.home();
+    public SessionRegistry registry() {
+      return recipes.registry();
     }
 
     @Override
@@ -55,13 +55,13 @@ public record Recipes(
 
     @Override
     public CompletableFuture<BoundSession> next() {
-      SessionRegistry home = recipes.home();
-      return home.shared().thenApply(lease -> new BoundSession(lease, part, home));
+      SessionRegistry registry = recipes.registry();
+      return registry.shared().thenApply(lease -> new BoundSession(lease, part, registry));
     }
 
     @Override
     public void checkUsable() {
-      recipes.home().checkOpen();
+      recipes.registry().checkOpen();
     }
 
     @Override

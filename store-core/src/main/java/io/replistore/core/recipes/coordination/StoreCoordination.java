@@ -60,7 +60,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
   public Session openSession(UnaryOperator<SessionOptions> options) {
     SessionOptions chosen = options.apply(SessionOptions.DEFAULT);
     sessions.checkPermitted("openSession");
-    return new StoreSession(sessions.home().open(sessions.part(), chosen));
+    return new StoreSession(sessions.registry().open(sessions.part(), chosen));
   }
 
   @Override
@@ -96,7 +96,8 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public <T> ConfigView<T> config(Bytes prefix, ConfigReader<T> reader) {
-    RejectedConfigs monitored = sessions.home().common(RejectedConfigs.class, RejectedConfigs::new);
+    RejectedConfigs monitored =
+        sessions.registry().common(RejectedConfigs.class, RejectedConfigs::new);
     return new StoreConfig<>(part, prefix, reader, context, monitored);
   }
 
@@ -107,8 +108,11 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
         RecipeKeys.of("registry", name).directory(),
         new RegistryContext(
             options ->
-                sessions.home().openLater(sessions.part(), options).thenApply(StoreSession::new),
-            sessions.home().common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
+                sessions
+                    .registry()
+                    .openLater(sessions.part(), options)
+                    .thenApply(StoreSession::new),
+            sessions.registry().common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
             context.listeners(),
             context.own(),
             context.ticker()));

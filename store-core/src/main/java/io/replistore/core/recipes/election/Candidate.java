@@ -57,7 +57,7 @@ final class Candidate implements Candidacy {
   private volatile @Nullable QueueLeadership office;
 
   /** Whether the listener was last notified of an election. Confined to the serial tasks. */
-  private boolean isToldElected;
+  private boolean isNotifiedElected;
 
   /** The type of the last rejection that was reported, so that retries do not repeat it. */
   private volatile @Nullable Class<?> rejection;
@@ -154,12 +154,12 @@ final class Candidate implements Candidacy {
           name,
           failure instanceof UnavailableException,
           failure);
-      tasks.add(() -> tellRejected(failure));
+      tasks.add(() -> notifyRejected(failure));
       tasks.run();
     }
   }
 
-  private void tellRejected(StoreException failure) {
+  private void notifyRejected(StoreException failure) {
     if (!closed) {
       call(() -> listener.onJoinRejected(failure));
     }
@@ -179,7 +179,7 @@ final class Candidate implements Candidacy {
       isLate = closed;
       if (!isLate) {
         office = won;
-        tasks.add(() -> tellElected(won));
+        tasks.add(() -> notifyElected(won));
       }
     } finally {
       lock.unlock();
@@ -193,9 +193,9 @@ final class Candidate implements Candidacy {
   }
 
   /** A win just before close is not reported, because the work would start only to be stopped. */
-  private void tellElected(QueueLeadership won) {
+  private void notifyElected(QueueLeadership won) {
     if (!closed) {
-      isToldElected = true;
+      isNotifiedElected = true;
       call(() -> listener.onElected(won));
     }
   }
@@ -214,16 +214,16 @@ final class Candidate implements Candidacy {
         return;
       }
       office = null;
-      tasks.add(() -> tellRevoked(reason));
+      tasks.add(() -> notifyRevoked(reason));
     } finally {
       lock.unlock();
     }
     tasks.run();
   }
 
-  private void tellRevoked(LossReason reason) {
-    if (isToldElected) {
-      isToldElected = false;
+  private void notifyRevoked(LossReason reason) {
+    if (isNotifiedElected) {
+      isNotifiedElected = false;
       call(() -> listener.onRevoked(reason));
     }
     stand();
@@ -263,14 +263,14 @@ final class Candidate implements Candidacy {
   @Override
   public CompletableFuture<Void> withdraw() {
     close();
-    CompletableFuture<Void> told = new CompletableFuture<>();
+    CompletableFuture<Void> reported = new CompletableFuture<>();
     if (caller == Thread.currentThread()) {
-      told.complete(null);
+      reported.complete(null);
     } else {
-      tasks.add(() -> told.complete(null)); // after the last call, if there is one
+      tasks.add(() -> reported.complete(null)); // after the last call, if there is one
       tasks.run();
     }
-    return told;
+    return reported;
   }
 
   /**
@@ -294,7 +294,7 @@ final class Candidate implements Candidacy {
      * lock.
      */
     void run() {
-      turn.notifyNews();
+      turn.signal();
     }
 
     private void runAll() {

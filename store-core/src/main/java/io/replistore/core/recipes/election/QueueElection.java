@@ -73,8 +73,8 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
    */
   private static final class LeaderObserver implements ViewListener {
     private final LeaderListener listener;
-    private boolean hasTold;
-    private Optional<Leader> told = Optional.empty();
+    private boolean hasNotified;
+    private Optional<Leader> reported = Optional.empty();
 
     LeaderObserver(LeaderListener listener) {
       this.listener = listener;
@@ -84,10 +84,11 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
     public void onChanged(ViewUpdate update) {
       // Changes that do not involve the leader concern only later candidates.
       boolean isSame =
-          told.isPresent()
-              && update.changes().stream().noneMatch(change -> isAboutLeader(told.get(), change));
+          reported.isPresent()
+              && update.changes().stream()
+                  .noneMatch(change -> isAboutLeader(reported.get(), change));
       if (!isSame) {
-        tell(update.after());
+        report(update.after());
       }
     }
 
@@ -101,7 +102,7 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
 
     @Override
     public void onReady(ViewSnapshot snapshot) {
-      tell(snapshot);
+      report(snapshot);
     }
 
     @Override
@@ -109,14 +110,14 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
       listener.onClosed(failure);
     }
 
-    private void tell(ViewSnapshot candidates) {
+    private void report(ViewSnapshot candidates) {
       Optional<Leader> now =
           candidates.stream()
               .min(Comparator.comparing(KeyValue::createRevision))
               .map(QueueElection::leader);
-      if (!hasTold || !now.equals(told)) {
-        hasTold = true;
-        told = now;
+      if (!hasNotified || !now.equals(reported)) {
+        hasNotified = true;
+        reported = now;
         listener.onLeader(now);
       }
     }

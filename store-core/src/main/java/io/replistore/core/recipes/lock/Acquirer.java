@@ -23,7 +23,7 @@ final class Acquirer {
    * The holder is not looked up in a longer queue, because all callers that time out together would
    * each read all of it.
    */
-  private static final int LOOKED_AT_MAX = 100;
+  private static final int INSPECTED_MAX = 100;
 
   private Acquirer() {}
 
@@ -80,9 +80,9 @@ final class Acquirer {
     KeyRange range = acquisition.predecessors().range();
     List<KeyValue> queue =
         acquisition.session().part().kv().stream(
-                range, o -> o.serializable().keysOnly().limit(LOOKED_AT_MAX + 1))
+                range, o -> o.serializable().keysOnly().limit(INSPECTED_MAX + 1))
             .toList();
-    return queue.size() > LOOKED_AT_MAX
+    return queue.size() > INSPECTED_MAX
         ? Optional.empty()
         : queue.stream()
             .filter(other -> other.createRevision().isBefore(acquisition.token()))

@@ -53,7 +53,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   private volatile boolean isBehind;
 
   private final LossSignal loss;
-  private final RetryDelay looks = new RetryDelay();
+  private final RetryDelay checks = new RetryDelay();
   private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
   private final AtomicReference<State> state = new AtomicReference<>(State.ENTERING);
 
@@ -87,7 +87,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
 
   private void enter(QueuedKey.Enqueue.Sender sender) {
     try {
-      session.sessionLease().checkRoom();
+      session.sessionLease().checkSpace();
     } catch (OverloadedException e) {
       giveTicketBack();
       abandon(e);
@@ -152,7 +152,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     token = revision;
     if (state.compareAndSet(State.ENTERING, State.WAITING)) {
       isFirst = isAlone;
-      goOn();
+      resume();
     } else { // it was given up meanwhile
       PendingDeletion.remove(session, key(), PendingDeletion.Doubt.NONE);
     }
@@ -165,31 +165,32 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   }
 
   /** Marks the existing place as held, or waits for its predecessors. */
-  private void goOn() {
+  private void resume() {
     if (isFirst) {
       hold();
       return;
     }
-    if (mode == Mode.WAIT && predecessors().room() == 0) {
+    if (mode == Mode.WAIT && predecessors().space() == 0) {
       isBehind = true;
       if (!waits) {
         retreat();
         return;
       }
     }
-    WaitQueue joined = WaitQueue.join(session.home(), session.part(), this, mode == Mode.AT_ONCE);
+    WaitQueue joined =
+        WaitQueue.join(session.registry(), session.part(), this, mode == Mode.IMMEDIATE);
     queue = joined;
     if (state.get() == State.ENDED) {
       joined.leave(this);
     } else if (mode == Mode.WAIT && !waits) {
-      joined.hurry(this);
+      joined.expedite(this);
     }
   }
 
   @Override
   public void onTurn() {
     isFirst = true;
-    look();
+    check();
   }
 
   @Override
@@ -200,7 +201,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   @Override
   public void onUnknown(@Nullable StoreException cause) {
     if (cause == null || RequestFailures.mayPass(cause)) {
-      session.context().ticker().schedule(looks.next(), this::look);
+      session.context().ticker().schedule(checks.next(), this::check);
     } else {
       abandon(cause);
     }
@@ -213,7 +214,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     if (isBehind) {
       retreat();
     } else if (joined != null) {
-      joined.hurry(this); // it may fit beside the current holders
+      joined.expedite(this); // it may fit beside the current holders
     }
   }
 
@@ -231,9 +232,9 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   }
 
   /** Reads whether its key still exists, as far as this member knows. */
-  private void look() {
+  private void check() {
     if (state.get() == State.WAITING) {
-      session.send(queued.look(), TxnOptions::serializable, this::onSeen);
+      session.send(queued.check(), TxnOptions::serializable, this::onSeen);
     }
   }
 
@@ -243,8 +244,8 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     } else if (!QueuedKey.isThere(seen, token)) {
       lose(LossReason.DELETED);
     } else if (state.get() == State.WAITING) {
-      looks.reset();
-      goOn();
+      checks.reset();
+      resume();
     }
   }
 
@@ -277,7 +278,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     State before = end();
     if (before == State.HELD) {
       loss.lose(reason);
-      loss.tell();
+      loss.report();
     } else {
       outcome.completeExceptionally(BoundSession.failure(reason));
     }

@@ -51,11 +51,11 @@ final class KeyWatch implements WatchHandler {
       onFailure(e, this::start);
       return;
     }
-    look();
+    check();
   }
 
   /** Detects a deletion that happened before the watcher started. */
-  private void look() {
+  private void check() {
     if (ended.get()) {
       return;
     }
@@ -67,7 +67,7 @@ final class KeyWatch implements WatchHandler {
         end(LossReason.DELETED);
       }
     } catch (StoreException e) {
-      onFailure(e, this::look);
+      onFailure(e, this::check);
     }
   }
 

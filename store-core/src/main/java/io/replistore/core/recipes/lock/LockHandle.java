@@ -99,7 +99,7 @@ public abstract class LockHandle implements Fenced {
                   KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
       acquisition.giveTicketBack();
     } catch (StoreException e) {
-      session.gracePeriod().onNoAnswer();
+      session.gracePeriod().onNoResponse();
       // The delete failed or its outcome is unknown; keep retrying in the background.
       PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.OTHER);
     }

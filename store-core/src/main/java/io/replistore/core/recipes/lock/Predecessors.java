@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Decides which earlier keys in a queue a place must wait for: it waits while their total share
- * exceeds {@link #room}. That total can only decrease, so once there is enough capacity there
+ * exceeds {@link #space}. That total can only decrease, so once there is enough capacity there
  * always will be. No waiting place can be held before an earlier one.
  */
 public interface Predecessors {
@@ -26,7 +26,7 @@ public interface Predecessors {
   long share(Bytes value);
 
   /** The total capacity that earlier keys may use while the place is held. */
-  long room();
+  long space();
 
   /** The parts of {@link #range} that must be empty for a place to be taken. */
   default List<KeyRange> conflicts() {
@@ -51,7 +51,7 @@ public interface Predecessors {
     }
 
     @Override
-    public long room() {
+    public long space() {
       return 0;
     }
   }
@@ -106,7 +106,7 @@ public interface Predecessors {
     }
 
     @Override
-    public long room() {
+    public long space() {
       return (long) total - wanted;
     }
   }

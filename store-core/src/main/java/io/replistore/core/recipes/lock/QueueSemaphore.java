@@ -59,7 +59,7 @@ public final class QueueSemaphore implements FencedSemaphore {
     if (isTaken(wanted)) {
       return Optional.empty();
     }
-    Acquisition acquisition = newPlace(sessions.now(), wanted, Mode.AT_ONCE);
+    Acquisition acquisition = newPlace(sessions.now(), wanted, Mode.IMMEDIATE);
     return Acquirer.tryAcquire(acquisition)
         ? Optional.of(new LockHandle.Permits(name, acquisition, wanted))
         : Optional.empty();
@@ -106,7 +106,7 @@ public final class QueueSemaphore implements FencedSemaphore {
       }
       taken += predecessors.share(holder.value());
     }
-    return taken > predecessors.room();
+    return taken > predecessors.space();
   }
 
   private Predecessors.Permits predecessors(int wanted) {

@@ -38,7 +38,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     /** Take the place only if there is no other key at all. */
     IF_EMPTY,
     /** Take the place, but give it up again if it would have to wait. */
-    AT_ONCE
+    IMMEDIATE
   }
 
   /**
@@ -48,7 +48,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
    * @param gate the expected revision of the gate
    */
   TxnRequest enterIfEmpty(Revision gate) {
-    return TxnRequest.when(isFree(gate)).then(put()).orElse(session.gate().look());
+    return TxnRequest.when(isFree(gate)).then(put()).orElse(session.gate().check());
   }
 
   /**
@@ -57,7 +57,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
    */
   TxnRequest enter(Revision gate) {
     List<Compare> compares = new ArrayList<>(List.of(session.gate().unmoved(gate), isAbsent()));
-    List<Op> reads = new ArrayList<>(List.of(session.gate().look()));
+    List<Op> reads = new ArrayList<>(List.of(session.gate().check()));
     for (KeyRange conflict : predecessors.conflicts()) {
       compares.add(Compare.notExists(conflict));
       reads.add(Op.range(conflict, o -> o.keysOnly().limit(1)));
@@ -85,11 +85,11 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   }
 
   /** Reads the key. */
-  TxnRequest look() {
+  TxnRequest check() {
     return TxnRequest.when().then(Op.get(key));
   }
 
-  /** Whether the key still exists, from the result of {@link #look}. */
+  /** Whether the key still exists, from the result of {@link #check}. */
   static boolean isThere(TxnResult seen, Revision token) {
     return seen.range(0).keyValues().stream().anyMatch(own -> own.createRevision().equals(token));
   }
@@ -135,18 +135,18 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     void send() {
       attempts++;
       gate = session.gate().revision();
-      sender.send(onlyIfFree ? queued.enterIfEmpty(gate) : queued.enter(gate), this::onAnswer);
+      sender.send(onlyIfFree ? queued.enterIfEmpty(gate) : queued.enter(gate), this::onResponse);
     }
 
-    private void onAnswer(@Nullable TxnResult answer, @Nullable StoreException failure) {
-      if (answer == null) {
+    private void onResponse(@Nullable TxnResult response, @Nullable StoreException failure) {
+      if (response == null) {
         onFailure(failure);
-      } else if (answer.succeeded()) {
-        acquisition.onEntered(answer.revision(), true);
+      } else if (response.succeeded()) {
+        acquisition.onEntered(response.revision(), true);
       } else if (onlyIfFree) {
-        onRefused(FenceKey.of(answer));
+        onRejected(FenceKey.of(response));
       } else {
-        onOthers((TxnResult) answer.results().get(0));
+        onOthers((TxnResult) response.results().get(0));
       }
     }
 
@@ -162,7 +162,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
           return;
         }
       }
-      onRefused(FenceKey.of(behind));
+      onRejected(FenceKey.of(behind));
     }
 
     private void onFailure(@Nullable StoreException failure) {
@@ -179,7 +179,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       }
     }
 
-    private void onRefused(Revision actual) {
+    private void onRejected(Revision actual) {
       boolean hasMoved = !actual.equals(gate);
       if (hasMoved && attempts < ATTEMPTS_MAX && !acquisition.isEnded()) {
         session.gate().isAt(actual);

@@ -62,8 +62,8 @@ final class WaitQueue implements WatchHandler {
    * @param isImpatient whether to notify it if it has to wait
    */
   static WaitQueue join(
-      SessionRegistry home, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
-    Map<All.Key, WaitQueue> queues = home.common(All.class, All::new).queues;
+      SessionRegistry context, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
+    Map<All.Key, WaitQueue> queues = context.common(All.class, All::new).queues;
     All.Key key = new All.Key(part, waiter.predecessors().range());
     while (true) {
       WaitQueue queue =
@@ -95,20 +95,20 @@ final class WaitQueue implements WatchHandler {
     if (isFirst) {
       read();
     } else {
-      goOn();
+      resume();
     }
     return true;
   }
 
   /** From now on, notifies {@code waiter} if it has to wait. */
-  void hurry(Waiter waiter) {
+  void expedite(Waiter waiter) {
     lock.lock();
     try {
-      waiters.hurry(waiter);
+      waiters.expedite(waiter);
     } finally {
       lock.unlock();
     }
-    goOn();
+    resume();
   }
 
   /** Does nothing if {@code waiter} is no longer waiting. */
@@ -121,7 +121,7 @@ final class WaitQueue implements WatchHandler {
       lock.unlock();
     }
     if (isLast) {
-      goOn();
+      resume();
     }
   }
 
@@ -148,7 +148,7 @@ final class WaitQueue implements WatchHandler {
     } finally {
       lock.unlock();
     }
-    goOn(); // before the watch, which may be rejected: some waiters only need the current state
+    resume(); // before the watch, which may be rejected: some waiters only need the current state
     if (hasEnded()) {
       return;
     }
@@ -170,7 +170,7 @@ final class WaitQueue implements WatchHandler {
     if (isLate) {
       started.close();
     }
-    goOn();
+    resume();
   }
 
   private boolean hasEnded() {
@@ -199,7 +199,7 @@ final class WaitQueue implements WatchHandler {
     } finally {
       lock.unlock();
     }
-    goOn();
+    resume();
   }
 
   @Override
@@ -214,7 +214,7 @@ final class WaitQueue implements WatchHandler {
   }
 
   /** Notifies the affected waiters, and ends the queue if none is left. */
-  private void goOn() {
+  private void resume() {
     List<Runnable> news;
     Watcher silent;
     boolean isOver;

@@ -68,7 +68,7 @@ final class Waiters {
   }
 
   /** Marks {@code waiter} as impatient if it is still waiting. */
-  void hurry(Waiter waiter) {
+  void expedite(Waiter waiter) {
     if (waiting.containsKey(waiter.token())) {
       impatient.add(waiter);
     }
@@ -137,12 +137,12 @@ final class Waiters {
     Predecessor next = rest.hasNext() ? rest.next() : null;
     while (!waiting.isEmpty()) {
       Waiter first = waiting.firstEntry().getValue();
-      long room = first.predecessors().room();
-      while (next != null && next.created.isBefore(first.token()) && taken <= room) {
+      long space = first.predecessors().space();
+      while (next != null && next.created.isBefore(first.token()) && taken <= space) {
         taken += next.share;
         next = rest.hasNext() ? rest.next() : null;
       }
-      if (taken > room || first.token().isAfter(revision)) {
+      if (taken > space || first.token().isAfter(revision)) {
         return;
       }
       waiting.remove(first.token());

@@ -105,9 +105,9 @@ final class NumberCell {
     }
   }
 
-  /** The state to retry from after {@code refused}. */
-  Seen next(Outcome refused, Backoff backoff) {
-    return refused.now().filter(now -> backoff.isAtOnce()).orElseGet(this::read);
+  /** The state to retry from after {@code rejected}. */
+  Seen next(Outcome rejected, Backoff backoff) {
+    return rejected.now().filter(now -> backoff.isImmediate()).orElseGet(this::read);
   }
 
   /** Sets {@code number} if the cell is unchanged since {@code seen}. */

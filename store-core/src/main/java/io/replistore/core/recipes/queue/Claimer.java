@@ -129,13 +129,13 @@ final class Claimer {
             Op.put(claim, own, o -> o.lease(session.lease())),
             Op.nested(TxnRequest.when().then(also)))
         .orElse(
-            session.gate().look(),
+            session.gate().check(),
             Op.get(claim),
             Op.nested(TxnRequest.when(Compare.value(claim).isEqualTo(own)).then(value)));
   }
 
-  private boolean isOwn(TxnResult refused) {
-    KeyValue claim = refused.range(1).first();
+  private boolean isOwn(TxnResult rejected) {
+    KeyValue claim = rejected.range(1).first();
     return claim != null && claim.value().equals(own);
   }
 

@@ -27,7 +27,7 @@ final class ItemAssigner {
    * How often to check the wall clock while an item is not yet due. The wall clock can be adjusted,
    * and it advances while the machine sleeps, whereas timers do not.
    */
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final QueueIndex index;
   private final Ticker ticker;
@@ -140,7 +140,7 @@ final class ItemAssigner {
           return;
         }
         if (item.dueMillis() > nowMillis) {
-          againIn(Math.min(Nanos.ofMillis(item.dueMillis() - nowMillis), LOOK_NANOS));
+          againIn(Math.min(Nanos.ofMillis(item.dueMillis() - nowMillis), POLL_NANOS));
           return;
         }
         long leftNanos = leftNanos(item);

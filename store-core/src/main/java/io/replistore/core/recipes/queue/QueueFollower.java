@@ -67,7 +67,7 @@ final class QueueFollower {
   /** The follower for a new consumer, which must {@link #leave} it later. */
   static QueueFollower join(QueueStorage storage) {
     Map<All.Key, QueueFollower> followers =
-        storage.sessions().home().common(All.class, All::new).followers;
+        storage.sessions().registry().common(All.class, All::new).followers;
     All.Key key = new All.Key(storage.store(), storage.keys());
     while (true) {
       QueueFollower follower =
@@ -117,29 +117,29 @@ final class QueueFollower {
   }
 
   /**
-   * Applies {@code look} to the index, listing the queue first if necessary.
+   * Applies {@code check} to the index, listing the queue first if necessary.
    *
    * @throws IllegalStateException if the consumer is closed
    * @throws UnavailableException if the thread is interrupted, or the queue cannot be read
    */
-  <T> T look(ConsumerThreads threads, Function<QueueIndex, T> look) {
+  <T> T check(ConsumerThreads threads, Function<QueueIndex, T> check) {
     QueueIndex index = monitor.index();
     return await(
-        threads, monitor.newCondition(), () -> index.isUsedUp() ? null : look.apply(index));
+        threads, monitor.newCondition(), () -> index.isUsedUp() ? null : check.apply(index));
   }
 
   /**
    * Waits for the next step of {@code turn}, which gives up if the queue cannot be listed within
-   * the timeout of {@code timing}. Throws the same exceptions as {@link #look}.
+   * the timeout of {@code timing}. Throws the same exceptions as {@link #check}.
    */
   ConsumerStep next(QueueWaiter turn, RequestTimeouts timing) {
     try {
       return monitor.await(
           turn.news(),
           () ->
-              lookOrRead(
+              inspectOrRead(
                   turn.threads(),
-                  () -> turn.look(monitor.turns()),
+                  () -> turn.check(monitor.turns()),
                   timing,
                   new ConsumerStep.GiveUp()));
     } finally {
@@ -174,24 +174,24 @@ final class QueueFollower {
     return null;
   }
 
-  private <T> T await(ConsumerThreads threads, Condition news, Supplier<@Nullable T> look) {
-    return monitor.await(news, () -> lookOrRead(threads, look, RequestTimeouts.DEFAULT, null));
+  private <T> T await(ConsumerThreads threads, Condition news, Supplier<@Nullable T> check) {
+    return monitor.await(news, () -> inspectOrRead(threads, check, RequestTimeouts.DEFAULT, null));
   }
 
   /**
-   * Calls {@code look}; if it returns null, lists the queue if necessary and calls it again. Called
-   * with the monitor's lock held, which is released during the listing.
+   * Calls {@code check}; if it returns null, lists the queue if necessary and calls it again.
+   * Called with the monitor's lock held, which is released during the listing.
    *
    * @param late the result if the listing does not finish within the timeout of {@code timing}
    */
-  private <T> @Nullable T lookOrRead(
+  private <T> @Nullable T inspectOrRead(
       ConsumerThreads threads,
-      Supplier<@Nullable T> look,
+      Supplier<@Nullable T> check,
       RequestTimeouts timing,
       @Nullable T late) {
     while (true) {
       threads.checkOpen();
-      T found = isFollowing ? look.get() : null;
+      T found = isFollowing ? check.get() : null;
       if (found != null || !hasToRead()) {
         return found;
       }
@@ -230,7 +230,7 @@ final class QueueFollower {
     unfinished = null; // start over after a failure
     try {
       QueueScan current = begun == null ? new QueueScan(storage, newest(timing)) : begun;
-      if (current.goOn(timing.next().map(time -> Deadline.in(time, storage.ticker())))) {
+      if (current.resume(timing.next().map(time -> Deadline.in(time, storage.ticker())))) {
         follow(current.index(), current.revision());
         return true;
       }

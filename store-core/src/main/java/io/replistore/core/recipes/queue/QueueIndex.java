@@ -110,7 +110,7 @@ final class QueueIndex {
    * Whether the item of {@code key}, and every item with a higher key, exceeds the capacity. Never
    * true if only revisions determine the order, which is then not key order.
    */
-  boolean isBeyondRoom(Bytes key) {
+  boolean isBeyondSpace(Bytes key) {
     if (firstLeftOut == null || keys.part(key) != QueueKeys.Part.ITEM) {
       return false;
     }

@@ -79,11 +79,11 @@ final class QueueMonitor {
     }
   }
 
-  /** Evaluates {@code look} under the lock. */
-  <T> T get(Supplier<T> look) {
+  /** Evaluates {@code check} under the lock. */
+  <T> T get(Supplier<T> check) {
     lock.lock();
     try {
-      return look.get();
+      return check.get();
     } finally {
       lock.unlock();
     }
@@ -137,12 +137,12 @@ final class QueueMonitor {
     onUnused.run();
   }
 
-  /** Calls {@code look} now and on each signal of {@code news}, until it returns non-null. */
-  <T> T await(Condition news, Supplier<@Nullable T> look) {
+  /** Calls {@code check} now and on each signal of {@code news}, until it returns non-null. */
+  <T> T await(Condition news, Supplier<@Nullable T> check) {
     BlockingWaits.lock(lock);
     try {
       while (true) {
-        T found = look.get();
+        T found = check.get();
         if (found != null) {
           return found;
         }

@@ -28,7 +28,7 @@ final class QueueScan {
     QueueKeys keys = storage.keys();
     this.entries =
         Stream.concat(
-                stream(keys.claimsAndItems()).takeWhile(entry -> !index.isBeyondRoom(entry.key())),
+                stream(keys.claimsAndItems()).takeWhile(entry -> !index.isBeyondSpace(entry.key())),
                 stream(keys.line()))
             .iterator();
   }
@@ -38,7 +38,7 @@ final class QueueScan {
   }
 
   /** Reads the rest; false if {@code end} comes first. */
-  boolean goOn(Optional<Deadline> end) {
+  boolean resume(Optional<Deadline> end) {
     while (entries.hasNext()) {
       if (end.filter(Deadline::isOver).isPresent()) {
         return false;

@@ -91,7 +91,7 @@ final class QueueWaiter implements AutoCloseable {
   }
 
   /** The next step; null to keep waiting. Called with the monitor's lock held. */
-  @Nullable ConsumerStep look(ItemAssigner turns) {
+  @Nullable ConsumerStep check(ItemAssigner turns) {
     if (session.sessionLease().loss().reason() != null) {
       return new ConsumerStep.CheckSession();
     }
@@ -117,7 +117,7 @@ final class QueueWaiter implements AutoCloseable {
     TxnRequest request =
         TxnRequest.when(session.gate().unmoved(session.gate().revision()))
             .then(Op.put(key, Bytes.empty(), o -> o.lease(session.lease())))
-            .orElse(session.gate().look());
+            .orElse(session.gate().check());
     try {
       TxnResult result = Txns.commit(storage.store(), request, timing);
       if (result.succeeded()) {

@@ -241,7 +241,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
       boolean unused = loss.lose(reason);
       session.sessionLease().remove(this);
       monitor.forget(this);
-      loss.tell();
+      loss.report();
     }
   }
 
@@ -270,7 +270,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     } catch (StoreException e) {
       // The release failed or its outcome is unknown. Retry now and after each renewal until it is
       // confirmed.
-      session.gracePeriod().onNoAnswer();
+      session.gracePeriod().onNoResponse();
       onLeaseRenewed();
     }
   }

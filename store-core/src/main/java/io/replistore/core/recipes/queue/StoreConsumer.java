@@ -66,7 +66,7 @@ final class StoreConsumer implements QueueConsumer {
     BoundSession session = checked(storage.sessions().now());
     awaitNewest();
     while (true) {
-      Optional<Item> first = follower.look(threads, this::takeFirst);
+      Optional<Item> first = follower.check(threads, this::takeFirst);
       if (first.isEmpty()) {
         return Optional.empty();
       }
@@ -80,7 +80,7 @@ final class StoreConsumer implements QueueConsumer {
   }
 
   private static BoundSession checked(BoundSession session) {
-    session.sessionLease().checkRoom();
+    session.sessionLease().checkSpace();
     return session;
   }
 
@@ -95,7 +95,7 @@ final class StoreConsumer implements QueueConsumer {
     Backoff backoff = new Backoff();
     while (true) {
       awaitNewest();
-      Optional<Item> first = follower.look(threads, index -> index.first(now()));
+      Optional<Item> first = follower.check(threads, index -> index.first(now()));
       if (first.isEmpty()) {
         return Optional.empty();
       }

@@ -58,7 +58,7 @@ public final class AttemptQueue {
 
   private void onFinished(@Nullable Throwable failure) {
     if (release()) {
-      starter.notifyNews();
+      starter.signal();
     }
     if (failure != null) {
       log.error("an attempt to register an instance failed unexpectedly", Futures.cause(failure));

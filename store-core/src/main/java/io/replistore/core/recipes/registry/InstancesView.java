@@ -118,14 +118,14 @@ final class InstancesView implements ServiceView {
         } else if (change instanceof ViewChange.Removed removed) {
           codec.decodeOrWarn(removed.before()).ifPresent(this::down);
         } else if (change instanceof ViewChange.Changed changed) {
-          tell(changed.before(), changed.now());
+          report(changed.before(), changed.now());
         } else {
           throw new IllegalStateException("unknown change");
         }
       }
     }
 
-    private void tell(KeyValue before, KeyValue now) {
+    private void report(KeyValue before, KeyValue now) {
       Optional<ServiceInstance> was = codec.decodeOrWarn(before);
       Optional<ServiceInstance> is = codec.decodeOrWarn(now);
       boolean stayed =

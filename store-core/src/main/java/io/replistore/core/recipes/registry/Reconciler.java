@@ -161,7 +161,7 @@ final class Reconciler {
       return FINISHED;
     }
     return desired.session().filter(Session::isAlive).isPresent()
-        ? then(() -> store.async().kv().get(key, o -> o), answer -> put(desired, answer.find()))
+        ? then(() -> store.async().kv().get(key, o -> o), response -> put(desired, response.find()))
         : then(() -> context.sessions().apply(options), this::adopt);
   }
 
@@ -194,11 +194,11 @@ final class Reconciler {
    */
   private void replaceSession() {
     Optional<Session> dead = state.session();
-    boolean atOnce = state.replaceSession();
+    boolean inline = state.replaceSession();
     context.callLater(
         () -> {
           dead.ifPresent(Session::close);
-          if (atOnce) {
+          if (inline) {
             attempt();
           } else {
             attemptLater();

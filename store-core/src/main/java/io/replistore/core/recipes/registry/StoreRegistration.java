@@ -47,7 +47,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   private final Bytes key;
   private final Reconciler reconciler;
   private final RetryDelay watchDelay = new RetryDelay();
-  private final List<StateTurn> listeners = new CopyOnWriteArrayList<>();
+  private final List<StateNotifier> listeners = new CopyOnWriteArrayList<>();
 
   private final ReentrantLock lock = new ReentrantLock();
   // Guarded by lock, down to "watcher"; the first two are read without it.
@@ -223,7 +223,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     } finally {
       lock.unlock();
     }
-    listeners.forEach(StateTurn::notifyNews);
+    listeners.forEach(StateNotifier::signal);
     return true;
   }
 
@@ -251,14 +251,14 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
 
   @Override
   public Subscription addListener(RegistrationListener listener) {
-    StateTurn turn =
-        new StateTurn(
+    StateNotifier turn =
+        new StateNotifier(
             Objects.requireNonNull(listener, "listener"),
             this::state,
             context.listeners(),
             listeners::remove);
     listeners.add(turn);
-    turn.notifyNews();
+    turn.signal();
     return turn;
   }
 
@@ -295,19 +295,19 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   /**
    * Calls one listener with the newest state, if it differs from the last one that was reported.
    */
-  private static final class StateTurn extends ListenerNotifier implements Subscription {
+  private static final class StateNotifier extends ListenerNotifier implements Subscription {
     private final RegistrationListener listener;
     private final Supplier<State> newest;
-    private final Consumer<StateTurn> onEnd;
+    private final Consumer<StateNotifier> onEnd;
 
     /** The state last reported to the listener. Written by the running turn. */
-    private @Nullable State told;
+    private @Nullable State reported;
 
-    StateTurn(
+    StateNotifier(
         RegistrationListener listener,
         Supplier<State> newest,
         Executor executor,
-        Consumer<StateTurn> onEnd) {
+        Consumer<StateNotifier> onEnd) {
       super("a registration listener", executor);
       this.listener = listener;
       this.newest = newest;
@@ -315,10 +315,10 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     }
 
     @Override
-    protected void tell() {
+    protected void report() {
       State now = newest.get();
-      if (now != told) {
-        told = now;
+      if (now != reported) {
+        reported = now;
         call(() -> listener.onState(now));
       }
     }

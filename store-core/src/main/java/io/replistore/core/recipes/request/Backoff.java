@@ -18,7 +18,7 @@ public final class Backoff {
   public static final int ATTEMPTS_MAX = 100;
 
   /** The number of conflicts that are retried immediately. */
-  static final int AT_ONCE = 8;
+  static final int IMMEDIATE = 8;
 
   private final long longestNanos;
   private final LongConsumer parking;
@@ -63,7 +63,7 @@ public final class Backoff {
    */
   public void pause() {
     conflicts++;
-    if (!isAtOnce()) {
+    if (!isImmediate()) {
       parking.accept(ThreadLocalRandom.current().nextLong(limitNanos));
       limitNanos = Math.min(2 * limitNanos, longestNanos);
     }
@@ -76,7 +76,7 @@ public final class Backoff {
    * Whether there was no pause, so the state seen by the last attempt may still be current. A
    * caller that retries with older state fails for as long as others are active, and starves.
    */
-  public boolean isAtOnce() {
-    return conflicts <= AT_ONCE;
+  public boolean isImmediate() {
+    return conflicts <= IMMEDIATE;
   }
 }

@@ -38,7 +38,8 @@ public final class BlockingWaits {
     CompletableFuture<T> own = future.copy();
     Ticker.Timer timer =
         ticker.schedule(
-            deadline.forRequest(store), () -> own.completeExceptionally(deadline.noAnswer(store)));
+            deadline.forRequest(store),
+            () -> own.completeExceptionally(deadline.noResponse(store)));
     try {
       return result(own);
     } finally {

@@ -19,7 +19,7 @@ public final class Deadline {
    * response normally arrives within milliseconds, and only it reveals the true state. A busy
    * machine can pause for a second.
    */
-  private static final Duration ANSWER_MIN = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_TIME_MIN = Duration.ofSeconds(2);
 
   /** The longest timeout that a request can have. */
   private static final Duration REQUEST_MAX = Duration.ofDays(1);
@@ -57,7 +57,7 @@ public final class Deadline {
    */
   public Duration forRequest(ReplicatedStore store) {
     long leftNanos = Math.max(1, endNanos - ticker.nanos());
-    long leastNanos = store.cluster().leader().isEmpty() ? 1 : ANSWER_MIN.toNanos();
+    long leastNanos = store.cluster().leader().isEmpty() ? 1 : RESPONSE_TIME_MIN.toNanos();
     return Duration.ofNanos(Math.min(Math.max(leftNanos, leastNanos), REQUEST_MAX.toNanos()));
   }
 
@@ -72,7 +72,7 @@ public final class Deadline {
   }
 
   /** The exception for a deadline that passed before {@code store} responded. */
-  UnavailableException noAnswer(ReplicatedStore store) {
+  UnavailableException noResponse(ReplicatedStore store) {
     return store.cluster().leader().isEmpty()
         ? new NoLeaderException()
         : new DeadlineExceededException(timeout);

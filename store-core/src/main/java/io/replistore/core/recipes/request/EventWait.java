@@ -44,7 +44,7 @@ public final class EventWait {
    */
   public static boolean awaitKey(
       ReplicatedStore store, Bytes key, Predicate<Optional<KeyValue>> isWanted, Deadline deadline) {
-    GetResult seen = look(store, key, deadline);
+    GetResult seen = check(store, key, deadline);
     while (!isWanted.test(seen.find())) {
       End end =
           new EventWait()
@@ -60,7 +60,7 @@ public final class EventWait {
       if (end != End.MISSED) {
         return end == End.HAPPENED;
       }
-      GetResult now = look(store, key, deadline);
+      GetResult now = check(store, key, deadline);
       if (wasAbsent(seen, now) && isWanted.test(Optional.empty())) {
         return true;
       }
@@ -69,7 +69,7 @@ public final class EventWait {
     return true;
   }
 
-  private static GetResult look(ReplicatedStore store, Bytes key, Deadline deadline) {
+  private static GetResult check(ReplicatedStore store, Bytes key, Deadline deadline) {
     return store.kv().get(key, o -> o.timeout(deadline.forRequest(store)));
   }
 

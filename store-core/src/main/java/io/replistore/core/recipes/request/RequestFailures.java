@@ -25,7 +25,7 @@ public final class RequestFailures {
   }
 
   /** Whether there was no response, so a retry may help. */
-  public static boolean isUnanswered(StoreException failure) {
+  public static boolean hasNoResponse(StoreException failure) {
     return failure instanceof NoLeaderException
         || failure instanceof DeadlineExceededException
         || failure.getClass() == UnavailableException.class;

@@ -86,14 +86,14 @@ record NamespacedResponses(KeyPrefix prefix) {
 
     /** Runs {@code call}, and converts its result or failure. */
     static <T> T result(
-        Supplier<T> call, UnaryOperator<T> answer, UnaryOperator<StoreException> failure) {
+        Supplier<T> call, UnaryOperator<T> response, UnaryOperator<StoreException> failure) {
       T given;
       try {
         given = call.get();
       } catch (StoreException e) {
         throw failure.apply(e);
       }
-      return answer.apply(given);
+      return response.apply(given);
     }
 
     /**
@@ -102,7 +102,7 @@ record NamespacedResponses(KeyPrefix prefix) {
      */
     static <T> CompletableFuture<T> future(
         Supplier<CompletableFuture<T>> call,
-        UnaryOperator<T> answer,
+        UnaryOperator<T> response,
         UnaryOperator<StoreException> failure) {
       return result(call, UnaryOperator.identity(), failure)
           .handle(
@@ -110,15 +110,15 @@ record NamespacedResponses(KeyPrefix prefix) {
                 if (thrown != null) {
                   throw translated(thrown, failure);
                 }
-                return answer.apply(given);
+                return response.apply(given);
               });
     }
 
     private static RuntimeException translated(
         Throwable thrown, UnaryOperator<StoreException> failure) {
       Throwable cause = Futures.cause(thrown);
-      return cause instanceof StoreException told
-          ? failure.apply(told)
+      return cause instanceof StoreException reported
+          ? failure.apply(reported)
           : new CompletionException(cause);
     }
   }

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Watches on the keys of a namespace. */
-record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses answers)
+record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses responses)
     implements Watches {
   @Override
   public Watcher watch(
@@ -29,7 +29,7 @@ record NamespacedWatches(Watches watches, KeyPrefix prefix, NamespacedResponses 
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
     SnapshotAndWatch both = watches.snapshotAndWatch(prefix.whole(range), options, own(listener));
     return new SnapshotAndWatch(
-        answers.range(both.snapshot()), new NamespacedWatcher(both.watcher(), range));
+        responses.range(both.snapshot()), new NamespacedWatcher(both.watcher(), range));
   }
 
   @Override

@@ -40,21 +40,21 @@ record Restriction(String scope, boolean isReadOnly) {
   /** Throws if the write {@code operation} is not allowed. */
   void checkChange(String operation) {
     if (isReadOnly) {
-      throw refusal(operation);
+      throw rejection(operation);
     }
   }
 
   /** Runs the write {@code call} if it is allowed. */
   <T> CompletableFuture<T> change(String operation, Supplier<CompletableFuture<T>> call) {
-    return isReadOnly ? refused(operation) : call.get();
+    return isReadOnly ? rejected(operation) : call.get();
   }
 
-  NotPermittedException refusal(String operation) {
+  NotPermittedException rejection(String operation) {
     return new NotPermittedException(operation, scope);
   }
 
-  <T> CompletableFuture<T> refused(String operation) {
-    return CompletableFuture.failedFuture(refusal(operation));
+  <T> CompletableFuture<T> rejected(String operation) {
+    return CompletableFuture.failedFuture(rejection(operation));
   }
 
   /** A view of the cluster that cannot change its leader or members. */
@@ -70,23 +70,23 @@ record Restriction(String scope, boolean isReadOnly) {
   private record NoMaintenance(Restriction restriction) implements Maintenance {
     @Override
     public StoreHash hash(Revision revision) {
-      throw restriction.refusal("hash");
+      throw restriction.rejection("hash");
     }
 
     @Override
     public BackupResult backup(Path file, UnaryOperator<BackupOptions> options) {
-      throw restriction.refusal("backup");
+      throw restriction.rejection("backup");
     }
 
     @Override
     public BackupResult backup(OutputStream out, UnaryOperator<BackupOptions> options) {
-      throw restriction.refusal("backup");
+      throw restriction.rejection("backup");
     }
 
     @Override
     public ScheduledBackups scheduleBackups(
         BackupTarget target, UnaryOperator<BackupSchedule> schedule) {
-      throw restriction.refusal("scheduleBackups");
+      throw restriction.rejection("scheduleBackups");
     }
   }
 
@@ -113,7 +113,7 @@ record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public void setAttribute(String name, String value) {
-      throw restriction.refusal("setAttribute");
+      throw restriction.rejection("setAttribute");
     }
 
     @Override
@@ -123,7 +123,7 @@ record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public void transferLeadership(MemberId target) {
-      throw restriction.refusal("transferLeadership");
+      throw restriction.rejection("transferLeadership");
     }
 
     @Override
@@ -177,37 +177,37 @@ record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public List<Member> addLearner(MemberId id, String address) {
-      throw restriction.refusal("addLearner");
+      throw restriction.rejection("addLearner");
     }
 
     @Override
     public List<Member> promote(MemberId id) {
-      throw restriction.refusal("promote");
+      throw restriction.rejection("promote");
     }
 
     @Override
     public List<Member> add(MemberId id, String address, Duration timeout) {
-      throw restriction.refusal("add");
+      throw restriction.rejection("add");
     }
 
     @Override
     public List<Member> remove(MemberId id) {
-      throw restriction.refusal("remove");
+      throw restriction.rejection("remove");
     }
 
     @Override
     public List<Member> forget(MemberId id) {
-      throw restriction.refusal("forget");
+      throw restriction.rejection("forget");
     }
 
     @Override
     public List<Member> replace(MemberId lost, MemberId id, String address, Duration timeout) {
-      throw restriction.refusal("replace");
+      throw restriction.rejection("replace");
     }
 
     @Override
     public List<Member> changeAddress(MemberId id, String address) {
-      throw restriction.refusal("changeAddress");
+      throw restriction.rejection("changeAddress");
     }
 
     @Override
@@ -217,17 +217,17 @@ record Restriction(String scope, boolean isReadOnly) {
 
     @Override
     public List<Member> holdArranging() {
-      throw restriction.refusal("holdArranging");
+      throw restriction.rejection("holdArranging");
     }
 
     @Override
     public List<Member> resumeArranging() {
-      throw restriction.refusal("resumeArranging");
+      throw restriction.rejection("resumeArranging");
     }
 
     @Override
     public void leave(Duration timeout) {
-      throw restriction.refusal("leave");
+      throw restriction.rejection("leave");
     }
   }
 }

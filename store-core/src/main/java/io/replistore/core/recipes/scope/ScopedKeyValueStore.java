@@ -22,28 +22,28 @@ import java.util.stream.Stream;
 
 /** The key-value API of a scope: translates keys and enforces the scope's restriction. */
 record ScopedKeyValueStore(
-    KeyValueStore store, KeyPrefix prefix, NamespacedResponses answers, Restriction restriction)
+    KeyValueStore store, KeyPrefix prefix, NamespacedResponses responses, Restriction restriction)
     implements KeyValueStore {
   @Override
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
     restriction.checkChange("put");
-    return answers.of(() -> store.put(prefix.whole(key), value, options), answers::put);
+    return responses.of(() -> store.put(prefix.whole(key), value, options), responses::put);
   }
 
   @Override
   public PutResult touch(Bytes key, UnaryOperator<PutOptions> options) {
     restriction.checkChange("touch");
-    return answers.of(() -> store.touch(prefix.whole(key), options), answers::put);
+    return responses.of(() -> store.touch(prefix.whole(key), options), responses::put);
   }
 
   @Override
   public GetResult get(Bytes key, UnaryOperator<GetOptions> options) {
-    return answers.of(() -> store.get(prefix.whole(key), options), answers::get);
+    return responses.of(() -> store.get(prefix.whole(key), options), responses::get);
   }
 
   @Override
   public RangeResult range(KeyRange range, UnaryOperator<RangeOptions> options) {
-    return answers.of(() -> store.range(prefix.whole(range), options), answers::range);
+    return responses.of(() -> store.range(prefix.whole(range), options), responses::range);
   }
 
   @Override
@@ -54,19 +54,19 @@ record ScopedKeyValueStore(
   @Override
   public DeleteResult delete(KeyRange range, UnaryOperator<DeleteOptions> options) {
     restriction.checkChange("delete");
-    return answers.of(() -> store.delete(prefix.whole(range), options), answers::delete);
+    return responses.of(() -> store.delete(prefix.whole(range), options), responses::delete);
   }
 
   @Override
   public CompactResult compact(Revision revision, UnaryOperator<CompactOptions> options) {
-    throw restriction.refusal("compact");
+    throw restriction.rejection("compact");
   }
 
   /** The calls of {@link ScopedKeyValueStore} as futures. */
   record Async(
       AsyncKeyValueStore store,
       KeyPrefix prefix,
-      NamespacedResponses answers,
+      NamespacedResponses responses,
       Restriction restriction)
       implements AsyncKeyValueStore {
     @Override
@@ -74,25 +74,26 @@ record ScopedKeyValueStore(
         Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
       return restriction.change(
           "put",
-          () -> answers.later(() -> store.put(prefix.whole(key), value, options), answers::put));
+          () ->
+              responses.later(() -> store.put(prefix.whole(key), value, options), responses::put));
     }
 
     @Override
     public CompletableFuture<PutResult> touch(Bytes key, UnaryOperator<PutOptions> options) {
       return restriction.change(
           "touch",
-          () -> answers.later(() -> store.touch(prefix.whole(key), options), answers::put));
+          () -> responses.later(() -> store.touch(prefix.whole(key), options), responses::put));
     }
 
     @Override
     public CompletableFuture<GetResult> get(Bytes key, UnaryOperator<GetOptions> options) {
-      return answers.later(() -> store.get(prefix.whole(key), options), answers::get);
+      return responses.later(() -> store.get(prefix.whole(key), options), responses::get);
     }
 
     @Override
     public CompletableFuture<RangeResult> range(
         KeyRange range, UnaryOperator<RangeOptions> options) {
-      return answers.later(() -> store.range(prefix.whole(range), options), answers::range);
+      return responses.later(() -> store.range(prefix.whole(range), options), responses::range);
     }
 
     @Override
@@ -100,13 +101,14 @@ record ScopedKeyValueStore(
         KeyRange range, UnaryOperator<DeleteOptions> options) {
       return restriction.change(
           "delete",
-          () -> answers.later(() -> store.delete(prefix.whole(range), options), answers::delete));
+          () ->
+              responses.later(() -> store.delete(prefix.whole(range), options), responses::delete));
     }
 
     @Override
     public CompletableFuture<CompactResult> compact(
         Revision revision, UnaryOperator<CompactOptions> options) {
-      return restriction.refused("compact");
+      return restriction.rejected("compact");
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /** Leases belong to the whole store, but only their keys inside the scope are visible. */
-record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction restriction)
+record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction restriction)
     implements Leases {
   @Override
   public Lease grant(Duration ttl) {
@@ -34,27 +34,27 @@ record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction rest
   public LeaseRevoked revoke(LeaseId id) {
     restriction.checkChange("revoke");
     return NamespacedResponses.Translated.result(
-        () -> leases.revoke(id, answers.prefix().whole(KeyRange.all())),
+        () -> leases.revoke(id, responses.prefix().whole(KeyRange.all())),
         UnaryOperator.identity(),
-        failure -> refusal(failure, restriction));
+        failure -> rejection(failure, restriction));
   }
 
   /** Converts the failure of revoking a lease that has keys outside of the namespace. */
-  static StoreException refusal(StoreException failure, Restriction restriction) {
-    return failure instanceof LeaseKeysOutsideException ? restriction.refusal("revoke") : failure;
+  static StoreException rejection(StoreException failure, Restriction restriction) {
+    return failure instanceof LeaseKeysOutsideException ? restriction.rejection("revoke") : failure;
   }
 
   @Override
   public LeaseRevoked revoke(LeaseId id, KeyRange within) {
     restriction.checkChange("revoke");
     return NamespacedResponses.Translated.result(
-        () -> leases.revoke(id, answers.prefix().whole(within)),
+        () -> leases.revoke(id, responses.prefix().whole(within)),
         UnaryOperator.identity(),
-        failure -> refusal(failure, within));
+        failure -> rejection(failure, within));
   }
 
   /** Rewrites the failure to name the range that the caller passed. */
-  static StoreException refusal(StoreException failure, KeyRange within) {
+  static StoreException rejection(StoreException failure, KeyRange within) {
     return failure instanceof LeaseKeysOutsideException outside
         ? new LeaseKeysOutsideException(outside.lease(), within)
         : failure;
@@ -68,12 +68,12 @@ record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction rest
 
   @Override
   public LeaseStatus timeToLive(LeaseId id) {
-    return answers.of(() -> leases.timeToLive(id), answers::lease);
+    return responses.of(() -> leases.timeToLive(id), responses::lease);
   }
 
   @Override
   public boolean hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-    return leases.hasKeyIn(id, answers.prefix().whole(ranges));
+    return leases.hasKeyIn(id, responses.prefix().whole(ranges));
   }
 
   @Override
@@ -83,11 +83,11 @@ record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction rest
 
   @Override
   public Leases withTimeout(Duration timeout) {
-    return new ScopedLeases(leases.withTimeout(timeout), answers, restriction);
+    return new ScopedLeases(leases.withTimeout(timeout), responses, restriction);
   }
 
   /** The calls of {@link ScopedLeases} as futures. */
-  record Async(AsyncLeases leases, NamespacedResponses answers, Restriction restriction)
+  record Async(AsyncLeases leases, NamespacedResponses responses, Restriction restriction)
       implements AsyncLeases {
     @Override
     public CompletableFuture<Lease> grant(Duration ttl) {
@@ -105,9 +105,9 @@ record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction rest
           "revoke",
           () ->
               NamespacedResponses.Translated.future(
-                  () -> leases.revoke(id, answers.prefix().whole(KeyRange.all())),
+                  () -> leases.revoke(id, responses.prefix().whole(KeyRange.all())),
                   UnaryOperator.identity(),
-                  failure -> ScopedLeases.refusal(failure, restriction)));
+                  failure -> ScopedLeases.rejection(failure, restriction)));
     }
 
     @Override
@@ -116,9 +116,9 @@ record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction rest
           "revoke",
           () ->
               NamespacedResponses.Translated.future(
-                  () -> leases.revoke(id, answers.prefix().whole(within)),
+                  () -> leases.revoke(id, responses.prefix().whole(within)),
                   UnaryOperator.identity(),
-                  failure -> ScopedLeases.refusal(failure, within)));
+                  failure -> ScopedLeases.rejection(failure, within)));
     }
 
     @Override
@@ -128,12 +128,12 @@ record ScopedLeases(Leases leases, NamespacedResponses answers, Restriction rest
 
     @Override
     public CompletableFuture<LeaseStatus> timeToLive(LeaseId id) {
-      return answers.later(() -> leases.timeToLive(id), answers::lease);
+      return responses.later(() -> leases.timeToLive(id), responses::lease);
     }
 
     @Override
     public CompletableFuture<Boolean> hasKeyIn(LeaseId id, List<KeyRange> ranges) {
-      return leases.hasKeyIn(id, answers.prefix().whole(ranges));
+      return leases.hasKeyIn(id, responses.prefix().whole(ranges));
     }
   }
 }

@@ -35,7 +35,7 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
   private final KeyPrefix prefix;
   private final Restriction restriction;
   private final NamespacedRequests requests;
-  private final NamespacedResponses answers;
+  private final NamespacedResponses responses;
   private final Recipes recipes;
 
   private ScopedStore(
@@ -45,7 +45,7 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
     this.restriction = restriction;
     this.recipes = recipes;
     this.requests = new NamespacedRequests(prefix);
-    this.answers = new NamespacedResponses(prefix);
+    this.responses = new NamespacedResponses(prefix);
   }
 
   /**
@@ -67,27 +67,29 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
   public static ReplicatedStore readOnly(ReplicatedStore store, Recipes recipes) {
     Restriction restriction = new Restriction("read-only view", true);
     return new ScopedStore(
-        store, KeyPrefix.NONE, restriction, recipes.refusing(restriction::refusal));
+        store, KeyPrefix.NONE, restriction, recipes.rejecting(restriction::rejection));
   }
 
   @Override
   public KeyValueStore kv() {
-    return new ScopedKeyValueStore(store.kv(), prefix, answers, restriction);
+    return new ScopedKeyValueStore(store.kv(), prefix, responses, restriction);
   }
 
   @Override
   public Txn txn() {
-    return new ScopedTxn(store.txn(), requests, answers, restriction);
+    return new ScopedTxn(store.txn(), requests, responses, restriction);
   }
 
   @Override
   public Watches watch() {
-    return prefix.isNone() ? store.watch() : new NamespacedWatches(store.watch(), prefix, answers);
+    return prefix.isNone()
+        ? store.watch()
+        : new NamespacedWatches(store.watch(), prefix, responses);
   }
 
   @Override
   public Leases leases() {
-    return new ScopedLeases(store.leases(), answers, restriction);
+    return new ScopedLeases(store.leases(), responses, restriction);
   }
 
   @Override
@@ -179,20 +181,20 @@ public final class ScopedStore implements ReplicatedStore, InternalAccess, Reser
 
     @Override
     public AsyncKeyValueStore kv() {
-      return new ScopedKeyValueStore.Async(async.kv(), prefix, answers, restriction);
+      return new ScopedKeyValueStore.Async(async.kv(), prefix, responses, restriction);
     }
 
     @Override
     public CompletableFuture<TxnResult> txn(TxnRequest request, UnaryOperator<TxnOptions> options) {
       if (restriction.isReadOnly() && !request.onlyReads()) {
-        return restriction.refused("txn");
+        return restriction.rejected("txn");
       }
-      return answers.later(() -> async.txn(requests.txn(request), options), answers::txn);
+      return responses.later(() -> async.txn(requests.txn(request), options), responses::txn);
     }
 
     @Override
     public AsyncLeases leases() {
-      return new ScopedLeases.Async(async.leases(), answers, restriction);
+      return new ScopedLeases.Async(async.leases(), responses, restriction);
     }
 
     @Override

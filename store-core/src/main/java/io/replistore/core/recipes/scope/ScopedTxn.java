@@ -13,15 +13,18 @@ import java.util.stream.Stream;
 final class ScopedTxn implements Txn {
   private final Txn txn;
   private final NamespacedRequests requests;
-  private final NamespacedResponses answers;
+  private final NamespacedResponses responses;
   private final Restriction restriction;
   private boolean onlyReads = true;
 
   ScopedTxn(
-      Txn txn, NamespacedRequests requests, NamespacedResponses answers, Restriction restriction) {
+      Txn txn,
+      NamespacedRequests requests,
+      NamespacedResponses responses,
+      Restriction restriction) {
     this.txn = txn;
     this.requests = requests;
-    this.answers = answers;
+    this.responses = responses;
     this.restriction = restriction;
   }
 
@@ -53,6 +56,6 @@ final class ScopedTxn implements Txn {
     if (!onlyReads) {
       restriction.checkChange("txn");
     }
-    return answers.of(() -> txn.commit(options), answers::txn);
+    return responses.of(() -> txn.commit(options), responses::txn);
   }
 }

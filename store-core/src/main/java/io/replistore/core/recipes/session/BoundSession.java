@@ -32,13 +32,13 @@ public final class BoundSession implements SessionSource {
 
   private final SessionLease lease;
   private final ReplicatedStore part;
-  private final SessionRegistry home;
+  private final SessionRegistry registry;
   private final FenceKey gate;
 
-  public BoundSession(SessionLease lease, ReplicatedStore part, SessionRegistry home) {
+  public BoundSession(SessionLease lease, ReplicatedStore part, SessionRegistry registry) {
     this.lease = lease;
     this.part = part;
-    this.home = home;
+    this.registry = registry;
     this.gate = new FenceKey(lease, part);
   }
 
@@ -52,12 +52,12 @@ public final class BoundSession implements SessionSource {
   }
 
   @Override
-  public SessionRegistry home() {
-    return home;
+  public SessionRegistry registry() {
+    return registry;
   }
 
   public GracePeriod gracePeriod() {
-    return home.gracePeriod();
+    return registry.gracePeriod();
   }
 
   @Override
@@ -130,8 +130,9 @@ public final class BoundSession implements SessionSource {
     CompletableFuture<?> unused =
         Futures.of(() -> part.async().txn(request, options))
             .whenComplete(
-                (answer, failure) ->
-                    then.accept(answer, failure == null ? null : failure(Futures.cause(failure))));
+                (response, failure) ->
+                    then.accept(
+                        response, failure == null ? null : failure(Futures.cause(failure))));
   }
 
   /**
@@ -164,17 +165,17 @@ public final class BoundSession implements SessionSource {
       TxnRequest request,
       RequestTimeouts timing,
       BiConsumer<@Nullable TxnResult, @Nullable StoreException> then) {
-    TxnResult answer = null;
+    TxnResult response = null;
     StoreException failure = null;
     try {
-      answer = Txns.commit(part, request, timing);
+      response = Txns.commit(part, request, timing);
     } catch (StoreException e) {
       failure = e;
     } catch (Error e) {
       then.accept(null, failure(e));
       throw e;
     }
-    then.accept(answer, failure);
+    then.accept(response, failure);
   }
 
   public LeaseId lease() {
@@ -203,7 +204,7 @@ public final class BoundSession implements SessionSource {
     } catch (LeaseNotFoundException | StoreClosedException e) {
       log.debug("closed a session whose lease had already ended", e);
     } catch (StoreException e) {
-      gracePeriod().onNoAnswer();
+      gracePeriod().onNoResponse();
       CompletableFuture<?> unused = lease.revoke(); // fire and forget
       log.debug("closed a session; its lease will be revoked or will expire", e);
     }

@@ -56,13 +56,13 @@ public final class FenceKey {
   }
 
   /** Reads the gate. Must be the first operation of the failure branch; see {@link #of}. */
-  public Op look() {
+  public Op check() {
     return Op.get(key);
   }
 
   /** The gate's revision, from the result of a request whose compares failed. */
-  public static Revision of(TxnResult refused) {
-    KeyValue gate = refused.range(0).first();
+  public static Revision of(TxnResult rejected) {
+    KeyValue gate = rejected.range(0).first();
     return gate == null ? Revision.ZERO : gate.modRevision();
   }
 

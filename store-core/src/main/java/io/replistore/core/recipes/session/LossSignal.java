@@ -49,19 +49,19 @@ public final class LossSignal {
   }
 
   /** Notifies the listeners after {@link #lose}. Does nothing if there was no loss. */
-  public void tell() {
+  public void report() {
     LossReason why;
-    List<Registration> told;
+    List<Registration> reported;
     lock.lock();
     try {
       why = reason;
-      told = List.copyOf(waiting);
+      reported = List.copyOf(waiting);
       waiting.clear();
     } finally {
       lock.unlock();
     }
     if (why != null) {
-      told.forEach(registration -> dispatch(registration.listener, why));
+      reported.forEach(registration -> dispatch(registration.listener, why));
     }
   }
 

@@ -80,15 +80,15 @@ public final class PendingDeletion implements SessionLease.Dependent {
         doubt == Doubt.CREATION
             ? TxnRequest.when().then(session.gate().move(), deletion)
             : TxnRequest.when().then(deletion);
-    session.send(request, this::onAnswer);
+    session.send(request, this::onResponse);
   }
 
-  private void onAnswer(@Nullable TxnResult done, @Nullable StoreException failure) {
+  private void onResponse(@Nullable TxnResult done, @Nullable StoreException failure) {
     if (done != null || failure instanceof LeaseNotFoundException) {
       end();
     } else if (failure instanceof NoSpaceException) {
       // Only the gate needs quota. Delete the key without it now, so that others need not wait.
-      session.send(TxnRequest.when().then(deletion), (deleted, refused) -> {});
+      session.send(TxnRequest.when().then(deletion), (deleted, rejected) -> {});
     }
   }
 

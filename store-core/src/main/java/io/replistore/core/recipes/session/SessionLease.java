@@ -177,10 +177,10 @@ public final class SessionLease {
     long sentNanos = ticker.nanos();
     renewIn(ttl.dividedBy(RENEWALS_PER_TTL));
     CompletableFuture<?> unused =
-        leases.keepAlive(id).whenComplete((lease, failure) -> onAnswer(sentNanos, failure));
+        leases.keepAlive(id).whenComplete((lease, failure) -> onResponse(sentNanos, failure));
   }
 
-  private void onAnswer(long sentNanos, @Nullable Throwable failure) {
+  private void onResponse(long sentNanos, @Nullable Throwable failure) {
     Throwable cause = failure == null ? null : Futures.cause(failure);
     if (cause == null) {
       onRenewed(sentNanos);
@@ -227,7 +227,7 @@ public final class SessionLease {
   }
 
   /** Throws if there are too many dependents. Not called for those that only clean up. */
-  public void checkRoom() {
+  public void checkSpace() {
     if (dependents.size() >= DEPENDENTS_MAX) {
       throw new OverloadedException("the limit on holds and waits per session", DEPENDENTS_MAX);
     }
@@ -279,7 +279,7 @@ public final class SessionLease {
       CompletableFuture<?> unused =
           Futures.of(this::revoke).whenComplete((done, failure) -> revocations.release());
     }
-    loss.tell();
+    loss.report();
   }
 
   private void cancelTimers() {

@@ -213,7 +213,7 @@ public final class SessionRegistry implements AutoCloseable {
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
     private final ReplicatedStore store;
-    private volatile boolean isInVain;
+    private volatile boolean isFutile;
 
     GracePeriod(ReplicatedStore store) {
       this.store = store;
@@ -221,13 +221,13 @@ public final class SessionRegistry implements AutoCloseable {
 
     /** The timeout for a release request. */
     public Duration next() {
-      isInVain = isInVain && store.cluster().leader().isEmpty();
-      return isInVain ? SHORTEST : LONGEST;
+      isFutile = isFutile && store.cluster().leader().isEmpty();
+      return isFutile ? SHORTEST : LONGEST;
     }
 
     /** A request timed out. */
-    public void onNoAnswer() {
-      isInVain = true;
+    public void onNoResponse() {
+      isFutile = true;
     }
   }
 }

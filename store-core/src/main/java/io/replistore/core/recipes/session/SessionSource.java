@@ -16,10 +16,10 @@ public interface SessionSource {
   ReplicatedStore part();
 
   /** The sessions of the whole store. */
-  SessionRegistry home();
+  SessionRegistry registry();
 
   default RecipeContext context() {
-    return home().context();
+    return registry().context();
   }
 
   /**
@@ -66,7 +66,7 @@ public interface SessionSource {
         return BlockingWaits.result(next, deadline, part(), context().ticker());
       } catch (UnavailableException e) {
         boolean isOver = isKnown || deadline.isOver() || Thread.currentThread().isInterrupted();
-        if (isOver || !RequestFailures.isUnanswered(e)) {
+        if (isOver || !RequestFailures.hasNoResponse(e)) {
           throw e;
         }
       }

@@ -33,21 +33,21 @@ final class IsolatedReader {
 
   /** The entry under {@code key}. */
   Optional<KeyValue> read(Bytes key) {
-    Optional<KeyValue> told = known.entries().get(key);
-    if (told != null) {
-      return told;
+    Optional<KeyValue> reported = known.entries().get(key);
+    if (reported != null) {
+      return reported;
     }
     if (!atOneRevision) {
       // The read must see the change that has caused the conflict, otherwise the next commit would
       // fail as well.
       Revision floor = known.at().map(Header::revision).orElse(Revision.ZERO);
-      GetResult answer = kv.get(key, o -> o.serializable().notOlderThan(floor));
-      newest = Optional.of(later(newest, answer.header()));
-      return answer.find();
+      GetResult response = kv.get(key, o -> o.serializable().notOlderThan(floor));
+      newest = Optional.of(later(newest, response.header()));
+      return response.find();
     }
-    GetResult answer = kv.get(key, options());
-    newest = newest.or(() -> Optional.of(answer.header()));
-    return answer.find();
+    GetResult response = kv.get(key, options());
+    newest = newest.or(() -> Optional.of(response.header()));
+    return response.find();
   }
 
   private UnaryOperator<GetOptions> options() {
@@ -61,8 +61,8 @@ final class IsolatedReader {
         .orElse(UnaryOperator.identity());
   }
 
-  private static Header later(Optional<Header> known, Header answer) {
-    return known.filter(k -> k.revision().isAfter(answer.revision())).orElse(answer);
+  private static Header later(Optional<Header> known, Header response) {
+    return known.filter(k -> k.revision().isAfter(response.revision())).orElse(response);
   }
 
   /** Whether all reads use one revision, that of {@link #newest}. */

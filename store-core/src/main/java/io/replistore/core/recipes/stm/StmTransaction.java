@@ -73,12 +73,12 @@ final class StmTransaction implements StmContext {
     if (known != null) {
       return known;
     }
-    Optional<KeyValue> answer = ask(key);
-    read.put(key, answer);
-    return answer;
+    Optional<KeyValue> response = query(key);
+    read.put(key, response);
+    return response;
   }
 
-  private Optional<KeyValue> ask(Bytes key) {
+  private Optional<KeyValue> query(Bytes key) {
     try {
       return reader.read(key);
     } catch (CompactedException e) {
@@ -143,18 +143,18 @@ final class StmTransaction implements StmContext {
     if (isAgreedOn && reader.newest().isPresent()) {
       return reader.newest();
     }
-    List<Bytes> asked = bringsLittle() ? List.copyOf(read.keySet()) : List.of();
+    List<Bytes> requested = bringsLittle() ? List.copyOf(read.keySet()) : List.of();
     TxnResult result =
         store
             .txn()
             .when(compares.toArray(Compare[]::new))
             .then(writes.values().toArray(Op[]::new))
-            .orElse(asked.stream().map(Op::get).toArray(Op[]::new))
+            .orElse(requested.stream().map(Op::get).toArray(Op[]::new))
             .commit();
     if (result.succeeded()) {
       return Optional.of(result.header());
     }
-    learned = answered(asked, result);
+    learned = responded(requested, result);
     return Optional.empty();
   }
 
@@ -186,10 +186,10 @@ final class StmTransaction implements StmContext {
         <= BROUGHT_BYTES_MAX;
   }
 
-  private static KnownState answered(List<Bytes> asked, TxnResult result) {
+  private static KnownState responded(List<Bytes> requested, TxnResult result) {
     Map<Bytes, Optional<KeyValue>> entries = new HashMap<>();
-    for (int i = 0; i < asked.size(); i++) {
-      entries.put(asked.get(i), Optional.ofNullable(result.range(i).first()));
+    for (int i = 0; i < requested.size(); i++) {
+      entries.put(requested.get(i), Optional.ofNullable(result.range(i).first()));
     }
     return new KnownState(Optional.of(result.header()), entries);
   }

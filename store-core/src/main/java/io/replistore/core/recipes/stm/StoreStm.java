@@ -55,7 +55,7 @@ public final class StoreStm implements Stm {
         throw new ConflictException(number);
       }
       backoff.pause();
-      known = backoff.isAtOnce() ? attempt.learned() : KnownState.NOTHING;
+      known = backoff.isImmediate() ? attempt.learned() : KnownState.NOTHING;
     }
   }
 

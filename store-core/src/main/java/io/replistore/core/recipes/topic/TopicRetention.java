@@ -37,10 +37,10 @@ final class TopicRetention {
   private static final Comparator<KeyValue> BY_AGE = Comparator.comparing(KeyValue::createRevision);
 
   /** The number of messages from this publisher between checks, for a topic of ordinary size. */
-  private static final int LOOK_EVERY = 32;
+  private static final int CHECK_INTERVAL = 32;
 
   /** The number of checks per full turnover of a large topic. */
-  private static final int LOOKS_PER_TOPIC = 100;
+  private static final int CHECKS_PER_TOPIC = 100;
 
   /**
    * How many messages one transaction removes. It has one more operation, which records the
@@ -66,10 +66,10 @@ final class TopicRetention {
   private int unseen;
 
   /**
-   * Whether to check after the first message. One instance in {@link #lookEvery} does, because an
-   * application may create a new one for each message.
+   * Whether to check after the first message. One instance in {@link #checkInterval} does, because
+   * an application may create a new one for each message.
    */
-  private boolean looksAtFirst;
+  private boolean checksAtFirst;
 
   private Revision removedByAge = Revision.ZERO;
   private long nextByAgeNanos;
@@ -82,7 +82,7 @@ final class TopicRetention {
     this.ticker = context.ticker();
     this.ages = context.ages();
     this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, context.limits().txnOpsMax() - 1));
-    this.looksAtFirst = ThreadLocalRandom.current().nextInt(lookEvery()) == 0;
+    this.checksAtFirst = ThreadLocalRandom.current().nextInt(checkInterval()) == 0;
     this.nextByAgeNanos = ticker.nanos();
   }
 
@@ -94,9 +94,9 @@ final class TopicRetention {
   /**
    * After how many messages to check. Each check reads all keys, so it is rare if they are many.
    */
-  private int lookEvery() {
+  private int checkInterval() {
     int messages = options.messagesMax();
-    return Math.min(messages, Math.max(LOOK_EVERY, messages / LOOKS_PER_TOPIC));
+    return Math.min(messages, Math.max(CHECK_INTERVAL, messages / CHECKS_PER_TOPIC));
   }
 
   /** Messages were published in {@code revision}: removes old ones, if it is time. */
@@ -119,9 +119,10 @@ final class TopicRetention {
       long nanos = ticker.nanos();
       Revision outdated = Revision.of(options.keepFor().map(ages::newestOlderThan).orElse(0L));
       boolean isDue =
-          unseen >= lookEvery() || (outdated.isAfter(removedByAge) && nanos - nextByAgeNanos >= 0);
-      boolean isFirst = looksAtFirst;
-      looksAtFirst = false;
+          unseen >= checkInterval()
+              || (outdated.isAfter(removedByAge) && nanos - nextByAgeNanos >= 0);
+      boolean isFirst = checksAtFirst;
+      checksAtFirst = false;
       if (isDue || isFirst) {
         unseen = isFirst ? unseen : 0;
         if (trim(outdated)) {
@@ -143,8 +144,8 @@ final class TopicRetention {
     // condition of the transaction fails.
     GetResult trimmed = store.kv().get(keys.trimmed(), o -> o.serializable());
     Revision mark = trimmed.find().map(KeyValue::modRevision).orElse(Revision.ZERO);
-    List<KeyValue> left = doomed(outdated);
-    boolean isLast = left.isEmpty() || left.size() + stepMax <= doomedMax();
+    List<KeyValue> left = expired(outdated);
+    boolean isLast = left.isEmpty() || left.size() + stepMax <= expiredMax();
     for (int end = whole(left, stepMax); end > 0; end = whole(left, stepMax)) {
       TxnResult result = remove(left.subList(0, end), mark);
       if (!result.succeeded()) {
@@ -168,13 +169,13 @@ final class TopicRetention {
         .commit();
   }
 
-  private int doomedMax() {
-    return Math.max(STEPS_MAX * stepMax, 2 * lookEvery());
+  private int expiredMax() {
+    return Math.max(STEPS_MAX * stepMax, 2 * checkInterval());
   }
 
   /** The oldest messages that must be removed, up to the limit of one check. */
-  private List<KeyValue> doomed(Revision outdated) {
-    int doomedMax = doomedMax();
+  private List<KeyValue> expired(Revision outdated) {
+    int expiredMax = expiredMax();
     // A max-heap: the newest is evicted when an older one is found. One extra entry shows whether
     // the last revision is complete.
     Queue<KeyValue> oldest = new PriorityQueue<>(BY_AGE.reversed());
@@ -183,14 +184,14 @@ final class TopicRetention {
         store.kv().stream(keys.messages(), o -> o.serializable().keysOnly()).iterator();
     for (; messages.hasNext(); count++) {
       oldest.add(messages.next());
-      if (oldest.size() > doomedMax + 1) {
+      if (oldest.size() > expiredMax + 1) {
         oldest.remove();
       }
     }
     List<KeyValue> found = oldest.stream().sorted(BY_AGE).toList();
     long excess = count - options.messagesMax();
     int end = 0;
-    while (end < Math.min(doomedMax, found.size())
+    while (end < Math.min(expiredMax, found.size())
         && (end < excess || !found.get(end).createRevision().isAfter(outdated))) {
       end++;
     }

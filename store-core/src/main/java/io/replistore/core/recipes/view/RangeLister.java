@@ -58,11 +58,11 @@ final class RangeLister {
             .fresh()
             .get(ANY_KEY, o -> o)
             .whenComplete(
-                (answer, failure) -> {
+                (response, failure) -> {
                   if (failure != null) {
                     listed.completeExceptionally(failure);
                   } else {
-                    readInBackground(answer.revision(), listed);
+                    readInBackground(response.revision(), listed);
                   }
                 });
     return listed;

@@ -162,25 +162,25 @@ public final class RangeView implements LiveView {
 
   /** Changes the contents, unless the view has ended, and notifies listeners and waiters. */
   private void change(UnaryOperator<ViewState> change) {
-    Runnable tellWaiters;
+    Runnable notifyWaiters;
     lock.lock();
     try {
       if (contents.isClosed()) {
         return;
       }
       contents = change.apply(contents);
-      tellWaiters = waiters.reached(contents.snapshot());
+      notifyWaiters = waiters.reached(contents.snapshot());
     } finally {
       lock.unlock();
     }
-    tellWaiters.run();
-    listeners.forEach(ViewNotifier::notifyNews);
+    notifyWaiters.run();
+    listeners.forEach(ViewNotifier::signal);
   }
 
   /** Ends the view, because of {@code failure} if that is not null. Any thread. */
   public void end(@Nullable StoreException failure) {
     StoreException reason = failure == null ? new StoreClosedException() : failure;
-    Runnable tellWaiters;
+    Runnable notifyWaiters;
     Watcher lastWatcher;
     Ticker.Timer lastRetry;
     lock.lock();
@@ -189,7 +189,7 @@ public final class RangeView implements LiveView {
         return;
       }
       contents = contents.closed(failure);
-      tellWaiters = waiters.failed(reason);
+      notifyWaiters = waiters.failed(reason);
       lastWatcher = watcher;
       lastRetry = retry;
     } finally {
@@ -210,8 +210,8 @@ public final class RangeView implements LiveView {
     }
     onEnd.accept(this);
     ready.completeExceptionally(reason);
-    tellWaiters.run();
-    listeners.forEach(ViewNotifier::notifyNews);
+    notifyWaiters.run();
+    listeners.forEach(ViewNotifier::signal);
   }
 
   /** Converts any exception to a StoreException for the application. */
@@ -242,11 +242,11 @@ public final class RangeView implements LiveView {
   @Override
   public CompletableFuture<ViewSnapshot> ready() {
     // Each waiter is completed in its own task, and gets its own copy of a failure.
-    CompletableFuture<ViewSnapshot> told =
+    CompletableFuture<ViewSnapshot> reported =
         ready.isDone()
             ? ready
             : ready.whenCompleteAsync((listed, failure) -> {}, context.callbacks());
-    return told.exceptionally(
+    return reported.exceptionally(
         failure -> {
           throw asStoreException(failure).copy();
         });
@@ -302,7 +302,7 @@ public final class RangeView implements LiveView {
     ViewNotifier turn =
         new ViewNotifier(listener, () -> contents, context.listeners(), listeners::remove);
     listeners.add(turn);
-    turn.notifyNews();
+    turn.signal();
     return turn;
   }
 

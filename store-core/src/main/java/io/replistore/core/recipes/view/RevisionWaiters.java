@@ -53,10 +53,10 @@ final class RevisionWaiters {
 
   private Runnable take(
       Map<Revision, List<CompletableFuture<ViewSnapshot>>> part,
-      Consumer<CompletableFuture<ViewSnapshot>> tell) {
+      Consumer<CompletableFuture<ViewSnapshot>> notify) {
     List<CompletableFuture<ViewSnapshot>> taken = new ArrayList<>();
     part.values().forEach(taken::addAll);
     part.clear();
-    return () -> taken.forEach(waiter -> callbacks.execute(() -> tell.accept(waiter)));
+    return () -> taken.forEach(waiter -> callbacks.execute(() -> notify.accept(waiter)));
   }
 }

@@ -20,7 +20,7 @@ final class ViewNotifier extends ListenerNotifier implements Subscription {
   private final Consumer<ViewNotifier> onEnd;
 
   /** The contents last reported to the listener. Written by the running turn. */
-  private ViewState told = ViewState.NONE;
+  private ViewState reported = ViewState.NONE;
 
   ViewNotifier(
       ViewListener listener,
@@ -34,10 +34,10 @@ final class ViewNotifier extends ListenerNotifier implements Subscription {
   }
 
   @Override
-  protected void tell() {
-    ViewState before = told;
+  protected void report() {
+    ViewState before = reported;
     ViewState now = newest.get();
-    told = now;
+    reported = now;
     List<ViewChange> changes =
         TreeDifference.between(before.snapshot().tree(), now.snapshot().tree());
     if (!changes.isEmpty()) {

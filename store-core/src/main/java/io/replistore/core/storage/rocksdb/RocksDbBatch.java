@@ -28,7 +28,7 @@ final class RocksDbBatch implements StorageBatch {
   @Override
   public void put(Table table, byte[] key, byte[] value) {
     checkOpen();
-    if (nativeBatch == null && heapBatch.hasRoomFor(key.length + value.length)) {
+    if (nativeBatch == null && heapBatch.hasSpaceFor(key.length + value.length)) {
       heapBatch.put(database.familyId(table), key, value);
       return;
     }
@@ -42,7 +42,7 @@ final class RocksDbBatch implements StorageBatch {
   @Override
   public void delete(Table table, byte[] key) {
     checkOpen();
-    if (nativeBatch == null && heapBatch.hasRoomFor(key.length)) {
+    if (nativeBatch == null && heapBatch.hasSpaceFor(key.length)) {
       heapBatch.delete(database.familyId(table), key);
       return;
     }

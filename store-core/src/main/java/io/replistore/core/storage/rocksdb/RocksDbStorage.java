@@ -31,11 +31,11 @@ public final class RocksDbStorage implements OrderedStorage {
   private static final Logger log = LoggerFactory.getLogger(RocksDbStorage.class);
 
   /** How long closing and restoring wait for readers to finish. */
-  private static final Duration READERS_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration READERS_TIMEOUT = Duration.ofSeconds(5);
 
   private final Path root;
   private final RocksDbOptions options;
-  private final Duration readersPatience;
+  private final Duration readersTimeout;
   private final DatabaseDirectory directory;
 
   /** Replaced by a restore. When it is closed, the storage is closed. */
@@ -43,12 +43,12 @@ public final class RocksDbStorage implements OrderedStorage {
 
   private RocksDbStorage(
       RocksDbOptions options,
-      Duration readersPatience,
+      Duration readersTimeout,
       DatabaseDirectory directory,
       RocksDatabase database) {
     this.root = directory.root();
     this.options = options;
-    this.readersPatience = readersPatience;
+    this.readersTimeout = readersTimeout;
     this.directory = directory;
     this.database = database;
   }
@@ -64,17 +64,17 @@ public final class RocksDbStorage implements OrderedStorage {
    *     loaded
    */
   public static RocksDbStorage open(Path directory, RocksDbOptions options) {
-    return open(directory, options, READERS_PATIENCE);
+    return open(directory, options, READERS_TIMEOUT);
   }
 
-  static RocksDbStorage open(Path directory, RocksDbOptions options, Duration readersPatience) {
+  static RocksDbStorage open(Path directory, RocksDbOptions options, Duration readersTimeout) {
     NativeLibrary.load();
     Path root = directory.toAbsolutePath().normalize();
     try {
       DatabaseDirectory held = DatabaseDirectory.open(root);
       try {
         RocksDatabase database = RocksDatabase.open(held.live(), options, held.isNew());
-        return new RocksDbStorage(options, readersPatience, held, database);
+        return new RocksDbStorage(options, readersTimeout, held, database);
       } catch (RocksDBException | IOException | RuntimeException | Error e) {
         held.close();
         throw e;
@@ -185,7 +185,7 @@ public final class RocksDbStorage implements OrderedStorage {
 
   private void closeDatabase(RocksDatabase database) {
     database.uses().close();
-    if (!database.uses().awaitFreed(readersPatience)) {
+    if (!database.uses().awaitFreed(readersTimeout)) {
       throw new IllegalStateException("the storage is still being read");
     }
   }
@@ -214,7 +214,7 @@ public final class RocksDbStorage implements OrderedStorage {
   @Override
   public void close() {
     database.uses().close();
-    if (!database.uses().awaitFreed(readersPatience)) {
+    if (!database.uses().awaitFreed(readersTimeout)) {
       log.warn(
           "storage closed with reads in progress; native memory is freed when they finish path={}",
           root);

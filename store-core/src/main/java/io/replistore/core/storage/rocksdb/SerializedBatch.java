@@ -46,7 +46,7 @@ final class SerializedBatch {
   }
 
   /** Whether an entry with {@code entryBytes} of key and value still fits. */
-  boolean hasRoomFor(int entryBytes) {
+  boolean hasSpaceFor(int entryBytes) {
     return entryBytes <= BYTES_MAX - ENTRY_OVERHEAD_MAX - length;
   }
 

@@ -49,7 +49,7 @@ class BackupCreatorTest {
   /** A target where the first write lasts until it is let go. */
   private static final class Blocking extends OutputStream {
     final CountDownLatch begun = new CountDownLatch(1);
-    final CountDownLatch goOn = new CountDownLatch(1);
+    final CountDownLatch resume = new CountDownLatch(1);
 
     @Override
     public void write(int one) throws IOException {
@@ -60,7 +60,7 @@ class BackupCreatorTest {
     public void write(byte[] bytes, int offset, int length) throws IOException {
       begun.countDown();
       try {
-        goOn.await();
+        resume.await();
       } catch (InterruptedException e) {
         throw new IOException(e);
       }
@@ -81,7 +81,7 @@ class BackupCreatorTest {
     store.close();
 
     assertThat(backup).isNotDone();
-    target.goOn.countDown();
+    target.resume.countDown();
     assertThatThrownBy(backup::join).hasCauseInstanceOf(StoreClosedException.class);
     await()
         .until(
@@ -133,7 +133,7 @@ class BackupCreatorTest {
   }
 
   @Test
-  void backup_toMissingDirectory_saysSo() {
+  void backup_toMissingDirectory_reportsIt() {
     try (ReplicatedStore store = open(false)) {
       Path file = directory.resolve("missing/backup");
 
@@ -147,8 +147,8 @@ class BackupCreatorTest {
 
   /** As clients of object stores do. */
   @Test
-  void backup_toStreamThatThrowsAnyException_saysSo() {
-    OutputStream refusing =
+  void backup_toStreamThatThrowsAnyException_reportsIt() {
+    OutputStream rejecting =
         new OutputStream() {
           @Override
           public void write(int one) {
@@ -156,7 +156,7 @@ class BackupCreatorTest {
           }
         };
     try (ReplicatedStore store = open(false)) {
-      assertThatThrownBy(() -> store.maintenance().backup(refusing, o -> o))
+      assertThatThrownBy(() -> store.maintenance().backup(rejecting, o -> o))
           .isInstanceOf(BackupFailedException.class)
           .hasMessageContaining("no such bucket");
       assertThat(store.status().failure()).isEmpty();
@@ -165,7 +165,7 @@ class BackupCreatorTest {
   }
 
   @Test
-  void backup_ofPartOfTheStore_isRefused() {
+  void backup_ofPartOfTheStore_isRejected() {
     try (ReplicatedStore store = open(false)) {
       Path file = directory.resolve("backup");
 

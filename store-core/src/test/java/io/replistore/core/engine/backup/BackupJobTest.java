@@ -62,7 +62,7 @@ class BackupJobTest {
   private static final class FailingFolder implements BackupTarget {
     final BackupFolder folder;
     boolean isFull;
-    boolean refusesChanges;
+    boolean rejectsChanges;
     boolean isForgetful;
     boolean failsLate;
     boolean hasMixedThemUp;
@@ -83,7 +83,7 @@ class BackupJobTest {
 
     @Override
     public void write(String name, Content content) throws IOException {
-      if (isFull || (refusesChanges && name.endsWith(".changes"))) {
+      if (isFull || (rejectsChanges && name.endsWith(".changes"))) {
         throw new IOException("No space left on device");
       }
       folder.write(name, content);
@@ -149,7 +149,7 @@ class BackupJobTest {
   }
 
   @Test
-  void schedule_afterOpeningAgain_goesOnFromTheNewest() throws Exception {
+  void schedule_afterOpeningAgain_continuesFromTheNewest() throws Exception {
     start().close();
     clock.advance(Duration.ofMinutes(40));
 
@@ -357,7 +357,7 @@ class BackupJobTest {
 
   @Test
   void schedule_whenChangesCannotBeKept_makesWholeBackupsAllTheSame() {
-    target.refusesChanges = true;
+    target.rejectsChanges = true;
     ScheduledBackups backups =
         store
             .maintenance()
@@ -371,7 +371,7 @@ class BackupJobTest {
     clock.advance(Duration.ofMinutes(1));
     assertThat(alarms()).containsExactly(Alarm.NO_BACKUP);
 
-    target.refusesChanges = false;
+    target.rejectsChanges = false;
     clock.advance(Duration.ofMinutes(1));
     assertThat(alarms()).isEmpty();
   }
@@ -400,15 +400,15 @@ class BackupJobTest {
 
   /** Nobody else would ever begin the next one, and nobody would be told. */
   @Test
-  void look_noThreadCanBeMade_looksAgain() {
+  void check_noThreadCanBeMade_checksAgain() {
     StarvedExecutor executor = new StarvedExecutor();
-    List<String> looks = new ArrayList<>();
+    List<String> checks = new ArrayList<>();
     ClusterState follower =
         Proxies.of(
             ClusterState.class,
             null,
             (method, args) -> {
-              looks.add(method.getName());
+              checks.add(method.getName());
               return Role.FOLLOWER;
             });
     BackupJob job =
@@ -423,11 +423,11 @@ class BackupJobTest {
     executor.failNext(1);
     job.start();
     assertThatCode(() -> clock.advance(Duration.ZERO)).doesNotThrowAnyException();
-    assertThat(looks).isEmpty();
+    assertThat(checks).isEmpty();
 
     clock.advance(HOUR);
 
-    assertThat(looks).contains("role");
+    assertThat(checks).contains("role");
     job.close();
   }
 

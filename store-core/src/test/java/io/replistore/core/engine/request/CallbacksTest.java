@@ -16,20 +16,20 @@ class CallbacksTest {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final Callbacks callbacks = Callbacks.ofApplication(tasks::add);
 
-  private CompletableFuture<String> answer() {
+  private CompletableFuture<String> respond() {
     return callbacks.after(() -> CompletableFuture.completedFuture("it"), Function.identity());
   }
 
   @Test
-  void after_tooManyWait_isRefusedUntilSomeHaveRun() {
+  void after_tooManyWait_isRejectedUntilSomeHaveRun() {
     for (int i = 0; i < Callbacks.WAITING_MAX; i++) {
-      assertThat(answer()).isNotDone();
+      assertThat(respond()).isNotDone();
     }
 
-    assertThatThrownBy(() -> answer().join()).hasCauseInstanceOf(OverloadedException.class);
+    assertThatThrownBy(() -> respond().join()).hasCauseInstanceOf(OverloadedException.class);
 
     tasks.remove().run();
-    CompletableFuture<String> last = answer();
+    CompletableFuture<String> last = respond();
     tasks.forEach(Runnable::run);
     assertThat(last).isCompletedWithValue("it");
   }
@@ -41,12 +41,12 @@ class CallbacksTest {
           throw new RejectedExecutionException("busy");
         };
 
-    CompletableFuture<String> answer =
+    CompletableFuture<String> response =
         Callbacks.ofApplication(busy, tasks::add)
             .after(() -> CompletableFuture.completedFuture("it"), Function.identity());
 
-    assertThat(answer).as("not on the thread that has the answer").isNotDone();
+    assertThat(response).as("not on the thread that has the answer").isNotDone();
     tasks.remove().run();
-    assertThat(answer).isCompletedWithValue("it");
+    assertThat(response).isCompletedWithValue("it");
   }
 }

@@ -11,7 +11,7 @@ class InFlightLimitTest {
   private final InFlightLimit admission = new InFlightLimit("limit", 1);
 
   @Test
-  void admit_tooMany_isRefusedUntilOneIsAnswered() {
+  void admit_tooMany_isRejectedUntilOneGetsAResponse() {
     CompletableFuture<String> first = new CompletableFuture<>();
     assertThat(admission.admit(() -> first)).isNotDone();
 
@@ -23,7 +23,7 @@ class InFlightLimitTest {
   }
 
   @Test
-  void admit_requestThrows_makesRoom() {
+  void admit_requestThrows_makesSpace() {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(
               () ->

@@ -87,10 +87,10 @@ class ReadYourWritesTest {
 
   @Test
   void result_isHeldForWhatIsLeftOfTheTime() {
-    CompletableFuture<PutResult> answer = new CompletableFuture<>();
-    CompletableFuture<PutResult> held = readYourWrites.result(answer, TIMEOUT);
+    CompletableFuture<PutResult> response = new CompletableFuture<>();
+    CompletableFuture<PutResult> held = readYourWrites.result(response, TIMEOUT);
     ticker.advance(Duration.ofSeconds(3));
-    answer.complete(resultAt(2));
+    response.complete(resultAt(2));
 
     ticker.advance(Duration.ofMillis(1999));
     assertThat(held).isNotDone();
@@ -104,10 +104,10 @@ class ReadYourWritesTest {
 
   @Test
   void result_comesTooLateAndAheadOfThisMember_isNotHeldForEver() {
-    CompletableFuture<PutResult> answer = new CompletableFuture<>();
-    CompletableFuture<PutResult> held = readYourWrites.result(answer, TIMEOUT);
+    CompletableFuture<PutResult> response = new CompletableFuture<>();
+    CompletableFuture<PutResult> held = readYourWrites.result(response, TIMEOUT);
     ticker.advance(TIMEOUT.plusMillis(1));
-    answer.complete(resultAt(2));
+    response.complete(resultAt(2));
 
     ticker.advance(Duration.ZERO);
     assertThat(held)
@@ -118,10 +118,10 @@ class ReadYourWritesTest {
 
   @Test
   void result_thatFails_failsAtOnce() {
-    CompletableFuture<PutResult> answer = new CompletableFuture<>();
-    CompletableFuture<PutResult> held = readYourWrites.result(answer, TIMEOUT);
+    CompletableFuture<PutResult> response = new CompletableFuture<>();
+    CompletableFuture<PutResult> held = readYourWrites.result(response, TIMEOUT);
 
-    answer.completeExceptionally(new StoreClosedException());
+    response.completeExceptionally(new StoreClosedException());
 
     assertThat(held).isCompletedExceptionally();
   }
@@ -130,9 +130,9 @@ class ReadYourWritesTest {
   @Test
   void result_ofThisMemberItself_waitsForNothing() {
     PutResult own = new PutResult(new Header(state.self(), Revision.of(2), new Term(1)), null);
-    CompletableFuture<PutResult> answer = CompletableFuture.completedFuture(own);
+    CompletableFuture<PutResult> response = CompletableFuture.completedFuture(own);
 
-    assertThat(readYourWrites.result(answer, TIMEOUT)).isCompletedWithValue(own);
+    assertThat(readYourWrites.result(response, TIMEOUT)).isCompletedWithValue(own);
   }
 
   private static Outcome.Done putAt(long revision) {

@@ -43,7 +43,7 @@ class QuotaTest {
       fill();
       reopen(QUOTA);
       assertThat(store.status().alarms()).containsExactly(Alarm.NO_SPACE);
-      assertRefused(() -> store.kv().put("x", ""));
+      assertRejected(() -> store.kv().put("x", ""));
     }
 
     @Test

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 class ResponseBudgetTest {
   private static final int STEP = ResponseBudget.STEP;
 
-  private final ResponseBudget room = new ResponseBudget(100L * STEP, 10L * STEP);
+  private final ResponseBudget space = new ResponseBudget(100L * STEP, 10L * STEP);
 
   /** Reads entries of one step, and calls {@code meanwhile} before it returns. */
   private int read(int entries, Runnable meanwhile) {
-    return room.give(
+    return space.give(
         meter -> {
           for (int i = 0; i < entries; i++) {
             meter.add(0, STEP);
@@ -29,7 +29,7 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void give_othersTakeTheRoom_isRefusedUntilTheyHaveTheirAnswers() {
+  void give_othersTakeTheSpace_isRejectedUntilTheyHaveTheirResponses() {
     read(
         8,
         () -> {
@@ -43,25 +43,25 @@ class ResponseBudgetTest {
   }
 
   @Test
-  void give_answerIsUsed_keepsItsRoom() {
-    room.give(
+  void give_responseIsUsed_keepsItsSpace() {
+    space.give(
         meter -> {
           meter.add(0, 8 * STEP);
           return true;
         },
-        answer -> assertThatThrownBy(() -> read(4)).isInstanceOf(OverloadedException.class));
+        response -> assertThatThrownBy(() -> read(4)).isInstanceOf(OverloadedException.class));
     assertThat(read(9)).isEqualTo(9);
   }
 
   @Test
-  void give_moreThanAllTheRoom_isTooLarge() {
+  void give_moreThanAllTheSpace_isTooLarge() {
     assertThatThrownBy(() -> read(11)).isInstanceOf(AnswerTooLargeException.class);
   }
 
   @Test
   void give_oneEntry_isAllowedHoweverLarge() {
     int bytes = 50 * STEP;
-    room.give(
+    space.give(
         meter -> {
           meter.add(0, bytes);
           return bytes;

@@ -19,7 +19,7 @@ class RevisionGateTest {
   private final RevisionGate gate = new RevisionGate(1, ticker, 10);
 
   @Test
-  void waiters_forOneRevision_areToldApart() {
+  void waiters_forOneRevision_areNotifiedApart() {
     List<CompletableFuture<Void>> shortly = new ArrayList<>();
     List<CompletableFuture<Void>> longer = new ArrayList<>();
     for (int i = 0; i < 3; i++) {

@@ -122,7 +122,7 @@ class RangeCacheTest {
   }
 
   @Test
-  void read_ofARangeForTheFirstTime_takesNoRoomInTheCache() {
+  void read_ofARangeForTheFirstTime_takesNoSpaceInTheCache() {
     putServices(300);
     read(SERVICES);
 

@@ -68,7 +68,7 @@ class WriteCacheTest {
   }
 
   @Test
-  void get_ofAKeyThatWasDeleted_saysThatThereIsNone() {
+  void get_ofAKeyThatWasDeleted_reportsThatThereIsNone() {
     WriteCache cache = new WriteCache(1 << 20);
     cache.put(key(1), entry(1));
 
@@ -102,10 +102,10 @@ class WriteCacheTest {
         IntStream.range(0, 250).mapToObj(WriteCacheTest::key).forEach(cache::remove);
         IntStream.range(0, 250).mapToObj(WriteCacheTest::key).forEach(model::remove);
       }
-      Bytes asked = key(random.nextInt(500));
-      Optional<IndexEntry> cached = cache.get(asked);
+      Bytes requested = key(random.nextInt(500));
+      Optional<IndexEntry> cached = cache.get(requested);
       if (cached != null) {
-        assertThat(cached).isEqualTo(Optional.ofNullable(model.get(asked)));
+        assertThat(cached).isEqualTo(Optional.ofNullable(model.get(requested)));
       }
     }
   }

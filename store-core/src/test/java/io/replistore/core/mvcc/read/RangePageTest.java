@@ -46,7 +46,7 @@ class RangePageTest {
   }
 
   @Test
-  void readPage_endsAtEitherBound_andSaysThatThereIsMore() {
+  void readPage_endsAtEitherBound_andReportsThatThereIsMore() {
     assertThat(page(KeyRange.all(), RangeOptions.DEFAULT, 2, 1000))
         .matches(page -> page.keyValues().size() == 2 && page.more());
     assertThat(page(KeyRange.all(), RangeOptions.DEFAULT, 100, 203))

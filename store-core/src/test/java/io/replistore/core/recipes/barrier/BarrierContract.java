@@ -21,13 +21,13 @@ public abstract class BarrierContract extends ManyClientsContract {
   private static final int CLIENTS = 3;
 
   @Test
-  public void barrier_released_letsAllGoOn() {
+  public void barrier_released_letsAllResume() {
     SharedBarrier barrier = client(0).barrier("b");
     assertThat(barrier.hold()).isTrue();
     assertThat(client(1).barrier("b").hold()).isFalse();
     List<CompletableFuture<Boolean>> waiting =
         IntStream.range(0, CLIENTS)
-            .mapToObj(n -> OwnThread.call(() -> client(n).barrier("b").await(PATIENCE)))
+            .mapToObj(n -> OwnThread.call(() -> client(n).barrier("b").await(TIMEOUT)))
             .toList();
     assertThat(client(2).barrier("b").isHeld()).isTrue();
     assertThat(client(2).barrier("b").await(Duration.ofMillis(1))).isFalse();
@@ -36,18 +36,18 @@ public abstract class BarrierContract extends ManyClientsContract {
     assertThat(client(1).barrier("b").release()).isTrue();
 
     assertThat(waiting)
-        .allSatisfy(released -> assertThat(released).succeedsWithin(PATIENCE).isEqualTo(true));
+        .allSatisfy(released -> assertThat(released).succeedsWithin(TIMEOUT).isEqualTo(true));
     assertThat(barrier.release()).isFalse();
-    assertThat(barrier.await(PATIENCE)).isTrue();
+    assertThat(barrier.await(TIMEOUT)).isTrue();
   }
 
   @Test
-  public void latch_countedDownByAll_letsAllGoOn() {
+  public void latch_countedDownByAll_letsAllResume() {
     List<Boolean> set = together(CLIENTS, n -> client(n).latch("l").trySetCount(CLIENTS * 10L));
     assertThat(set).containsOnlyOnce(true);
     List<CompletableFuture<Boolean>> waiting =
         IntStream.range(0, CLIENTS)
-            .mapToObj(n -> OwnThread.call(() -> client(n).latch("l").await(PATIENCE)))
+            .mapToObj(n -> OwnThread.call(() -> client(n).latch("l").await(TIMEOUT)))
             .toList();
 
     List<Long> counts =
@@ -63,7 +63,7 @@ public abstract class BarrierContract extends ManyClientsContract {
 
     assertThat(counts).doesNotHaveDuplicates().contains(0L).hasSize(CLIENTS * 10);
     assertThat(waiting)
-        .allSatisfy(open -> assertThat(open).succeedsWithin(PATIENCE).isEqualTo(true));
+        .allSatisfy(open -> assertThat(open).succeedsWithin(TIMEOUT).isEqualTo(true));
     assertThat(client(0).latch("l").countDown()).isZero();
     assertThat(client(1).latch("l").count()).hasValue(0);
   }
@@ -80,29 +80,29 @@ public abstract class BarrierContract extends ManyClientsContract {
               DoubleBarrier barrier = client(n).doubleBarrier("d", CLIENTS);
               for (int round = 0; round < rounds; round++) {
                 entered.incrementAndGet();
-                assertThat(barrier.enter(PATIENCE)).isTrue();
+                assertThat(barrier.enter(TIMEOUT)).isTrue();
                 assertThat(entered.get()).isGreaterThanOrEqualTo((round + 1) * CLIENTS);
                 left.incrementAndGet();
-                assertThat(barrier.leave(PATIENCE)).isTrue();
+                assertThat(barrier.leave(TIMEOUT)).isTrue();
                 assertThat(left.get()).isGreaterThanOrEqualTo((round + 1) * CLIENTS);
               }
               return true;
             });
 
     assertThat(all).containsOnly(true).hasSize(CLIENTS);
-    assertThat(client(0).doubleBarrier("d", 1).enter(PATIENCE)).isTrue();
+    assertThat(client(0).doubleBarrier("d", 1).enter(TIMEOUT)).isTrue();
   }
 
   @Test
-  public void doubleBarrier_oneTooMany_isRefused() {
+  public void doubleBarrier_oneTooMany_isRejected() {
     List<CompletableFuture<Boolean>> entering =
         IntStream.range(0, 2)
-            .mapToObj(n -> OwnThread.call(() -> client(n).doubleBarrier("d", 2).enter(PATIENCE)))
+            .mapToObj(n -> OwnThread.call(() -> client(n).doubleBarrier("d", 2).enter(TIMEOUT)))
             .toList();
-    assertThat(entering).allSatisfy(in -> assertThat(in).succeedsWithin(PATIENCE).isEqualTo(true));
+    assertThat(entering).allSatisfy(in -> assertThat(in).succeedsWithin(TIMEOUT).isEqualTo(true));
 
     DoubleBarrier late = client(2).doubleBarrier("d", 2);
-    assertThatThrownBy(() -> late.enter(PATIENCE))
+    assertThatThrownBy(() -> late.enter(TIMEOUT))
         .isInstanceOfSatisfying(
             TooManyParticipantsException.class, e -> assertThat(e.participants()).isEqualTo(2));
   }
@@ -111,16 +111,16 @@ public abstract class BarrierContract extends ManyClientsContract {
   public void doubleBarrier_timeIsOver_hasNotEntered() {
     DoubleBarrier alone = client(0).doubleBarrier("d", 2);
     assertThat(alone.enter(Duration.ofMillis(1))).isFalse();
-    assertThatThrownBy(() -> alone.leave(PATIENCE)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> alone.leave(TIMEOUT)).isInstanceOf(IllegalStateException.class);
 
-    CompletableFuture<Boolean> first = OwnThread.call(() -> alone.enter(PATIENCE));
+    CompletableFuture<Boolean> first = OwnThread.call(() -> alone.enter(TIMEOUT));
     DoubleBarrier other = client(1).doubleBarrier("d", 2);
-    assertThat(other.enter(PATIENCE)).isTrue();
-    assertThat(first).succeedsWithin(PATIENCE).isEqualTo(true);
+    assertThat(other.enter(TIMEOUT)).isTrue();
+    assertThat(first).succeedsWithin(TIMEOUT).isEqualTo(true);
     assertThat(other.leave(Duration.ofMillis(1))).isFalse();
-    CompletableFuture<Boolean> leaving = OwnThread.call(() -> other.leave(PATIENCE));
-    assertThat(alone.leave(PATIENCE)).isTrue();
-    assertThat(leaving).succeedsWithin(PATIENCE).isEqualTo(true);
-    assertThat(client(2).doubleBarrier("d", 1).enter(PATIENCE)).isTrue();
+    CompletableFuture<Boolean> leaving = OwnThread.call(() -> other.leave(TIMEOUT));
+    assertThat(alone.leave(TIMEOUT)).isTrue();
+    assertThat(leaving).succeedsWithin(TIMEOUT).isEqualTo(true);
+    assertThat(client(2).doubleBarrier("d", 1).enter(TIMEOUT)).isTrue();
   }
 }

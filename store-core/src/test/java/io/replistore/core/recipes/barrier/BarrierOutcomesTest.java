@@ -33,10 +33,10 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void leave_answerLost_hasLeft() {
+  void leave_responseLost_hasLeft() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 1);
     lossy.enter(TIMEOUT);
-    fixture.next(Fate.ANSWER_LOST);
+    fixture.next(Fate.RESPONSE_LOST);
     assertThatThrownBy(() -> lossy.leave(TIMEOUT)).isInstanceOf(IndeterminateException.class);
 
     assertThat(lossy.leave(TIMEOUT)).isTrue();
@@ -44,13 +44,13 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void leave_answerLostAndTheNextRoundIsNear_doesNotWaitForThat() {
+  void leave_responseLostAndTheNextRoundIsNear_doesNotWaitForThat() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
     DoubleBarrier other = fixture.store.coordination().doubleBarrier("d", 2);
     CompletableFuture<Boolean> entering = begin(Attempt.of(() -> other.enter(TIMEOUT)));
     assertThat(lossy.enter(TIMEOUT)).isTrue();
     assertThat(entering).succeedsWithin(PATIENCE).isEqualTo(true);
-    fixture.next(Fate.ANSWER_LOST);
+    fixture.next(Fate.RESPONSE_LOST);
     assertThatThrownBy(() -> lossy.leave(TIMEOUT)).isInstanceOf(IndeterminateException.class);
     assertThat(other.leave(TIMEOUT)).isTrue();
     CompletableFuture<Boolean> next = begin(Attempt.of(() -> other.enter(TIMEOUT)));
@@ -61,9 +61,9 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void enter_answerLost_isTakenBack() {
+  void enter_responseLost_isTakenBack() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
-    fixture.next(Fate.ANSWER_LOST);
+    fixture.next(Fate.RESPONSE_LOST);
 
     assertThatThrownBy(() -> lossy.enter(TIMEOUT)).isInstanceOf(IndeterminateException.class);
 
@@ -71,7 +71,7 @@ class BarrierOutcomesTest {
   }
 
   @Test
-  void enter_interruptedAndCarriedOutLater_leavesNobody() {
+  void enter_interruptedAndExecutedLater_leavesNobody() {
     DoubleBarrier lossy = fixture.recipes.doubleBarrier("d", 2);
     fixture.interruptAtNext(Fate.DELAYED);
 

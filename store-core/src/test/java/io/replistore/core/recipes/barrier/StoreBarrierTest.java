@@ -59,7 +59,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void barrier_notHeld_letsGoOn() {
+  void barrier_notHeld_letsResume() {
     assertThat(barrier.isHeld()).isFalse();
     assertThat(barrier.await(TIMEOUT)).isTrue();
     assertThat(barrier.release()).isFalse();
@@ -133,7 +133,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void barrier_interrupted_saysSoAndKeepsTheFlag() {
+  void barrier_interrupted_reportsItAndKeepsTheFlag() {
     barrier.hold();
     Attempt<Boolean> waiter = Attempt.of(() -> barrier.await(TIMEOUT));
     waiter.awaitWaiting();
@@ -145,7 +145,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void barrier_storeClosed_saysSo() {
+  void barrier_storeClosed_reportsIt() {
     barrier.hold();
     Attempt<Boolean> waiter = Attempt.of(() -> barrier.await(TIMEOUT));
     waiter.awaitWaiting();
@@ -159,7 +159,7 @@ class StoreBarrierTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT-1S", "PT8760H0.000000001S"})
-  void await_badTimeout_isRefused(String timeout) {
+  void await_badTimeout_isRejected(String timeout) {
     Duration bad = Duration.parse(timeout);
 
     assertThatThrownBy(() -> barrier.await(bad)).isInstanceOf(InvalidDurationException.class);
@@ -169,7 +169,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void readOnly_waitsAndRefusesChanges() {
+  void readOnly_waitsAndRejectsChanges() {
     Coordination view = store.readOnly().coordination();
     assertThat(view.barrier("b").await(TIMEOUT)).isTrue();
     assertThat(view.latch("l").count()).isEmpty();
@@ -210,13 +210,13 @@ class StoreBarrierTest {
   }
 
   @Test
-  void latch_countNotPositive_isRefused() {
+  void latch_countNotPositive_isRejected() {
     assertThatThrownBy(() -> latch.trySetCount(0)).isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> latch.trySetCount(-1)).isInstanceOf(InvalidArgumentException.class);
   }
 
   @Test
-  void latch_waitsAndTheKeyIsSpoiled_saysSo() {
+  void latch_waitsAndTheKeyIsSpoiled_reportsIt() {
     latch.trySetCount(1);
     Attempt<Boolean> waiter = Attempt.of(() -> latch.await(TIMEOUT));
     waiter.awaitWaiting();
@@ -227,7 +227,7 @@ class StoreBarrierTest {
   }
 
   @Test
-  void latch_historyCompactedWhileItWaits_looksAgain() {
+  void latch_historyCompactedWhileItWaits_checksAgain() {
     latch.trySetCount(2);
     CompletableFuture<Boolean> waiting = begin(() -> latch.await(TIMEOUT));
     store

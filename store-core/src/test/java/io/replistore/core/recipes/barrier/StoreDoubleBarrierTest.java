@@ -65,7 +65,7 @@ class StoreDoubleBarrierTest {
   }
 
   /** Lets {@code waiting} wait for a second in vain. */
-  private void assertInVain(Function<Duration, Boolean> waiting) {
+  private void assertFutile(Function<Duration, Boolean> waiting) {
     Duration second = Duration.ofSeconds(1);
     CompletableFuture<Boolean> result = begin(Attempt.of(() -> waiting.apply(second)));
     assertThat(result).isNotDone();
@@ -119,7 +119,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void turns_outOfOrder_areRefused() {
+  void turns_outOfOrder_areRejected() {
     DoubleBarrier alone = participant(1);
     assertThatThrownBy(() -> alone.leave(TIMEOUT)).isInstanceOf(IllegalStateException.class);
 
@@ -190,7 +190,7 @@ class StoreDoubleBarrierTest {
     assertThatThrownBy(() -> late.enter(TIMEOUT)).isInstanceOf(TooManyParticipantsException.class);
 
     assertThat(first.leave(TIMEOUT)).isTrue();
-    assertInVain(late::enter);
+    assertFutile(late::enter);
     assertThat(keys()).isZero();
   }
 
@@ -216,7 +216,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void oneTooMany_beforeTheRoundHasBegun_isRefusedAndLeavesNothing() {
+  void oneTooMany_beforeTheRoundHasBegun_isRejectedAndLeavesNothing() {
     // Two wait for a third, and one comes who believes that they are two.
     CompletableFuture<Boolean> first = entering(participant(3));
     CompletableFuture<Boolean> second = entering(participant(3));
@@ -267,7 +267,7 @@ class StoreDoubleBarrierTest {
     CompletableFuture<Boolean> entering = entering(first);
     second.enter(TIMEOUT);
     assertTrue(entering);
-    assertInVain(first::leave);
+    assertFutile(first::leave);
     second.leave(TIMEOUT);
     CompletableFuture<Boolean> next = entering(second);
 
@@ -307,7 +307,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void compactedBeforeItWatches_watchesFromWhereItHasLookedSince() {
+  void compactedBeforeItWatches_watchesFromWhereItHasCheckedSince() {
     List<Revision> watched = new CopyOnWriteArrayList<>();
     Watches watches =
         Proxies.of(
@@ -347,7 +347,7 @@ class StoreDoubleBarrierTest {
   }
 
   @Test
-  void leaseRevoked_isToldWithoutWaiting() {
+  void leaseRevoked_isNotifiedWithoutWaiting() {
     DoubleBarrier participant = participant(2);
     Attempt<Boolean> waiter = Attempt.of(() -> participant.enter(TIMEOUT));
     waiter.awaitWaiting();
@@ -357,6 +357,6 @@ class StoreDoubleBarrierTest {
     assertThat(waiter.failure()).isInstanceOf(HoldLostException.class);
     // Nobody has heard of it yet; to ask finds it out, and then another session is opened.
     assertThatThrownBy(() -> participant.enter(TIMEOUT)).isInstanceOf(HoldLostException.class);
-    assertInVain(participant::enter);
+    assertFutile(participant::enter);
   }
 }

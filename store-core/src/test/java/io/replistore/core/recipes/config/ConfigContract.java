@@ -84,7 +84,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void invalidValue_isToldAndDoesNotReplaceTheValidOne() {
+  void invalidValue_isNotifiedAndDoesNotReplaceTheValidOne() {
     Revision valid = put("/config/rate", "7");
     ConfigView<Limits> config = on(store);
     Revision invalid = put("/config/rate", "0");
@@ -217,7 +217,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void change_toWhatIsNotValid_isRefusedAsAWhole() {
+  void change_toWhatIsNotValid_isRejectedAsAWhole() {
     ConfigView<Limits> config = on(store);
     Revision before = put("/other", "1");
 
@@ -310,7 +310,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void badArguments_areRefused() {
+  void badArguments_areRejected() {
     ConfigView<Limits> config = on(store);
 
     assertThatThrownBy(() -> store.coordination().config("", Limits::read))
@@ -382,7 +382,7 @@ public abstract class ConfigContract {
   }
 
   @Test
-  void closedStore_keepsTheLastOneAndSaysSo() {
+  void closedStore_keepsTheLastOneAndReportsIt() {
     put("/config/rate", "5");
     ConfigView<Limits> config = on(store);
     config.ready().join();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class ConfigListenerTest implements ConfigListener<Limits> {
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker));
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -48,21 +48,21 @@ class ConfigListenerTest implements ConfigListener<Limits> {
 
   @Override
   public void onChanged(ConfigVersion<Limits> now) {
-    told.add(now.value().rate() + " " + now.value().mode());
+    reported.add(now.value().rate() + " " + now.value().mode());
   }
 
   @Override
   public void onRejected(ConfigRejection rejection) {
-    told.add(rejection.cause().getMessage());
+    reported.add(rejection.cause().getMessage());
   }
 
   @Override
   public void onClosed(@Nullable StoreException failure) {
-    told.add("closed " + (failure == null ? "" : failure.getClass().getSimpleName()));
+    reported.add("closed " + (failure == null ? "" : failure.getClass().getSimpleName()));
   }
 
   @Test
-  void changes_areToldOnceEachAndAsAWhole() {
+  void changes_areNotifiedOnceEachAndAsAWhole() {
     ConfigView<Limits> config = config();
     config.addListener(this);
     store.txn().then(Op.put("/config/rate", "7"), Op.put("/config/mode", "slow")).commit();
@@ -71,22 +71,22 @@ class ConfigListenerTest implements ConfigListener<Limits> {
     store.kv().put("/config/mode", "slower"); // still not valid, and changed
     store.kv().put("/config/rate", "8");
 
-    assertThat(told)
+    assertThat(reported)
         .containsExactly("7 slow", "rate must be 1 to 1000", "rate must be 1 to 1000", "8 slower");
   }
 
   @Test
-  void whatIsInForceAtFirst_isNotTold() {
+  void whatIsInForceAtFirst_isNotNotified() {
     store.kv().put("/config/rate", "7");
     ConfigView<Limits> config = config();
     config.addListener(this);
 
-    assertThat(told).isEmpty();
+    assertThat(reported).isEmpty();
     assertThat(config.value().rate()).isEqualTo(7);
   }
 
   @Test
-  void whatIsTold_isInForce() {
+  void whatIsNotified_isInForce() {
     ConfigView<Limits> config = config();
     List<Integer> inForce = new ArrayList<>();
     config.addListener(now -> inForce.add(config.value().rate()));
@@ -106,18 +106,18 @@ class ConfigListenerTest implements ConfigListener<Limits> {
     store.kv().put("/config/rate", "7");
     store.kv().put("/config/rate", "8");
 
-    assertThat(told).containsExactly("7 fast", "8 fast");
+    assertThat(reported).containsExactly("7 fast", "8 fast");
   }
 
   @Test
-  void closedSubscription_isToldNothingMore() {
+  void closedSubscription_isNotifiedNothingMore() {
     ConfigView<Limits> config = config();
     Subscription subscription = config.addListener(this);
     subscription.close();
     store.kv().put("/config/rate", "7");
     config.close();
 
-    assertThat(told).isEmpty();
+    assertThat(reported).isEmpty();
   }
 
   @Test
@@ -128,16 +128,16 @@ class ConfigListenerTest implements ConfigListener<Limits> {
     config.close();
     store.kv().put("/config/rate", "7");
 
-    assertThat(told).containsExactly("closed ");
+    assertThat(reported).containsExactly("closed ");
     assertThat(config.value().rate()).isEqualTo(100);
   }
 
   @Test
-  void storeClose_isToldWithItsReason() {
+  void storeClose_isNotifiedWithItsReason() {
     config().addListener(this);
     store.close();
 
-    assertThat(told).containsExactly("closed StoreClosedException");
+    assertThat(reported).containsExactly("closed StoreClosedException");
   }
 
   /** It may block, and must not hold up the listener that follows the view. */
@@ -166,15 +166,15 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             Limits::read,
             new RecipeContext(Runnable::run, ticker),
             new RejectedConfigs());
-    CompletableFuture<Void> served = config.ready().thenRun(() -> told.add("serves"));
+    CompletableFuture<Void> served = config.ready().thenRun(() -> reported.add("serves"));
 
     background.forEach(Runnable::run);
     assertThat(view.ready()).isDone();
-    assertThat(told).isEmpty();
+    assertThat(reported).isEmpty();
 
     callbacks.forEach(Runnable::run);
     assertThat(served).isCompleted();
-    assertThat(told).containsExactly("serves");
+    assertThat(reported).containsExactly("serves");
   }
 
   private ReplicatedStore withView(LiveView view) {
@@ -206,7 +206,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
           .commit();
     }
 
-    assertThat(told).containsExactly("closed LimitExceededException");
+    assertThat(reported).containsExactly("closed LimitExceededException");
     assertThat(config.rejected().orElseThrow().cause()).isInstanceOf(LimitExceededException.class);
     ConfigView<Limits> second = config();
     assertThatThrownBy(() -> second.ready().join())

@@ -26,7 +26,7 @@ class CandidateTest {
   private final ManualTicker clock = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final Queue<Runnable> waiting = new ArrayDeque<>();
-  private final SessionRegistry home =
+  private final SessionRegistry context =
       new SessionRegistry(
           store, new RecipeContext(waiting::add, Runnable::run, clock, StoreLimits.DEFAULT));
   private final RecordingCandidate listener = new RecordingCandidate();
@@ -34,12 +34,12 @@ class CandidateTest {
   @AfterEach
   void close() {
     callListeners();
-    home.close();
+    context.close();
     store.close();
   }
 
   private Candidacy join(CandidateListener candidate) {
-    return new Recipes(home).over(store).election("e").join("a", candidate);
+    return new Recipes(context).over(store).election("e").join("a", candidate);
   }
 
   private void callListeners() {
@@ -49,30 +49,30 @@ class CandidateTest {
   }
 
   @Test
-  void withdraw_leads_completesWhenTheListenerHasHeardOfIt() {
+  void withdraw_leads_completesWhenTheListenerHasReceivedOfIt() {
     Candidacy candidacy = join(listener);
     callListeners();
     assertThat(listener.leads()).isTrue();
 
-    CompletableFuture<Void> told = candidacy.withdraw();
+    CompletableFuture<Void> reported = candidacy.withdraw();
     assertThat(candidacy.leadership()).isEmpty();
-    assertThat(told).isNotDone();
+    assertThat(reported).isNotDone();
 
     callListeners();
-    assertThat(told).isCompleted();
+    assertThat(reported).isCompleted();
     assertThat(listener.calls()).containsExactly("elected", "revoked CLOSED");
     assertThat(waiting).isEmpty();
   }
 
   @Test
-  void withdraw_electionIsNotToldYet_isNeverTold() {
+  void withdraw_electionIsNotNotifiedYet_isNeverNotified() {
     Candidacy candidacy = join(listener);
     assertThat(candidacy.leadership()).isPresent();
 
-    CompletableFuture<Void> told = candidacy.withdraw();
+    CompletableFuture<Void> reported = candidacy.withdraw();
     callListeners();
 
-    assertThat(told).isCompleted();
+    assertThat(reported).isCompleted();
     assertThat(listener.calls()).isEmpty();
   }
 

@@ -129,7 +129,7 @@ public abstract class ElectionContract extends RecipeContract {
   }
 
   @Test
-  void proclaim_changesWhatIsSaidOfTheLeader() {
+  void proclaim_changesWhatIsReportedOfTheLeader() {
     Candidacy first = join(election(), "a", a, 1);
     eventually(a::leads);
 
@@ -145,28 +145,28 @@ public abstract class ElectionContract extends RecipeContract {
   }
 
   @Test
-  void observe_tellsLeadersInOrder() {
-    List<Optional<Leader>> told = new CopyOnWriteArrayList<>();
-    try (Subscription subscription = election().observe(told::add)) {
+  void observe_reportsLeadersInOrder() {
+    List<Optional<Leader>> reported = new CopyOnWriteArrayList<>();
+    try (Subscription subscription = election().observe(reported::add)) {
       assertThat(subscription).isNotNull();
-      eventually(() -> told.size() == 1);
+      eventually(() -> reported.size() == 1);
       Candidacy first = join(election(), "a", a, 1);
-      eventually(() -> told.size() == 2);
+      eventually(() -> reported.size() == 2);
       Candidacy second = join(election(), "b", b, 2);
       eventually(a::leads);
       a.leadership().proclaim("a2");
-      eventually(() -> told.size() == 3);
+      eventually(() -> reported.size() == 3);
       first.close();
-      eventually(() -> told.size() == 4);
+      eventually(() -> reported.size() == 4);
       second.close();
-      eventually(() -> told.size() == 5);
+      eventually(() -> reported.size() == 5);
     }
 
     Candidacy third = join(election(), "a", a, 1);
     third.close();
     awaitQueue("election/e", 0);
-    assertThat(told.stream().map(leader -> value(leader).orElse("none")))
+    assertThat(reported.stream().map(leader -> value(leader).orElse("none")))
         .containsExactly("none", "a", "a2", "b", "none");
-    assertThat(told.stream().flatMap(Optional::stream).map(Leader::token)).isSorted();
+    assertThat(reported.stream().flatMap(Optional::stream).map(Leader::token)).isSorted();
   }
 }

@@ -102,7 +102,7 @@ class ElectionModelTest {
       } else if (dice < 91) {
         network.next(Fault.values()[random.nextInt(Fault.values().length)]);
       } else if (dice < 95) {
-        network.carryOutLate();
+        network.executeLate();
       } else {
         depose();
       }
@@ -147,7 +147,7 @@ class ElectionModelTest {
     private void finish() {
       for (Process process : processes) {
         process.network.heal();
-        process.network.carryOutLate();
+        process.network.executeLate();
         process.ticker.wakeUp();
       }
       clock.advance(Duration.ofSeconds(16));

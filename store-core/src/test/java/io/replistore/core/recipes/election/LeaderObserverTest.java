@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class LeaderObserverTest implements LeaderListener {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
   private final Election election = store.coordination().election("e");
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -30,12 +30,12 @@ class LeaderObserverTest implements LeaderListener {
 
   @Override
   public void onLeader(Optional<Leader> leader) {
-    told.add(leader.map(now -> now.value().utf8()).orElse("nobody"));
+    reported.add(leader.map(now -> now.value().utf8()).orElse("nobody"));
   }
 
   @Override
   public void onClosed(@Nullable StoreException failure) {
-    told.add(failure == null ? "closed" : failure.getClass().getSimpleName());
+    reported.add(failure == null ? "closed" : failure.getClass().getSimpleName());
   }
 
   @Test
@@ -45,16 +45,16 @@ class LeaderObserverTest implements LeaderListener {
     subscription.close();
     store.kv().put("/coordination/election/e/1", "a");
 
-    assertThat(told).containsExactly("nobody", "closed");
+    assertThat(reported).containsExactly("nobody", "closed");
   }
 
   @Test
-  void storeClosed_isToldWithTheReason() {
+  void storeClosed_isNotifiedWithTheReason() {
     election.observe(this);
     store.kv().put("/coordination/election/e/1", "a");
 
     store.close();
 
-    assertThat(told).containsExactly("nobody", "a", "StoreClosedException");
+    assertThat(reported).containsExactly("nobody", "a", "StoreClosedException");
   }
 }

@@ -102,7 +102,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void delete_tellsWhetherTheKeyWasThere() {
+  void delete_reportsWhetherTheKeyWasThere() {
     Revision put = stock.put("apple", 7L);
 
     assertThat(stock.compareAndDelete("apple", put.next())).isEmpty();
@@ -189,7 +189,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void badKeys_areRefusedBeforeAnythingIsSent() {
+  void badKeys_areRejectedBeforeAnythingIsSent() {
     assertThatThrownBy(() -> stock.put("", 1L)).isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> stock.put("half \ud83d", 1L))
         .isInstanceOf(InvalidArgumentException.class);
@@ -237,7 +237,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void readOnly_reads_andRefusesChanges() {
+  void readOnly_reads_andRejectsChanges() {
     Revision put = stock.put("apple", 7L);
     KeySpace<String, Long> reader = on(store.readOnly());
 
@@ -254,7 +254,7 @@ public abstract class KeySpaceContract {
   }
 
   @Test
-  void closedStore_isToldAsSuch() {
+  void closedStore_isNotifiedAsSuch() {
     store.close();
 
     assertThatThrownBy(() -> stock.put("a", 1L)).isInstanceOf(StoreClosedException.class);

@@ -40,12 +40,12 @@ class KeySpaceFollowingTest {
 
   private static final class Recorder
       implements KeySpaceWatcher<String, Long>, KeySpaceListener<String, Long> {
-    final List<String> told = new ArrayList<>();
+    final List<String> reported = new ArrayList<>();
     Revision revision = Revision.ZERO;
 
     @Override
     public void onChanges(KeyChanges<String, Long> changes) {
-      changes.changes().forEach(change -> told.add(text(change)));
+      changes.changes().forEach(change -> reported.add(text(change)));
       revision = changes.revision();
       assertThat(changes.resumeFrom()).isEqualTo(revision.next());
     }
@@ -68,27 +68,27 @@ class KeySpaceFollowingTest {
 
     @Override
     public void onCompacted(WatchSignal.Compacted compacted) {
-      told.add("compacted");
+      reported.add("compacted");
     }
 
     @Override
     public void onProgress(WatchSignal.Progress progress) {
-      told.add("progress");
+      reported.add("progress");
     }
 
     @Override
     public void onClosed(WatchSignal.Closed closed) {
-      told.add("closed");
+      reported.add("closed");
     }
 
     @Override
     public void onClosed(@Nullable StoreException failure) {
-      told.add("closed " + (failure == null ? "" : failure.getClass().getSimpleName()));
+      reported.add("closed " + (failure == null ? "" : failure.getClass().getSimpleName()));
     }
   }
 
   @Test
-  void watch_tellsChangesOfTheKeySpaceAlone() {
+  void watch_reportsChangesOfTheKeySpaceAlone() {
     Watcher watcher = stock.watch(o -> o, recorder);
     Revision put = stock.put("apple", 7L);
     assertThat(recorder.revision).isEqualTo(put);
@@ -99,22 +99,22 @@ class KeySpaceFollowingTest {
     watcher.requestProgress();
     watcher.close();
 
-    assertThat(recorder.told)
+    assertThat(recorder.reported)
         .containsExactly("apple=7", "?/stock/pear", "-apple", "progress", "closed");
   }
 
   @Test
-  void watch_fromACompactedRevision_saysSo() {
+  void watch_fromACompactedRevision_reportsIt() {
     Revision first = stock.put("apple", 7L);
     store.kv().compact(stock.put("apple", 8L), o -> o.physically());
 
     stock.watch(o -> o.from(first), recorder);
 
-    assertThat(recorder.told).containsExactly("compacted");
+    assertThat(recorder.reported).containsExactly("compacted");
   }
 
   @Test
-  void view_showsTheMapAndTellsDifferences() {
+  void view_showsTheMapAndReportsDifferences() {
     stock.put("b", 2L);
     KeySpaceView<String, Long> view = stock.view();
     view.addListener(recorder);
@@ -128,11 +128,11 @@ class KeySpaceFollowingTest {
     assertThat(view.get("b")).isEmpty();
     assertThat(view.bytes().snapshot().size()).isEqualTo(1);
     view.close();
-    assertThat(recorder.told).containsExactly("b=2", "a=1", "-b", "closed ");
+    assertThat(recorder.reported).containsExactly("b=2", "a=1", "-b", "closed ");
   }
 
   @Test
-  void view_valueOfSomebodyElse_isAnErrorOnlyWhereItIsAskedFor() {
+  void view_valueOfSomebodyElse_isAnErrorOnlyWhereItIsRequested() {
     stock.put("a", 1L);
     store.kv().put("/stock/b", "many");
     KeySpaceView<String, Long> view = stock.view();
@@ -141,7 +141,7 @@ class KeySpaceFollowingTest {
     assertThat(view.snapshot().map().navigableKeySet()).containsExactly("a", "b");
     assertThat(view.get("a")).contains(1L);
     assertThatThrownBy(() -> view.get("b")).isInstanceOf(UndecodableException.class);
-    assertThat(recorder.told).containsExactly("a=1", "?/stock/b");
+    assertThat(recorder.reported).containsExactly("a=1", "?/stock/b");
   }
 
   @Test
@@ -150,7 +150,7 @@ class KeySpaceFollowingTest {
     view.addListener(recorder);
     store.close();
 
-    assertThat(recorder.told).containsExactly("closed StoreClosedException");
+    assertThat(recorder.reported).containsExactly("closed StoreClosedException");
     assertThat(view.bytes().failure()).containsInstanceOf(StoreClosedException.class);
   }
 }

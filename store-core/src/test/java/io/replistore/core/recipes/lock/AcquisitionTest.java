@@ -55,8 +55,8 @@ class AcquisitionTest {
     }
 
     @Override
-    public long room() {
-      return predecessors.room();
+    public long space() {
+      return predecessors.space();
     }
   }
 
@@ -67,12 +67,12 @@ class AcquisitionTest {
     Acquisition[] acquisition = new Acquisition[1];
     Runnable interrupt =
         () -> {
-          process.network.next(Fault.CARRIED_OUT_LATE);
+          process.network.next(Fault.EXECUTED_LATE);
           acquisition[0].abandon(new UnavailableException("interrupted"));
         };
     Predecessors predecessors = new Interfering(new Predecessors.All(keys.all()), interrupt);
     acquisition[0] =
-        new Acquisition(new QueuedKey(session, key, Bytes.empty(), predecessors), Mode.AT_ONCE);
+        new Acquisition(new QueuedKey(session, key, Bytes.empty(), predecessors), Mode.IMMEDIATE);
 
     acquisition[0].enter();
 
@@ -86,7 +86,7 @@ class AcquisitionTest {
    * The time of the caller may be over before the store has answered, as it may for a free lock.
    */
   @Test
-  void enter_mayNotWaitAnyMore_isHeldIfThereIsRoomBesideOthers() {
+  void enter_mayNotWaitAnyMore_isHeldIfThereIsSpaceBesideOthers() {
     store.kv().put(keys.key("another"), Bytes.utf8("1"));
 
     assertThat(enteredTooLate(2).outcome()).isCompletedWithValue(true);

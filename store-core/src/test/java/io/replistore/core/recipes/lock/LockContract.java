@@ -79,7 +79,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void lock_oneInTheMiddleGoes_theOneBehindGoesOnWaiting() {
+  void lock_oneInTheMiddleGoes_theOneBehindContinuesWaiting() {
     HeldLock first = lock().lock(LONG);
     Attempt<HeldLock> second = waiter(lock(), 2);
     Attempt<HeldLock> third = waiter(lock(), 3);
@@ -94,7 +94,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void lock_timeOver_tellsWhoHoldsItAndLeavesNothing() {
+  void lock_timeOver_reportsWhoHoldsItAndLeavesNothing() {
     HeldLock first = lock().lock(LONG);
     LeaseId holder = queue("lock/l").get(0).lease();
     Attempt<HeldLock> second = Attempt.of(() -> lock().lock(SHORT));
@@ -170,7 +170,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void sessionLost_whileHolding_isToldOnceAndTheNextOneHoldsIt() {
+  void sessionLost_whileHolding_isNotifiedOnceAndTheNextOneHoldsIt() {
     Session session = recipes().openSession();
     HeldLock held = session.lock("l").lock(LONG);
     Queue<LossReason> losses = new ConcurrentLinkedQueue<>();
@@ -235,8 +235,8 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void keyDeleted_beforeAnybodyAsks_isToldThen() {
-    HeldLock asked = lock().lock(LONG);
+  void keyDeleted_beforeAnybodyQueries_isNotifiedThen() {
+    HeldLock requested = lock().lock(LONG);
     store().kv().delete(queue("lock/l").get(0).key());
     HeldLock listened = lock().lock(LONG);
     store().kv().delete(queue("lock/l").get(0).key());
@@ -246,7 +246,7 @@ public abstract class LockContract extends RecipeContract {
 
     eventually(() -> !losses.isEmpty());
     assertThat(losses).containsExactly(LossReason.DELETED);
-    eventually(() -> !asked.isHeld());
+    eventually(() -> !requested.isHeld());
   }
 
   @Test
@@ -268,7 +268,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void closed_inTime_tellsNoLoss() {
+  void closed_inTime_reportsNoLoss() {
     Queue<LossReason> losses = new ConcurrentLinkedQueue<>();
     try (Session session = recipes().openSession()) {
       HeldLock held = session.lock("l").lock(LONG);
@@ -280,7 +280,7 @@ public abstract class LockContract extends RecipeContract {
   }
 
   @Test
-  void badArguments_areRefused() {
+  void badArguments_areRejected() {
     assertThatThrownBy(() -> recipes().lock("")).isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> lock().lock(Duration.ZERO))
         .isInstanceOf(InvalidDurationException.class);

@@ -62,7 +62,7 @@ class LockFaultTest {
   }
 
   @Test
-  void pausedHolder_wakesUp_itsGuardedWriteIsRefused() {
+  void pausedHolder_wakesUp_itsGuardedWriteIsRejected() {
     HeldLock held = lock.lock(LONG);
     held.onLost(losses::add);
     assertThat(write(held)).isTrue();
@@ -84,7 +84,7 @@ class LockFaultTest {
   }
 
   @Test
-  void cutOffHolder_knowsBeforeAnybodyElseCanHold() {
+  void partitionedHolder_knowsBeforeAnybodyElseCanHold() {
     HeldLock held = lock.lock(LONG);
     process.network.setUnreachable(true);
     clock.advance(TTL.minusNanos(1));
@@ -104,8 +104,8 @@ class LockFaultTest {
   }
 
   @Test
-  void enter_answerLost_isUndone() {
-    process.network.next(Fault.ANSWER_LOST);
+  void enter_responseLost_isUndone() {
+    process.network.next(Fault.RESPONSE_LOST);
 
     assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(UnavailableException.class);
 
@@ -114,7 +114,7 @@ class LockFaultTest {
   }
 
   @Test
-  void enter_noMemoryForTheAnswer_isUndone() {
+  void enter_noMemoryForTheResponse_isUndone() {
     process.network.throwAfterNext(new OutOfMemoryError("as if"));
 
     assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(OutOfMemoryError.class);
@@ -124,7 +124,7 @@ class LockFaultTest {
   }
 
   @Test
-  void candidate_noMemoryForTheAnswer_isUndoneAndStandsAgain() {
+  void candidate_noMemoryForTheResponse_isUndoneAndStandsAgain() {
     process.network.next(Fault.NO_MEMORY);
     RecordingCandidate candidate = new RecordingCandidate();
     session.election("e").join("a", candidate);
@@ -136,11 +136,11 @@ class LockFaultTest {
   }
 
   @Test
-  void enter_carriedOutMuchLater_leavesNothing() {
-    process.network.next(Fault.CARRIED_OUT_LATE);
+  void enter_executedMuchLater_leavesNothing() {
+    process.network.next(Fault.EXECUTED_LATE);
     assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(UnavailableException.class);
 
-    process.network.carryOutLate();
+    process.network.executeLate();
 
     assertThat(keys()).isZero();
     assertThat(session.isAlive()).isTrue();
@@ -149,9 +149,9 @@ class LockFaultTest {
 
   @Test
   void undoing_fails_isRepeatedWithTheNextRenewal() {
-    process.network.next(Fault.CARRIED_OUT_LATE, Fault.REFUSED, Fault.ANSWER_LOST);
+    process.network.next(Fault.EXECUTED_LATE, Fault.REJECTED, Fault.RESPONSE_LOST);
     assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(UnavailableException.class);
-    process.network.carryOutLate();
+    process.network.executeLate();
     assertThat(keys()).isEqualTo(1);
 
     clock.advance(TTL.dividedBy(3));
@@ -168,7 +168,7 @@ class LockFaultTest {
                 o -> o.ticker(clock).limits(o.limits().toBuilder().quotaBytes(20_000).build()));
         Process one = new Process(small, clock)) {
       FencedLock last = one.recipes().openSession(o -> o.ttl(TTL)).lock("l");
-      one.network.next(Fault.ANSWER_LOST, Fault.REFUSED);
+      one.network.next(Fault.RESPONSE_LOST, Fault.REJECTED);
       assertThatThrownBy(() -> last.lock(LONG)).isInstanceOf(UnavailableException.class);
       KeyRange locks = KeyRange.prefix("/coordination/lock/");
       assertThat(small.kv().range(locks).count()).isEqualTo(1);
@@ -190,13 +190,13 @@ class LockFaultTest {
   }
 
   @Test
-  void close_carriedOutMuchLater_doesNotReleaseTheNextHold() {
+  void close_executedMuchLater_doesNotReleaseTheNextHold() {
     HeldLock held = lock.lock(LONG);
-    process.network.next(Fault.CARRIED_OUT_LATE);
+    process.network.next(Fault.EXECUTED_LATE);
     held.close();
     HeldLock next = lock.lock(LONG);
 
-    process.network.carryOutLate();
+    process.network.executeLate();
 
     assertThat(next.isHeld()).isTrue();
     assertThat(write(next)).isTrue();
@@ -205,27 +205,27 @@ class LockFaultTest {
   @Test
   void giveUp_deletedTwiceAndOnceMuchLater_doesNotReleaseTheNextHold() {
     HeldLock held = lock.lock(LONG);
-    process.network.next(Fault.CARRIED_OUT_LATE);
+    process.network.next(Fault.EXECUTED_LATE);
     ((LockHandle) held).giveUp();
     clock.advance(TTL.dividedBy(3)); // the next renewal deletes it again
     assertThat(keys()).isZero();
     HeldLock next = lock.lock(LONG);
 
-    process.network.carryOutLate();
+    process.network.executeLate();
 
     assertThat(next.isHeld()).isTrue();
     assertThat(write(next)).isTrue();
   }
 
   @Test
-  void lock_afterManyAttemptsInVain_usesTheFirstKey() {
+  void lock_afterManyAttemptsFutile_usesTheFirstKey() {
     HeldLock rival = otherLock.lock(LONG);
     for (int i = 0; i < 100; i++) {
       assertThat(lock.tryLock()).isEmpty();
       Thread.currentThread().interrupt();
       assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(UnavailableException.class);
       assertThat(Thread.interrupted()).isTrue();
-      for (Fault fault : List.of(Fault.REFUSED, Fault.ANSWER_LOST)) {
+      for (Fault fault : List.of(Fault.REJECTED, Fault.RESPONSE_LOST)) {
         process.network.next(fault);
         assertThatThrownBy(() -> lock.lock(LONG)).isInstanceOf(UnavailableException.class);
       }
@@ -251,8 +251,8 @@ class LockFaultTest {
   }
 
   @Test
-  void tryLock_answerLost_isUndone() {
-    process.network.next(Fault.ANSWER_LOST);
+  void tryLock_responseLost_isUndone() {
+    process.network.next(Fault.RESPONSE_LOST);
 
     assertThatThrownBy(lock::tryLock).isInstanceOf(UnavailableException.class);
 
@@ -286,7 +286,7 @@ class LockFaultTest {
   }
 
   @Test
-  void isHeld_storeUnreachableWhenFirstAsked_looksAgain() {
+  void isHeld_storeUnreachableWhenFirstRequested_checksAgain() {
     HeldLock held = lock.lock(LONG);
     store.kv().delete(KeyRange.prefix("/coordination/lock/"));
     process.network.setUnreachable(true);
@@ -299,14 +299,14 @@ class LockFaultTest {
   }
 
   @Test
-  void lock_nobodyAsksWhetherItIsHeld_costsNoWatcher() {
+  void lock_nobodyQueriesWhetherItIsHeld_costsNoWatcher() {
     lock.lock(LONG).close();
 
     assertThat(process.network.watches()).isZero();
   }
 
   @Test
-  void wait_storeUnreachableWhenItsTurnComes_goesOnAfterwards() throws Exception {
+  void wait_storeUnreachableWhenItsTurnComes_continuesAfterwards() throws Exception {
     HeldLock first = otherLock.lock(LONG);
     Attempt<HeldLock> waiter = Attempt.of(() -> lock.lock(LONG));
     RecipeContract.eventually(() -> keys() == 2);
@@ -343,7 +343,7 @@ class LockFaultTest {
   }
 
   @Test
-  void enter_leaseIsGoneUnnoticed_tellsThatTheSessionIsLost() {
+  void enter_leaseIsGoneUnnoticed_reportsThatTheSessionIsLost() {
     session.onLost(losses::add);
     store.leases().revoke(session.lease());
 

@@ -53,7 +53,7 @@ public enum QueueKind implements QueueHistory.Rule {
     Acquisition acquisition(BoundSession session, Random random, Mode mode) {
       RecipeKeys keys = RecipeKeys.of("semaphore", "m").inner("holders");
       int wanted = 1 + random.nextInt(PERMITS);
-      Mode given = mode == Mode.IF_EMPTY ? Mode.AT_ONCE : mode;
+      Mode given = mode == Mode.IF_EMPTY ? Mode.IMMEDIATE : mode;
       Predecessors predecessors = new Predecessors.Permits(keys.all(), wanted, PERMITS);
       return at(keys, session, Integer.toString(wanted), predecessors, given);
     }

@@ -127,7 +127,7 @@ class QueueModelTest {
       } else if (dice < 95) {
         network.next(any(Fault.values()));
       } else if (dice < 97) {
-        network.carryOutLate();
+        network.executeLate();
       } else {
         rob(process);
       }
@@ -220,7 +220,7 @@ class QueueModelTest {
     private void finish() {
       for (Process process : processes) {
         process.network.heal();
-        process.network.carryOutLate();
+        process.network.executeLate();
         process.ticker.wakeUp();
       }
       clock.advance(SETTLE);

@@ -125,7 +125,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void permits_othersSayAnotherNumber_isRefused() {
+  void permits_othersReportAnotherNumber_isRejected() {
     HeldPermits held = semaphore().acquire(LONG);
 
     assertThatThrownBy(() -> recipes().semaphore("s", 4).acquire(LONG))
@@ -157,7 +157,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void permits_changedMeanwhile_whoStillHasTheOldNumberIsRefused() {
+  void permits_changedMeanwhile_whoStillHasTheOldNumberIsRejected() {
     FencedSemaphore old = semaphore();
     old.acquire(LONG).close();
 
@@ -169,7 +169,7 @@ public abstract class SemaphoreContract extends RecipeContract {
   }
 
   @Test
-  void badArguments_areRefused() {
+  void badArguments_areRejected() {
     assertThatThrownBy(() -> recipes().semaphore("s", 0))
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> semaphore().acquire(0, LONG))

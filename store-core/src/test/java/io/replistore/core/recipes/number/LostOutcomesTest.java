@@ -60,7 +60,7 @@ class LostOutcomesTest {
   @EnumSource(Fate.class)
   void add_outcomeLostOfTheFirstChange_isAddedOnceOrNotKnown(Fate fate) {
     fixture.next(fate);
-    boolean known = fate == Fate.ANSWERED || fate == Fate.ANSWER_LOST;
+    boolean known = fate == Fate.RESPONDED || fate == Fate.RESPONSE_LOST;
 
     if (known) {
       assertThat(counter.addAndGet(5).value()).isEqualTo(5);
@@ -75,7 +75,7 @@ class LostOutcomesTest {
   @Test
   void add_forWhatWasSeenLongAgo_isNotOwn() {
     counter.addAndGet(1);
-    LossyStore lossy = new LossyStore(fixture.store, () -> Fate.ANSWER_LOST);
+    LossyStore lossy = new LossyStore(fixture.store, () -> Fate.RESPONSE_LOST);
     NumberCell cell = new NumberCell(lossy.view(), Bytes.utf8(KEY), fixture.clock);
     NumberCell.Seen seen = cell.read();
     assertThat(cell.replace(seen, 7).done()).isTrue();
@@ -119,7 +119,7 @@ class LostOutcomesTest {
     @Override
     public Fate get() {
       if (!first) {
-        return Fate.ANSWERED;
+        return Fate.RESPONDED;
       }
       first = false;
       others.run();
@@ -128,7 +128,7 @@ class LostOutcomesTest {
   }
 
   /** Lets others count twice as soon as the counter stands at six, before its caller is told. */
-  private void othersGoOn(Runnable then) {
+  private void othersResume(Runnable then) {
     fixture
         .store
         .watch()
@@ -144,27 +144,27 @@ class LostOutcomesTest {
   }
 
   @Test
-  void add_answerLostAndOthersWentOn_isFoundInTheHistory() {
+  void add_responseLostAndOthersWentOn_isFoundInTheHistory() {
     counter.addAndGet(1);
-    othersGoOn(() -> {});
-    fixture.next(Fate.ANSWER_LOST);
+    othersResume(() -> {});
+    fixture.next(Fate.RESPONSE_LOST);
 
     assertThat(counter.addAndGet(5).value()).isEqualTo(6);
     assertThat(other.get().value()).isEqualTo(8);
   }
 
   @Test
-  void add_answerLostAndTheHistoryCompacted_saysThatNobodyKnows() {
+  void add_responseLostAndTheHistoryCompacted_reportsThatNobodyKnows() {
     counter.addAndGet(1);
-    othersGoOn(() -> fixture.store.kv().compact(fixture.store.status().revision()));
-    fixture.next(Fate.ANSWER_LOST);
+    othersResume(() -> fixture.store.kv().compact(fixture.store.status().revision()));
+    fixture.next(Fate.RESPONSE_LOST);
 
     assertThatThrownBy(() -> counter.addAndGet(5)).isInstanceOf(IndeterminateException.class);
     assertThat(other.get().value()).isEqualTo(8);
   }
 
   @Test
-  void add_interrupted_isNotLookedFor() {
+  void add_interrupted_isNotCheckedFor() {
     counter.addAndGet(1);
     fixture.next(Fate.REQUEST_LOST);
     SharedCounter interrupted = fixture.recipes.counter("c");
@@ -182,9 +182,9 @@ class LostOutcomesTest {
   }
 
   @Test
-  void compareAndSet_outcomeLost_tellsTheTruth() {
+  void compareAndSet_outcomeLost_reportsTheTruth() {
     counter.addAndGet(1);
-    fixture.next(Fate.ANSWER_LOST);
+    fixture.next(Fate.RESPONSE_LOST);
     CounterSwap swap = counter.compareAndSet(1, 2);
     fixture.next(Fate.DELAYED);
     CounterSwap again = counter.compareAndSet(swap.now(), 3);
@@ -208,18 +208,18 @@ class LostOutcomesTest {
   }
 
   @Test
-  void trySetCount_answerLost_isFound() {
+  void trySetCount_responseLost_isFound() {
     SharedLatch latch = fixture.recipes.latch("l");
-    fixture.next(Fate.ANSWER_LOST);
+    fixture.next(Fate.RESPONSE_LOST);
 
     assertThat(latch.trySetCount(3)).isTrue();
     assertThat(latch.trySetCount(3)).isFalse();
   }
 
   @Test
-  void hold_answerLost_isFound() {
+  void hold_responseLost_isFound() {
     SharedBarrier barrier = fixture.recipes.barrier("b");
-    fixture.next(Fate.ANSWER_LOST, Fate.REQUEST_LOST);
+    fixture.next(Fate.RESPONSE_LOST, Fate.REQUEST_LOST);
 
     assertThat(barrier.hold()).isTrue();
     barrier.release();

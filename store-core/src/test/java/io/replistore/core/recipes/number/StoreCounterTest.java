@@ -78,7 +78,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void add_beyondLong_isRefused() {
+  void add_beyondLong_isRejected() {
     counter.addAndGet(Long.MAX_VALUE);
 
     assertThatThrownBy(counter::incrementAndGet).isInstanceOf(ArithmeticException.class);
@@ -150,7 +150,7 @@ class StoreCounterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "1.5 mark", " 1", "99999999999999999999"})
-  void content_somethingElse_isRefused(String content) {
+  void content_somethingElse_isRejected(String content) {
     store.kv().put(KEY, content);
 
     assertThatThrownBy(counter::get).isInstanceOf(InvalidArgumentException.class);
@@ -180,7 +180,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void readOnly_readsAndRefusesChanges() {
+  void readOnly_readsAndRejectsChanges() {
     counter.addAndGet(1);
     SharedCounter read = store.readOnly().coordination().counter("c");
     Sequence sequence = store.readOnly().coordination().sequence("s");
@@ -197,7 +197,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void storeClosed_isRefused() {
+  void storeClosed_isRejected() {
     store.close();
 
     assertThatThrownBy(counter::get).isInstanceOf(StoreClosedException.class);
@@ -206,7 +206,7 @@ class StoreCounterTest {
   }
 
   @Test
-  void sequence_takesBlocks_andAsksNobodyInBetween() {
+  void sequence_takesBlocks_andQueriesNobodyInBetween() {
     Sequence first = recipes.sequence("s", o -> o.blockSize(3));
     Sequence second = recipes.sequence("s", o -> o.blockSize(3));
 

@@ -28,7 +28,7 @@ class StoreSequenceTest {
   }
 
   @Test
-  void next_noLeader_whoHasWaitedForAnotherHearsItAtOnce() {
+  void next_noLeader_whoHasWaitedForAnotherReceivesItAtOnce() {
     try (LossyFixture fixture = new LossyFixture()) {
       ReplicatedStore silent =
           Proxies.of(

@@ -42,13 +42,13 @@ class ClaimerTest {
 
   /** A claimer that believes that an item can be claimed, whatever has become of it meanwhile. */
   private final class Stale {
-    final SessionRegistry home =
+    final SessionRegistry context =
         new SessionRegistry(fixture.store, new RecipeContext(Runnable::run, fixture.clock));
-    final SessionSource sessions = new SharedSession(fixture.store, new Recipes(home));
+    final SessionSource sessions = new SharedSession(fixture.store, new Recipes(context));
     final QueueStorage storage =
         new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     final QueueFollower follower = QueueFollower.join(storage);
-    final Item item = follower.look(new ConsumerThreads(), index -> index.first(0)).orElseThrow();
+    final Item item = follower.check(new ConsumerThreads(), index -> index.first(0)).orElseThrow();
 
     boolean claims() {
       return new Claimer(storage, follower.monitor(), sessions.now(), RequestTimeouts.DEFAULT, item)
@@ -58,7 +58,7 @@ class ClaimerTest {
   }
 
   @Test
-  void claim_anItemThatSomebodyElseHas_isRefused() {
+  void claim_anItemThatSomebodyElseHas_isRejected() {
     queue.add("a");
     Stale stale = new Stale();
     Claim claim = consumer.poll().orElseThrow();
@@ -70,7 +70,7 @@ class ClaimerTest {
   }
 
   @Test
-  void claim_anItemThatIsCompleted_isRefusedAndLeavesNothing() {
+  void claim_anItemThatIsCompleted_isRejectedAndLeavesNothing() {
     queue.add("a");
     Stale stale = new Stale();
     consumer.poll().orElseThrow().complete();
@@ -82,7 +82,7 @@ class ClaimerTest {
 
   @Test
   void claim_outcomeLostTwice_theItemIsFreeAgain() {
-    for (Fate first : List.of(Fate.ANSWER_LOST, Fate.REQUEST_LOST, Fate.DELAYED)) {
+    for (Fate first : List.of(Fate.RESPONSE_LOST, Fate.REQUEST_LOST, Fate.DELAYED)) {
       queue.add(first.name());
       QueueConsumer unlucky = lossy.consumer();
       fixture.next(first, Fate.REQUEST_LOST);
@@ -99,7 +99,7 @@ class ClaimerTest {
   }
 
   @Test
-  void claim_noMemoryForTheAnswer_theItemIsFreeAgain() {
+  void claim_noMemoryForTheResponse_theItemIsFreeAgain() {
     queue.add("a");
     Process process = new Process(fixture.store, fixture.clock);
     QueueConsumer unlucky = process.recipes().queue("q").consumer();
@@ -113,7 +113,7 @@ class ClaimerTest {
 
   @Test
   void claim_interruptedWithTheOutcomeLost_theItemIsFreeAgain() {
-    for (Fate fate : List.of(Fate.ANSWER_LOST, Fate.DELAYED)) {
+    for (Fate fate : List.of(Fate.RESPONSE_LOST, Fate.DELAYED)) {
       queue.add(fate.name());
       QueueConsumer unlucky = lossy.consumer();
       assertThat(unlucky.peek()).isPresent();
@@ -157,7 +157,7 @@ class ClaimerTest {
 
   @Test
   void add_outcomeLost_isFoundOrNotKnown() {
-    fixture.next(Fate.ANSWER_LOST);
+    fixture.next(Fate.RESPONSE_LOST);
     Revision added = lossy.add("a");
     assertThat(consumer.peek().orElseThrow().added()).isEqualTo(added);
 
@@ -167,7 +167,7 @@ class ClaimerTest {
   }
 
   @Test
-  void addWithinBounds_anotherIsFaster_isRefused() {
+  void addWithinBounds_anotherIsFaster_isRejected() {
     SharedQueue other = fixture.store.coordination().queue("q", o -> o.sizeMax(1));
     LossyStore between =
         new LossyStore(
@@ -176,7 +176,7 @@ class ClaimerTest {
               if (other.size() == 0) {
                 other.add("other");
               }
-              return Fate.ANSWERED;
+              return Fate.RESPONDED;
             });
     SharedQueue slow = fixture.recipesOver(between.view()).queue("q", o -> o.sizeMax(1));
 

@@ -136,7 +136,7 @@ class CompletionTest {
   }
 
   @Test
-  void theClaimIsGoneAndNobodyHeard_isRefused() {
+  void theClaimIsGoneAndNobodyReceived_isRejected() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     store.kv().delete(KeyRange.prefix("/coordination/queue/q/claim/"));
@@ -148,7 +148,7 @@ class CompletionTest {
   }
 
   @Test
-  void theClaimIsGoneAndTheHistoryCompacted_isToldWhenTheQueueIsReadAgain() {
+  void theClaimIsGoneAndTheHistoryCompacted_isNotifiedWhenTheQueueIsReadAgain() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     List<LossReason> losses = new ArrayList<>();
@@ -163,8 +163,8 @@ class CompletionTest {
   }
 
   @Test
-  void answerLost_isFoundByTheNextCall() {
-    Claim claim = completedWith(Fate.ANSWER_LOST);
+  void responseLost_isFoundByTheNextCall() {
+    Claim claim = completedWith(Fate.RESPONSE_LOST);
 
     claim.complete();
 
@@ -173,8 +173,8 @@ class CompletionTest {
   }
 
   @Test
-  void answerLost_theOutageOutlastsTheSession_isFoundByTheNextCall() {
-    Claim claim = completedWith(Fate.ANSWER_LOST);
+  void responseLost_theOutageOutlastsTheSession_isFoundByTheNextCall() {
+    Claim claim = completedWith(Fate.RESPONSE_LOST);
     hasLeader = false;
     endSession();
     assertThat(claim.isHeld()).isFalse();
@@ -185,8 +185,8 @@ class CompletionTest {
   }
 
   @Test
-  void answerLost_theProcessWakesUpTooLate_isFoundByTheNextCall() {
-    Claim claim = completedWith(Fate.ANSWER_LOST);
+  void responseLost_theProcessWakesUpTooLate_isFoundByTheNextCall() {
+    Claim claim = completedWith(Fate.RESPONSE_LOST);
     pause();
 
     claim.complete();
@@ -195,8 +195,8 @@ class CompletionTest {
   }
 
   @Test
-  void answerLost_givenBackAfterwards_isFoundByTheNextCall() {
-    Claim claim = completedWith(Fate.ANSWER_LOST);
+  void responseLost_givenBackAfterwards_isFoundByTheNextCall() {
+    Claim claim = completedWith(Fate.RESPONSE_LOST);
     claim.close();
 
     claim.complete();
@@ -205,23 +205,23 @@ class CompletionTest {
   }
 
   @Test
-  void answerLost_noLeader_nobodySaysThatTheItemIsThere() {
-    Claim claim = completedWith(Fate.ANSWER_LOST);
+  void responseLost_noLeader_nobodyReportsThatTheItemIsThere() {
+    Claim claim = completedWith(Fate.RESPONSE_LOST);
     hasLeader = false;
 
     assertThatThrownBy(claim::complete).isInstanceOf(IndeterminateException.class);
   }
 
   @Test
-  void answerLostAndTheHistoryCompacted_saysThatNobodyKnows() {
-    Claim claim = completedWith(Fate.ANSWER_LOST);
+  void responseLostAndTheHistoryCompacted_reportsThatNobodyKnows() {
+    Claim claim = completedWith(Fate.RESPONSE_LOST);
     store.kv().compact(store.kv().put("other", "x").revision());
 
     assertThatThrownBy(claim::complete).isInstanceOf(IndeterminateException.class);
   }
 
   @Test
-  void requestLost_thenTheSession_isRefused() {
+  void requestLost_thenTheSession_isRejected() {
     Claim claim = completedWith(Fate.REQUEST_LOST);
     endSession();
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The orders in which items are taken, and how many there may be. */
 class ItemOrderTest extends QueueFixture {
   @Test
-  void sizeMax_reached_refusesUntilSomethingIsCompleted() {
+  void sizeMax_reached_rejectsUntilSomethingIsCompleted() {
     SharedQueue small = store.coordination().queue("q", o -> o.sizeMax(2));
     small.add("a");
     small.add("b");
@@ -130,7 +130,7 @@ class ItemOrderTest extends QueueFixture {
   }
 
   @Test
-  void delay_negativeOrTooLong_isRefused() {
+  void delay_negativeOrTooLong_isRejected() {
     SharedDelayQueue reminders = store.coordination().delayQueue("d");
 
     for (Duration bad : List.of(Duration.ofNanos(-1), SharedDelayQueue.DELAY_MAX.plusNanos(1))) {

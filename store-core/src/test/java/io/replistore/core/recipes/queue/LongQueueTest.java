@@ -140,10 +140,10 @@ class LongQueueTest extends QueueFixture {
             KeyValueStore.class,
             store.kv(),
             (method, args) -> {
-              Object answer = Proxies.call(store.kv(), method, args);
+              Object response = Proxies.call(store.kv(), method, args);
               return method.getName().equals("stream")
-                  ? change.apply((Stream<KeyValue>) answer)
-                  : answer;
+                  ? change.apply((Stream<KeyValue>) response)
+                  : response;
             });
     return Proxies.of(
         ReplicatedStore.class,
@@ -152,7 +152,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void take_knownItemsAreTakenAndTimeIsOver_looksForMoreBeforeItGivesUp() {
+  void take_knownItemsAreTakenAndTimeIsOver_checksForMoreBeforeItGivesUp() {
     addMany();
     for (int i = 0; i < KNOWN_ITEMS_MAX; i++) {
       assertThat(small.poll()).isPresent();
@@ -175,7 +175,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void take_timeIsOverWhileTheQueueIsRead_givesUpAndTheNextOneGoesOn() {
+  void take_timeIsOverWhileTheQueueIsRead_givesUpAndTheNextOneContinues() {
     AtomicInteger read = new AtomicInteger();
     Consumer<KeyValue> slowly =
         entry -> {
@@ -209,7 +209,7 @@ class LongQueueTest extends QueueFixture {
   }
 
   @Test
-  void poll_byPriority_readsNoMoreThanThereIsRoomFor() {
+  void poll_byPriority_readsNoMoreThanThereIsSpaceFor() {
     AtomicInteger read = new AtomicInteger();
     ReplicatedStore part = reading(stream -> stream.peek(entry -> read.incrementAndGet()));
     StoreQueue.ByPriority ordered =

@@ -156,7 +156,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void take_sessionEndsWhileItWaits_saysSo() {
+  void take_sessionEndsWhileItWaits_reportsIt() {
     Session session = store.coordination().openSession();
     Taking taking = taking(session.queue("q").consumer());
 
@@ -178,7 +178,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void consumerClosed_refusesAndWakes_claimsStay() {
+  void consumerClosed_rejectsAndWakes_claimsStay() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     Taking taking = taking(consumer);
@@ -195,7 +195,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void consumerClosed_claimIsCompletedByATransaction_hearsOfItAndFollowsNoLonger() {
+  void consumerClosed_claimIsCompletedByATransaction_receivesOfItAndFollowsNoLonger() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     consumer.close();
@@ -208,7 +208,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void storeClosed_wakesAndRefuses() {
+  void storeClosed_wakesAndRejects() {
     Taking taking = taking(consumer);
 
     store.close();
@@ -221,7 +221,7 @@ class QueueConsumerTest extends QueueFixture {
   }
 
   @Test
-  void compactedWhileNobodyLooked_consumerReadsAgain() {
+  void compactedWhileNobodyChecked_consumerReadsAgain() {
     queue.add("a");
     Claim a = consumer.poll().orElseThrow();
     // A change that is told before the consumer hears of anything, in which all is compacted.

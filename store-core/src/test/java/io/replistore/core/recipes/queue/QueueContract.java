@@ -169,7 +169,7 @@ public abstract class QueueContract extends ManyClientsContract {
 
     try (QueueConsumer consumer = client(1).delayQueue("d").consumer()) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> consumer.poll().filter(claim -> claim.utf8().equals("soon")).isPresent());
       assertThat(consumer.poll()).isEmpty();
     }

@@ -24,7 +24,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void items_areTakenInTheOrderOfTheirRevisions() {
+  void items_areAdmittedTheOrderOfTheirRevisions() {
     Revision first = queue.add("a");
     queue.add("b");
     queue.add(Bytes.utf8("c"));
@@ -135,7 +135,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void claimDeleted_isToldAsLost() {
+  void claimDeleted_isNotifiedAsLost() {
     queue.add("a");
     Claim claim = consumer.poll().orElseThrow();
     List<LossReason> losses = new ArrayList<>();
@@ -152,7 +152,7 @@ class StoreQueueTest extends QueueFixture {
   }
 
   @Test
-  void readOnly_looksAndRefusesChanges() {
+  void readOnly_checksAndRejectsChanges() {
     queue.add("a");
     SharedQueue view = store.readOnly().coordination().queue("q");
     QueueConsumer reader = view.consumer();

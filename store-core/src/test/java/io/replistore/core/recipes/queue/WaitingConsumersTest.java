@@ -49,7 +49,7 @@ class WaitingConsumersTest {
 
   private Fate count() {
     changes.incrementAndGet();
-    return Fate.ANSWERED;
+    return Fate.RESPONDED;
   }
 
   @AfterEach
@@ -148,14 +148,14 @@ class WaitingConsumersTest {
   }
 
   @Test
-  void theWatcherIsRefused_theNextCallTriesAgain() {
-    AtomicInteger refusals = new AtomicInteger(1);
+  void theWatcherIsRejected_theNextCallTriesAgain() {
+    AtomicInteger rejections = new AtomicInteger(1);
     ReplicatedStore busy =
         Proxies.of(
             ReplicatedStore.class,
             store,
             (method, args) -> {
-              if (method.getName().equals("watch") && refusals.getAndDecrement() > 0) {
+              if (method.getName().equals("watch") && rejections.getAndDecrement() > 0) {
                 throw new OverloadedException("watchers", 1);
               }
               return Proxies.call(store, method, args);
@@ -198,9 +198,9 @@ class WaitingConsumersTest {
 
   @Test
   void anItemIsGivenToOneWhoGivesUp_theNextOneGetsIt() {
-    SessionRegistry home =
+    SessionRegistry context =
         new SessionRegistry(store, new RecipeContext(Runnable::run, fixture.clock));
-    SessionSource sessions = new SharedSession(store, new Recipes(home));
+    SessionSource sessions = new SharedSession(store, new Recipes(context));
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     QueueFollower follower = QueueFollower.join(storage);
     QueueIndex index = storage.newIndex();

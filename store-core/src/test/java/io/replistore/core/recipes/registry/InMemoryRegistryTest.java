@@ -24,7 +24,7 @@ class InMemoryRegistryTest extends RegistryContract {
 
   /** Without threads, what it takes to register again is over before a call returns. */
   @Test
-  void states_ofARegistration_areToldInOrder() {
+  void states_ofARegistration_areNotifiedInOrder() {
     List<State> states = new ArrayList<>();
     try (ReplicatedStore store = open()) {
       ServiceInstance instance = ServiceInstance.of("orders", "a");

@@ -77,24 +77,24 @@ class InstanceCodecTest {
   }
 
   @Test
-  void damagedValues_areRefused() {
+  void damagedValues_areRejected() {
     ServiceInstance instance =
         ServiceInstance.of("s", "address").id("i").with("a", "b").with("c", "d");
     byte[] whole = InstanceCodec.encode(instance).toByteArray();
     for (int length = 0; length < whole.length; length++) {
-      refused(instance, Bytes.of(whole).slice(0, length));
+      rejected(instance, Bytes.of(whole).slice(0, length));
     }
-    refused(instance, Bytes.of(whole).concat(Bytes.of((byte) 0)));
+    rejected(instance, Bytes.of(whole).concat(Bytes.of((byte) 0)));
     byte[] otherVersion = whole.clone();
     otherVersion[0] = 2;
-    refused(instance, Bytes.of(otherVersion));
+    rejected(instance, Bytes.of(otherVersion));
     // The same metadata in another order is another form.
     byte[] unordered = whole.clone();
     unordered[whole.length - 10] = 'e';
-    refused(instance, Bytes.of(unordered));
+    rejected(instance, Bytes.of(unordered));
   }
 
-  private void refused(ServiceInstance instance, Bytes value) {
+  private void rejected(ServiceInstance instance, Bytes value) {
     assertThatThrownBy(() -> codec.decode(entry(instance, value)))
         .as("%s", value)
         .isInstanceOf(InvalidArgumentException.class);
@@ -102,7 +102,7 @@ class InstanceCodecTest {
   }
 
   @Test
-  void instance_beyondItsLimits_isRefused() {
+  void instance_beyondItsLimits_isRejected() {
     ServiceInstance instance = ServiceInstance.of("s", "a");
 
     assertThatThrownBy(() -> ServiceInstance.of("", "a"))

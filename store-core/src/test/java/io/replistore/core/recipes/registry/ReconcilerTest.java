@@ -59,7 +59,7 @@ class ReconcilerTest implements Reconciler.Listener {
           () -> INSTANCE,
           RegistrationOptions.DEFAULT,
           Optional.of(session));
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -80,22 +80,22 @@ class ReconcilerTest implements Reconciler.Listener {
 
   @Override
   public void onRegistered() {
-    told.add("registered");
+    reported.add("registered");
   }
 
   @Override
   public void onLost() {
-    told.add("lost");
+    reported.add("lost");
   }
 
   @Override
   public void onTaken() {
-    told.add("taken");
+    reported.add("taken");
   }
 
   @Override
   public void onStoreClosed() {
-    told.add("store closed");
+    reported.add("store closed");
   }
 
   @Test
@@ -104,7 +104,7 @@ class ReconcilerTest implements Reconciler.Listener {
     put(other);
     reconciler.lose();
 
-    assertThat(told).containsExactly("lost", "taken");
+    assertThat(reported).containsExactly("lost", "taken");
     assertThat(store.kv().get(KEY).find().orElseThrow().lease()).isEqualTo(other.lease());
   }
 
@@ -113,7 +113,7 @@ class ReconcilerTest implements Reconciler.Listener {
     put(session);
     reconciler.lose();
 
-    assertThat(told).containsExactly("lost", "registered");
+    assertThat(reported).containsExactly("lost", "registered");
     assertThat(store.kv().get(KEY).find().orElseThrow().version()).isEqualTo(1);
   }
 
@@ -122,7 +122,7 @@ class ReconcilerTest implements Reconciler.Listener {
     put(session);
     reconciler.start(session);
     session.close(); // the key goes with it
-    assertThat(told).containsExactly("lost", "registered");
+    assertThat(reported).containsExactly("lost", "registered");
     Session next = reconciler.state().session().orElseThrow();
 
     assertThat(next.lease()).isNotEqualTo(session.lease());
@@ -134,30 +134,30 @@ class ReconcilerTest implements Reconciler.Listener {
     store.leases().revoke(session.lease()); // which the session has not noticed yet
     executor.failNext(1);
     reconciler.lose();
-    assertThat(told).containsExactly("lost");
+    assertThat(reported).containsExactly("lost");
 
     ticker.advance(Duration.ofSeconds(1));
 
-    assertThat(told).containsExactly("lost", "registered");
+    assertThat(reported).containsExactly("lost", "registered");
   }
 
   @Test
-  void refusedAtOnce_isTriedAgain() {
+  void rejectedAtOnce_isTriedAgain() {
     before.put(
         "txn",
         () -> {
           throw new LimitExceededException("valueBytesMax", 2, 1);
         });
     reconciler.lose();
-    assertThat(told).containsExactly("lost");
+    assertThat(reported).containsExactly("lost");
 
     ticker.advance(Duration.ofSeconds(1));
 
-    assertThat(told).containsExactly("lost", "registered");
+    assertThat(reported).containsExactly("lost", "registered");
   }
 
   @Test
-  void endedWhileItLooks_putsNothing() {
+  void endedWhileItChecks_putsNothing() {
     before.put("kv", reconciler::end);
 
     reconciler.lose();
@@ -170,7 +170,7 @@ class ReconcilerTest implements Reconciler.Listener {
     reconciler.end();
     reconciler.lose();
 
-    assertThat(told).containsExactly("lost");
+    assertThat(reported).containsExactly("lost");
     assertThat(store.kv().get(KEY).exists()).isFalse();
   }
 }

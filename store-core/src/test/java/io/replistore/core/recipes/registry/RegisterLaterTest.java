@@ -62,7 +62,7 @@ class RegisterLaterTest {
                     ? Proxies.of(Watches.class, store.watch(), this::watch)
                     : Proxies.call(store, method, args);
               }));
-  private final List<State> told = new ArrayList<>();
+  private final List<State> reported = new ArrayList<>();
 
   /** What watchers are told late, if they are slow. */
   private final List<Runnable> late = new ArrayList<>();
@@ -109,8 +109,8 @@ class RegisterLaterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"coordination", "txn", "watch"})
-  void notRetrying_throwsAndNeverRegisters(String unanswered) {
-    failures.put(unanswered, new NoLeaderException());
+  void notRetrying_throwsAndNeverRegisters(String timeoutError) {
+    failures.put(timeoutError, new NoLeaderException());
 
     assertThatThrownBy(() -> registry.register(INSTANCE)).isInstanceOf(NoLeaderException.class);
 
@@ -124,7 +124,7 @@ class RegisterLaterTest {
     failures.put("coordination", new NoLeaderException());
     Registration registration =
         registry.register(INSTANCE, o -> new RegistrationOptions(o.ttl(), replaces, true));
-    registration.addListener(told::add);
+    registration.addListener(reported::add);
     assertThat(registration.state()).isEqualTo(State.REJOINING);
     clock.advance(SOON);
     assertThat(registration.state()).isEqualTo(State.REJOINING);
@@ -137,7 +137,7 @@ class RegisterLaterTest {
   void noLeader_registersWhenThereIsOne() {
     Registration registration = registerWithoutLeader(false);
 
-    assertThat(told).containsExactly(State.REJOINING, State.REGISTERED);
+    assertThat(reported).containsExactly(State.REJOINING, State.REGISTERED);
     assertThat(others.discover("orders")).containsExactly(INSTANCE);
     registration.close();
     assertThat(others.discover("orders")).isEmpty();
@@ -168,8 +168,8 @@ class RegisterLaterTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theOneToReplaceComesBackFirst_isReplacedAllTheSame(boolean isHeardOfLate) {
-    isSlow = isHeardOfLate;
+  void theOneToReplaceComesBackFirst_isReplacedAllTheSame(boolean isReceivedOfLate) {
+    isSlow = isReceivedOfLate;
     failures.put("coordination", new NoLeaderException());
     Registration next = registry.register(INSTANCE, o -> o.replacing().retrying());
     Registration other = others.register(INSTANCE);
@@ -215,9 +215,9 @@ class RegisterLaterTest {
     Registration registration = registry.register(INSTANCE, RegistrationOptions::retrying);
     failures.remove("coordination");
     clock.advance(SOON);
-    registration.addListener(told::add);
+    registration.addListener(reported::add);
     clock.advance(SOON);
-    assertThat(told).containsExactly(State.REGISTERED);
+    assertThat(reported).containsExactly(State.REGISTERED);
 
     failures.clear();
     clock.advance(SOON);
@@ -227,7 +227,7 @@ class RegisterLaterTest {
   }
 
   @Test
-  void watcherFails_looksForWhatItHasMissed() {
+  void watcherFails_checksForWhatItHasMissed() {
     Registration registration = registry.register(INSTANCE);
     isFailing = true;
 

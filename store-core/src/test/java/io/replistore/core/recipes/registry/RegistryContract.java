@@ -54,26 +54,26 @@ public abstract class RegistryContract {
   }
 
   private static final class Recorder implements ServiceListener {
-    final List<String> told = new CopyOnWriteArrayList<>();
+    final List<String> reported = new CopyOnWriteArrayList<>();
 
     @Override
     public void onUp(ServiceInstance instance) {
-      told.add("up " + instance.id());
+      reported.add("up " + instance.id());
     }
 
     @Override
     public void onDown(ServiceInstance instance) {
-      told.add("down " + instance.id());
+      reported.add("down " + instance.id());
     }
 
     @Override
     public void onChanged(ServiceInstance before, ServiceInstance now) {
-      told.add("changed " + before.metadata() + " to " + now.metadata());
+      reported.add("changed " + before.metadata() + " to " + now.metadata());
     }
 
     @Override
     public void onClosed(@Nullable StoreException failure) {
-      told.add("closed");
+      reported.add("closed");
     }
   }
 
@@ -93,8 +93,8 @@ public abstract class RegistryContract {
     await().until(() -> registration.state() == state);
   }
 
-  private void awaitTold(String... told) {
-    await().untilAsserted(() -> assertThat(recorder.told).containsExactly(told));
+  private void awaitNotified(String... reported) {
+    await().untilAsserted(() -> assertThat(recorder.reported).containsExactly(reported));
   }
 
   @Test
@@ -120,7 +120,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void register_idThatIsInUse_isRefusedAndLeavesNothingBehind() {
+  void register_idThatIsInUse_isRejectedAndLeavesNothingBehind() {
     registry.register(A);
     int leases = store.leases().list().leases().size();
 
@@ -205,28 +205,28 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void follow_tellsWhoComesGoesAndChanges() {
+  void follow_reportsWhoComesGoesAndChanges() {
     Registration a = registry.register(A);
     ServiceView view = registry.follow("orders");
     view.ready().join();
     assertThat(view.instances()).containsExactly(A);
 
     view.addListener(recorder);
-    awaitTold("up a");
+    awaitNotified("up a");
     Registration b = registry.register(B);
-    awaitTold("up a", "up b");
+    awaitNotified("up a", "up b");
     a.update(Map.of());
-    awaitTold("up a", "up b", "changed {zone=1} to {}");
+    awaitNotified("up a", "up b", "changed {zone=1} to {}");
     b.close();
-    awaitTold("up a", "up b", "changed {zone=1} to {}", "down b");
+    awaitNotified("up a", "up b", "changed {zone=1} to {}", "down b");
     assertThat(view.find("b")).isEmpty();
     assertThat(view.find("a").orElseThrow().metadata()).isEmpty();
     view.close();
-    awaitTold("up a", "up b", "changed {zone=1} to {}", "down b", "closed");
+    awaitNotified("up a", "up b", "changed {zone=1} to {}", "down b", "closed");
   }
 
   @Test
-  void follow_listenerThrows_hearsOfTheOtherInstances() {
+  void follow_listenerThrows_receivesOfTheOtherInstances() {
     registry.register(A);
     registry.register(B);
     ServiceView view = registry.follow("orders");
@@ -244,7 +244,7 @@ public abstract class RegistryContract {
           public void onDown(ServiceInstance instance) {}
         });
 
-    awaitTold("up a", "up b");
+    awaitNotified("up a", "up b");
   }
 
   @Test
@@ -262,14 +262,14 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void follow_instanceThatWasAway_isToldAsDownAndUp() {
+  void follow_instanceThatWasAway_isNotifiedAsDownAndUp() {
     registry.register(A);
     ServiceView view = registry.follow("orders");
     view.addListener(recorder);
-    awaitTold("up a");
+    awaitNotified("up a");
     store.kv().delete(KEYS);
 
-    awaitTold("up a", "down a", "up a");
+    awaitNotified("up a", "down a", "up a");
   }
 
   @Test
@@ -309,7 +309,7 @@ public abstract class RegistryContract {
   }
 
   @Test
-  void badArguments_areRefused() {
+  void badArguments_areRejected() {
     assertThatThrownBy(() -> registry.discover("")).isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> registry.follow("")).isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> store.coordination().registry(""))
@@ -357,7 +357,7 @@ public abstract class RegistryContract {
     store.close();
 
     awaitState(registration, State.CLOSED);
-    await().until(() -> recorder.told.contains("closed"));
+    await().until(() -> recorder.reported.contains("closed"));
     await().until(() -> states.contains(State.CLOSED));
     registration.update(Map.of());
     registration.close();

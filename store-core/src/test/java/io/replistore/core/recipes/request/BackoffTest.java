@@ -15,15 +15,15 @@ class BackoffTest {
 
   @Test
   void pause_notAfterTheFirstConflicts_thenTheLimitDoublesToItsMaximum() {
-    for (int i = 0; i < Backoff.AT_ONCE; i++) {
+    for (int i = 0; i < Backoff.IMMEDIATE; i++) {
       backoff.pause();
-      assertThat(backoff.isAtOnce()).isTrue();
+      assertThat(backoff.isImmediate()).isTrue();
     }
     assertThat(pauses).isEmpty();
 
     for (int i = 0; i < 1_000; i++) {
       backoff.pause();
-      assertThat(backoff.isAtOnce()).isFalse();
+      assertThat(backoff.isImmediate()).isFalse();
     }
 
     for (int i = 0; i < 8; i++) {

@@ -129,7 +129,7 @@ class KeyPrefixTest {
   }
 
   @Test
-  void emptyKeyOrPrefix_isRefused() {
+  void emptyKeyOrPrefix_isRejected() {
     assertThatThrownBy(() -> new KeyPrefix(hex("61")).whole(Bytes.empty()))
         .isInstanceOf(EmptyKeyException.class);
     assertThatThrownBy(() -> new KeyPrefix(Bytes.empty()))

@@ -81,7 +81,7 @@ class NamespaceTest {
   }
 
   @Test
-  void txn_nested_comparesAndAnswersInside() {
+  void txn_nested_comparesAndRespondsInside() {
     part.kv().put("a", "1");
     TxnRequest inner =
         TxnRequest.when(Compare.value(KeyRange.all()).isEqualTo("1"))
@@ -102,7 +102,7 @@ class NamespaceTest {
   }
 
   @Test
-  void emptyKey_isRefused_andIsNotThePrefix() {
+  void emptyKey_isRejected_andIsNotThePrefix() {
     assertThrown(EmptyKeyException.class, () -> part.kv().put("", "v"));
     assertThrown(EmptyKeyException.class, () -> part.kv().touch(Bytes.empty(), o -> o));
     assertThrown(EmptyKeyException.class, () -> part.kv().get(""));
@@ -114,15 +114,15 @@ class NamespaceTest {
   }
 
   @Test
-  void missingKey_isToldWithoutThePrefix() {
-    assertTellsKey(() -> part.kv().touch(A, o -> o));
-    assertTellsKey(() -> part.kv().put("a", "1", o -> o.keepLease()));
-    assertTellsKey(() -> part.txn().then(Op.touch(A, o -> o)).commit());
-    assertTellsKey(() -> join(part.async().kv().touch(A, o -> o)));
-    assertTellsKey(() -> join(part.async().txn(TxnRequest.when().then(Op.touch(A, o -> o)))));
+  void missingKey_isNotifiedWithoutThePrefix() {
+    assertReportsKey(() -> part.kv().touch(A, o -> o));
+    assertReportsKey(() -> part.kv().put("a", "1", o -> o.keepLease()));
+    assertReportsKey(() -> part.txn().then(Op.touch(A, o -> o)).commit());
+    assertReportsKey(() -> join(part.async().kv().touch(A, o -> o)));
+    assertReportsKey(() -> join(part.async().txn(TxnRequest.when().then(Op.touch(A, o -> o)))));
   }
 
-  private static void assertTellsKey(ThrowingCallable call) {
+  private static void assertReportsKey(ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(KeyNotFoundException.class, e -> assertThat(e.key()).isEqualTo(A))
         .hasMessageNotContaining("/p/");
@@ -137,7 +137,7 @@ class NamespaceTest {
   }
 
   @Test
-  void duplicateKey_isToldWithoutThePrefix() {
+  void duplicateKey_isNotifiedWithoutThePrefix() {
     TxnRequest twice = TxnRequest.when().then(Op.put("a", "1"), Op.delete(KeyRange.all()));
 
     for (ThrowingCallable call :
@@ -160,18 +160,18 @@ class NamespaceTest {
   }
 
   @Test
-  void whatConcernsTheWholeStore_isRefused() {
+  void whatConcernsTheWholeStore_isRejected() {
     Revision now = store.status().revision();
 
-    assertRefused("compact", () -> part.kv().compact(now));
-    assertRefused("compact", () -> join(part.async().kv().compact(now, o -> o)));
-    assertRefused("hash", () -> part.maintenance().hash(now));
-    assertRefused(
+    assertRejected("compact", () -> part.kv().compact(now));
+    assertRejected("compact", () -> join(part.async().kv().compact(now, o -> o)));
+    assertRejected("hash", () -> part.maintenance().hash(now));
+    assertRejected(
         "transferLeadership", () -> part.cluster().transferLeadership(part.cluster().self()));
     assertThat(store.status().compactRevision()).isEmpty();
   }
 
-  private static void assertRefused(String operation, ThrowingCallable call) {
+  private static void assertRejected(String operation, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
             NotPermittedException.class,
@@ -182,13 +182,13 @@ class NamespaceTest {
   }
 
   private boolean hasKeyIn(KeyRange range) {
-    boolean answer = part.leases().hasKeyIn(LEASE, List.of(range));
-    assertThat(part.async().leases().hasKeyIn(LEASE, List.of(range)).join()).isEqualTo(answer);
-    return answer;
+    boolean response = part.leases().hasKeyIn(LEASE, List.of(range));
+    assertThat(part.async().leases().hasKeyIn(LEASE, List.of(range)).join()).isEqualTo(response);
+    return response;
   }
 
   @Test
-  void lease_withKeysOnBothSides_tellsThoseInside_andIsNotRevoked() {
+  void lease_withKeysOnBothSides_reportsThoseInside_andIsNotRevoked() {
     part.leases().grant(LEASE, Duration.ofSeconds(100));
     part.kv().put("a", "1", o -> o.lease(LEASE));
     store.kv().put("/p/", "the prefix itself", o -> o.lease(LEASE));
@@ -198,8 +198,8 @@ class NamespaceTest {
     assertThat(part.async().leases().timeToLive(LEASE).join().keys()).containsExactly(A);
     assertThat(hasKeyIn(KeyRange.single(A))).isTrue();
     assertThat(hasKeyIn(KeyRange.atLeast("b"))).isFalse();
-    assertRefused("revoke", () -> part.leases().revoke(LEASE));
-    assertRefused("revoke", () -> join(part.async().leases().revoke(LEASE)));
+    assertRejected("revoke", () -> part.leases().revoke(LEASE));
+    assertRejected("revoke", () -> join(part.async().leases().revoke(LEASE)));
     assertThat(keys(part)).containsExactly("a");
     assertThat(part.leases().list().leases()).containsExactly(LEASE);
     assertThat(part.leases().keepAlive(LEASE).id()).isEqualTo(LEASE);
@@ -211,7 +211,7 @@ class NamespaceTest {
   }
 
   @Test
-  void revoke_withinARange_tellsTheCallersRange() {
+  void revoke_withinARange_reportsTheCallersRange() {
     part.leases().grant(LEASE, Duration.ofSeconds(100));
     part.kv().put("a", "1", o -> o.lease(LEASE));
     KeyRange other = KeyRange.prefix("b");
@@ -233,7 +233,7 @@ class NamespaceTest {
   }
 
   @Test
-  void watch_all_hearsWhatIsInside_withoutThePrefix() {
+  void watch_all_receivesWhatIsInside_withoutThePrefix() {
     List<Event> events = new ArrayList<>();
     List<WatchSignal> others = new ArrayList<>();
     Watcher watcher =
@@ -263,20 +263,20 @@ class NamespaceTest {
   @Test
   void snapshotAndWatch_bothShowWhatIsInside() {
     part.kv().put("a", "1");
-    List<Bytes> heard = new ArrayList<>();
+    List<Bytes> received = new ArrayList<>();
 
     SnapshotAndWatch both =
         part.watch()
             .snapshotAndWatch(
                 KeyRange.atLeast("a"),
                 o -> o,
-                signal -> signal.events().forEach(event -> heard.add(event.key())));
+                signal -> signal.events().forEach(event -> received.add(event.key())));
     part.kv().put("b", "1");
     store.kv().put("/q", "1");
 
     assertThat(keys(both.snapshot().keyValues())).containsExactly("a");
     assertThat(both.snapshot().count()).isEqualTo(1);
-    assertThat(heard).containsExactly(Bytes.utf8("b"));
+    assertThat(received).containsExactly(Bytes.utf8("b"));
     assertThat(both.watcher().range()).isEqualTo(KeyRange.atLeast("a"));
     assertThrown(
         InvalidRangeException.class,

@@ -51,7 +51,7 @@ class NamespacedViewTest {
   }
 
   @Test
-  void snapshot_everyQuestion_isAnsweredAsByAStoreOfItsOwn() {
+  void snapshot_everyQuestion_getsAResponseAsByAStoreOfItsOwn() {
     for (String key : List.of("a", "b", "c")) {
       put(key, "1");
     }
@@ -81,13 +81,13 @@ class NamespacedViewTest {
   }
 
   @Test
-  void listener_isToldAsByAStoreOfItsOwn() {
+  void listener_isNotifiedAsByAStoreOfItsOwn() {
     put("a", "1");
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     List<String> wanted = new ArrayList<>();
     try (LiveView view = part.watch().view(VIEWED);
         LiveView expected = own.watch().view(VIEWED)) {
-      view.addListener(new Teller(told));
+      view.addListener(new Teller(reported));
       expected.addListener(new Teller(wanted));
       put("b", "1");
       put("a", "2");
@@ -98,14 +98,14 @@ class NamespacedViewTest {
       assertThat(view.state()).isEqualTo(LiveView.State.LIVE);
     }
 
-    assertThat(told).isEqualTo(wanted).contains("ready [a]", "closed null");
+    assertThat(reported).isEqualTo(wanted).contains("ready [a]", "closed null");
   }
 
   /** Writes down what it is told. */
-  private record Teller(List<String> told) implements ViewListener {
+  private record Teller(List<String> reported) implements ViewListener {
     @Override
     public void onChanged(ViewUpdate update) {
-      told.add(
+      reported.add(
           "%s to %s by %s"
               .formatted(keys(update.before()), keys(update.after()), update.changes()));
     }
@@ -116,12 +116,12 @@ class NamespacedViewTest {
 
     @Override
     public void onReady(ViewSnapshot snapshot) {
-      told.add("ready " + keys(snapshot));
+      reported.add("ready " + keys(snapshot));
     }
 
     @Override
     public void onClosed(@Nullable StoreException failure) {
-      told.add("closed " + failure);
+      reported.add("closed " + failure);
     }
   }
 }

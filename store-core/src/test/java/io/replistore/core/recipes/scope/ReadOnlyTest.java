@@ -65,7 +65,7 @@ class ReadOnlyTest {
 
   /** Whoever adds an operation decides here whether a read-only store has it. */
   @Test
-  void operations_areReadsOrRefused() {
+  void operations_areReadsOrRejected() {
     Set<String> reads =
         Set.of("get", "range", "stream", "timeToLive", "hasKeyIn", "list", "withTimeout");
     Stream<String> operations =
@@ -84,20 +84,20 @@ class ReadOnlyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"of the store", "of a namespace", "namespace of it", "twice"})
-  void changes_areRefusedAndNothingChanges(String kind) {
+  void changes_areRejectedAndNothingChanges(String kind) {
     ReplicatedStore view = view(kind);
 
-    assertRefused("put", () -> view.kv().put("a", "2"));
-    assertRefused("touch", () -> view.kv().touch(A, o -> o));
-    assertRefused("delete", () -> view.kv().delete("a"));
-    assertRefused("delete", () -> view.kv().delete(KeyRange.none()));
-    assertRefused("compact", () -> view.kv().compact(before));
-    assertRefused("grant", () -> view.leases().grant(Duration.ofSeconds(1)));
-    assertRefused("grant", () -> view.leases().grant(LeaseId.of(8), Duration.ofSeconds(1)));
-    assertRefused("revoke", () -> view.leases().revoke(LEASE));
-    assertRefused("revoke", () -> view.leases().revoke(LEASE, KeyRange.all()));
-    assertRefused("keepAlive", () -> view.leases().keepAlive(LEASE));
-    assertRefused(
+    assertRejected("put", () -> view.kv().put("a", "2"));
+    assertRejected("touch", () -> view.kv().touch(A, o -> o));
+    assertRejected("delete", () -> view.kv().delete("a"));
+    assertRejected("delete", () -> view.kv().delete(KeyRange.none()));
+    assertRejected("compact", () -> view.kv().compact(before));
+    assertRejected("grant", () -> view.leases().grant(Duration.ofSeconds(1)));
+    assertRejected("grant", () -> view.leases().grant(LeaseId.of(8), Duration.ofSeconds(1)));
+    assertRejected("revoke", () -> view.leases().revoke(LEASE));
+    assertRejected("revoke", () -> view.leases().revoke(LEASE, KeyRange.all()));
+    assertRejected("keepAlive", () -> view.leases().keepAlive(LEASE));
+    assertRejected(
         "transferLeadership", () -> view.cluster().transferLeadership(view.cluster().self()));
     assertUnchanged();
   }
@@ -127,7 +127,7 @@ class ReadOnlyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"of the store", "of a namespace", "namespace of it", "twice"})
-  void transactions_thatCouldChangeSomething_areRefused(String kind) {
+  void transactions_thatCouldChangeSomething_areRejected(String kind) {
     ReplicatedStore view = view(kind);
     Compare holds = Compare.version("a").isEqualTo(1);
 
@@ -135,8 +135,8 @@ class ReadOnlyTest {
       Op nested = Op.nested(TxnRequest.when(holds).then(Op.get("a")).orElse(change));
       for (Op op : List.of(change, nested, Op.nested(TxnRequest.when().then(nested)))) {
         // Also where the branch would not be taken.
-        assertRefused("txn", () -> view.txn().then(Op.get("a"), op).commit());
-        assertRefused("txn", () -> view.txn().when(holds).orElse(op).then(Op.get("a")).commit());
+        assertRejected("txn", () -> view.txn().then(Op.get("a"), op).commit());
+        assertRejected("txn", () -> view.txn().when(holds).orElse(op).then(Op.get("a")).commit());
         assertFails("txn", view.async().txn(TxnRequest.when().then(op)));
         assertFails("txn", view.async().txn(TxnRequest.when(holds).orElse(op)));
       }
@@ -173,14 +173,14 @@ class ReadOnlyTest {
   @ValueSource(strings = {"of the store", "of a namespace", "namespace of it", "twice"})
   void watchesAndViews_follow_andCloseDoesNothing(String kind) {
     ReplicatedStore view = view(kind);
-    List<Bytes> heard = new ArrayList<>();
-    view.watch().key("a", signal -> signal.events().forEach(event -> heard.add(event.key())));
+    List<Bytes> received = new ArrayList<>();
+    view.watch().key("a", signal -> signal.events().forEach(event -> received.add(event.key())));
     LiveView live = view.watch().view(KeyRange.single("a"));
     view.close();
 
     store.txn().then(Op.put("a", "2"), Op.put("/p/a", "2")).commit();
 
-    assertThat(heard).containsExactly(A);
+    assertThat(received).containsExactly(A);
     assertThat(live.get("a").orElseThrow().valueUtf8()).isEqualTo("2");
   }
 
@@ -190,7 +190,7 @@ class ReadOnlyTest {
     assertThat(view(kind).maintenance().hash(before)).isEqualTo(store.maintenance().hash(before));
   }
 
-  private static void assertRefused(String operation, ThrowingCallable call) {
+  private static void assertRejected(String operation, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
             NotPermittedException.class, e -> assertThat(e.operation()).isEqualTo(operation));
@@ -202,7 +202,7 @@ class ReadOnlyTest {
         future
             .handle((none, e) -> (StoreException) (e instanceof StoreException ? e : e.getCause()))
             .join();
-    assertRefused(
+    assertRejected(
         operation,
         () -> {
           throw failure;

@@ -56,7 +56,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewals_areSentAThirdOfTheTimeApart_evenWithoutAnswers() {
+  void renewals_areSentAThirdOfTheTimeApart_evenWithoutResponses() {
     advanceTo(4);
     assertThat(renewals).hasSize(1);
     advanceTo(8);
@@ -95,7 +95,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewals_answeredOutOfOrder_theNewestCounts() {
+  void renewals_respondedOutOfOrder_theNewestCounts() {
     advanceTo(8);
     renewals.get(1).complete(GRANTED);
     renewals.get(0).complete(GRANTED);
@@ -120,7 +120,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void renewal_outcomeIsUnknown_isTriedAgainAndNobodyHearsOfAClosedStore() {
+  void renewal_outcomeIsUnknown_isTriedAgainAndNobodyReceivesOfAClosedStore() {
     advanceTo(4);
     renewals.get(0).completeExceptionally(new IndeterminateException("no outcome in time"));
 
@@ -168,7 +168,7 @@ class SessionLeaseTest {
   }
 
   @Test
-  void dependent_addedAfterTheEnd_isToldAtOnce() {
+  void dependent_addedAfterTheEnd_isNotifiedAtOnce() {
     lease.end(LossReason.CLOSED);
 
     lease.add(losses::add);

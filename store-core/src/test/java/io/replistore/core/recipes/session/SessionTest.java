@@ -78,7 +78,7 @@ class SessionTest {
   }
 
   @Test
-  void close_revokesAndTellsOnce() {
+  void close_revokesAndReportsOnce() {
     Session session = open(store.coordination());
     store.kv().put("/live/a", "up", o -> o.lease(session.lease()));
 
@@ -94,7 +94,7 @@ class SessionTest {
   }
 
   @Test
-  void revokedByOthers_isToldWithTheNextRenewal() {
+  void revokedByOthers_isNotifiedWithTheNextRenewal() {
     Session session = open(store.coordination());
     store.leases().revoke(session.lease());
     assertThat(losses).isEmpty();
@@ -125,7 +125,7 @@ class SessionTest {
   }
 
   @Test
-  void paused_nobodyAsks_isToldWhenItWakesUp() {
+  void paused_nobodyQueries_isNotifiedWhenItWakesUp() {
     Session session = open(pausable);
     process.pause();
     clock.advance(TTL.multipliedBy(2));
@@ -138,7 +138,7 @@ class SessionTest {
   }
 
   @Test
-  void paused_notForLong_goesOn() {
+  void paused_notForLong_continues() {
     Session session = open(pausable);
     process.pause();
     clock.advance(TTL.dividedBy(3).multipliedBy(2));
@@ -151,7 +151,7 @@ class SessionTest {
   }
 
   @Test
-  void onLost_afterTheEnd_isToldAtOnce() {
+  void onLost_afterTheEnd_isNotifiedAtOnce() {
     Session session = open(store.coordination());
     session.close();
 
@@ -161,7 +161,7 @@ class SessionTest {
   }
 
   @Test
-  void onLost_closedSubscription_isNotTold() {
+  void onLost_closedSubscription_isNotNotified() {
     Session session = store.coordination().openSession();
     try (Subscription subscription = session.onLost(losses::add)) {
       assertThat(subscription).isNotNull();
@@ -173,7 +173,7 @@ class SessionTest {
   }
 
   @Test
-  void onLost_throws_othersAreToldAllTheSame() {
+  void onLost_throws_othersAreNotifiedAllTheSame() {
     Session session = store.coordination().openSession();
     session.onLost(
         reason -> {
@@ -228,7 +228,7 @@ class SessionTest {
   }
 
   @Test
-  void readOnly_refusesSessions() {
+  void readOnly_rejectsSessions() {
     for (ReplicatedStore view :
         List.of(
             store.readOnly(),
@@ -242,7 +242,7 @@ class SessionTest {
   }
 
   @Test
-  void open_badTimeToLive_isRefused() {
+  void open_badTimeToLive_isRejected() {
     assertThatThrownBy(() -> store.coordination().openSession(o -> o.ttl(Duration.ZERO)))
         .isInstanceOf(InvalidDurationException.class);
   }

@@ -300,7 +300,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void nothingReadOrWritten_tellsTheRevisionOfTheStore() {
+  void nothingReadOrWritten_reportsTheRevisionOfTheStore() {
     Revision newest = put("/a", "1");
 
     assertThat(stm.run(tx -> {}).revision()).isEqualTo(newest);
@@ -364,7 +364,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void tooManyKeys_readOrWritten_areRefusedWhereTheyAreTouched() {
+  void tooManyKeys_readOrWritten_areRejectedWhereTheyAreTouched() {
     List<Integer> touched = new ArrayList<>();
 
     assertThatThrownBy(
@@ -416,7 +416,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void badArguments_areRefused() {
+  void badArguments_areRejected() {
     assertThatThrownBy(() -> stm.run(o -> o.attemptsMax(0), tx -> {}))
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> stm.run(tx -> tx.put("", "1"))).isInstanceOf(EmptyKeyException.class);
@@ -446,7 +446,7 @@ public abstract class StmContract {
   }
 
   @Test
-  void closedStore_isToldAsSuch() {
+  void closedStore_isNotifiedAsSuch() {
     store.close();
 
     assertThatThrownBy(() -> stm.run(tx -> tx.put("/a", "1")))

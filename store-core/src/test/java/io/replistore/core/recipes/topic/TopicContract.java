@@ -63,26 +63,26 @@ public abstract class TopicContract {
   }
 
   private static class Recorder implements TopicListener<String> {
-    final List<String> told = new CopyOnWriteArrayList<>();
+    final List<String> reported = new CopyOnWriteArrayList<>();
 
     @Override
     public void onMessages(TopicBatch<String> batch) {
-      batch.messages().forEach(message -> told.add(message.value()));
+      batch.messages().forEach(message -> reported.add(message.value()));
     }
 
     @Override
     public void onGap(TopicGap gap) {
-      told.add("gap");
+      reported.add("gap");
     }
 
     @Override
     public void onClosed(@Nullable Throwable cause) {
-      told.add("closed" + (cause == null ? "" : " " + cause.getClass().getSimpleName()));
+      reported.add("closed" + (cause == null ? "" : " " + cause.getClass().getSimpleName()));
     }
   }
 
-  private void awaitTold(String... told) {
-    await().untilAsserted(() -> assertThat(recorder.told).containsExactly(told));
+  private void awaitNotified(String... reported) {
+    await().untilAsserted(() -> assertThat(recorder.reported).containsExactly(reported));
   }
 
   private void publish(int from, int to) {
@@ -105,18 +105,18 @@ public abstract class TopicContract {
     topic.subscribe(TopicStart.now(), recorder);
     publish(3, 4);
 
-    awaitTold("m3", "m4");
+    awaitNotified("m3", "m4");
   }
 
   @Test
-  void oldest_deliversWhatIsKeptAndGoesOn() {
+  void oldest_deliversWhatIsKeptAndContinues() {
     publish(1, 3);
     compactAll();
     topic.subscribe(TopicStart.oldest(), recorder);
-    awaitTold("m1", "m2", "m3");
+    awaitNotified("m1", "m2", "m3");
     publish(4, 4);
 
-    awaitTold("m1", "m2", "m3", "m4");
+    awaitNotified("m1", "m2", "m3", "m4");
   }
 
   @Test
@@ -126,7 +126,7 @@ public abstract class TopicContract {
     publish(3, 3);
     topic.subscribe(TopicStart.from(second), recorder);
 
-    awaitTold("m2", "m3");
+    awaitNotified("m2", "m3");
   }
 
   @Test
@@ -135,7 +135,7 @@ public abstract class TopicContract {
     compactAll();
     topic.subscribe(TopicStart.from(Revision.ZERO), recorder);
 
-    awaitTold("m1", "m2", "m3");
+    awaitNotified("m1", "m2", "m3");
   }
 
   @Test
@@ -143,7 +143,7 @@ public abstract class TopicContract {
     topic.subscribe(TopicStart.from(store.status().revision().next().next()), recorder);
     publish(1, 3);
 
-    awaitTold("m2", "m3");
+    awaitNotified("m2", "m3");
   }
 
   @Test
@@ -154,7 +154,7 @@ public abstract class TopicContract {
     topic.subscribe(TopicStart.from(first.next()), recorder);
     publish(4, 4);
 
-    awaitTold("m2", "m3", "m4");
+    awaitNotified("m2", "m3", "m4");
   }
 
   @Test
@@ -164,7 +164,7 @@ public abstract class TopicContract {
     assertThat(kept()).isLessThan(12);
     topic.subscribe(TopicStart.from(first), recorder);
 
-    awaitTold("m1", "m2", "m3", "m4", "m5", "m6", "m7", "m8", "m9", "m10", "m11", "m12");
+    awaitNotified("m1", "m2", "m3", "m4", "m5", "m6", "m7", "m8", "m9", "m10", "m11", "m12");
   }
 
   @Test
@@ -189,7 +189,7 @@ public abstract class TopicContract {
           }
         });
 
-    awaitTold("gap", "m6", "m7", "m8", "m9", "m10");
+    awaitNotified("gap", "m6", "m7", "m8", "m9", "m10");
     assertThat(gaps.get(0).from()).isEqualTo(first);
     assertThat(gaps.get(0).through().isAfter(first)).isTrue();
     assertThat(gaps.get(0).through().isBefore(tenth)).isTrue();
@@ -201,23 +201,23 @@ public abstract class TopicContract {
     compactAll();
     topic.subscribe(TopicStart.oldest(), recorder);
 
-    awaitTold("m6", "m7", "m8", "m9", "m10");
+    awaitNotified("m6", "m7", "m8", "m9", "m10");
   }
 
   @Test
   void resume_afterClosing_losesAndRepeatsNothing() {
     TopicSubscription subscription = topic.subscribe(TopicStart.oldest(), recorder);
     publish(1, 2);
-    awaitTold("m1", "m2");
+    awaitNotified("m1", "m2");
     subscription.close();
     subscription.close();
-    awaitTold("m1", "m2", "closed");
+    awaitNotified("m1", "m2", "closed");
     publish(3, 4);
     compactAll();
     topic.subscribe(TopicStart.from(subscription.resumeFrom()), recorder);
     publish(5, 5);
 
-    awaitTold("m1", "m2", "closed", "m3", "m4", "m5");
+    awaitNotified("m1", "m2", "closed", "m3", "m4", "m5");
   }
 
   @Test
@@ -276,7 +276,7 @@ public abstract class TopicContract {
   @Test
   void messageOfSomebodyElse_isAnErrorThatNamesTheKey() {
     Topic<Long> numbers = store.coordination().topic("orders", Codec.int64());
-    List<Object> told = new CopyOnWriteArrayList<>();
+    List<Object> reported = new CopyOnWriteArrayList<>();
     topic.publish("no number");
     numbers.publish(7L);
     numbers.subscribe(
@@ -284,21 +284,21 @@ public abstract class TopicContract {
         new TopicListener<>() {
           @Override
           public void onMessages(TopicBatch<Long> batch) {
-            batch.messages().forEach(message -> told.add(message.value()));
+            batch.messages().forEach(message -> reported.add(message.value()));
           }
 
           @Override
           public void onGap(TopicGap gap) {
-            told.add(gap);
+            reported.add(gap);
           }
 
           @Override
           public void onUndecodable(UndecodableException failure, Revision revision) {
-            told.add(MESSAGES.contains(failure.key()));
+            reported.add(MESSAGES.contains(failure.key()));
           }
         });
 
-    await().untilAsserted(() -> assertThat(told).containsExactly(true, 7L));
+    await().untilAsserted(() -> assertThat(reported).containsExactly(true, 7L));
   }
 
   @Test
@@ -306,7 +306,7 @@ public abstract class TopicContract {
     store.coordination().topic("orders", Codec.bytes()).publish(Bytes.of((byte) 0xff));
     topic.subscribe(TopicStart.oldest(), recorder);
 
-    awaitTold("closed UndecodableException");
+    awaitNotified("closed UndecodableException");
   }
 
   @Test
@@ -323,13 +323,14 @@ public abstract class TopicContract {
     TopicSubscription kept = topic.subscribe(TopicStart.oldest(), failing);
     await()
         .untilAsserted(
-            () -> assertThat(failing.told).containsExactly("m1", "closed IllegalStateException"));
+            () ->
+                assertThat(failing.reported).containsExactly("m1", "closed IllegalStateException"));
     topic.subscribe(TopicStart.from(kept.resumeFrom()), failing);
 
     await()
         .untilAsserted(
             () ->
-                assertThat(failing.told)
+                assertThat(failing.reported)
                     .containsExactly(
                         "m1",
                         "closed IllegalStateException",
@@ -345,11 +346,11 @@ public abstract class TopicContract {
     publish(1, 1);
     other.publish("other");
 
-    awaitTold("other");
+    awaitNotified("other");
   }
 
   @Test
-  void badArguments_areRefused() {
+  void badArguments_areRejected() {
     assertThatThrownBy(() -> topic.publishAll(List.of()))
         .isInstanceOf(InvalidArgumentException.class);
     assertThatThrownBy(() -> topic.publishAll(Collections.nCopies(101, "x")))
@@ -371,7 +372,7 @@ public abstract class TopicContract {
     topic.publish("outside");
     team.publish("inside");
 
-    awaitTold("inside");
+    awaitNotified("inside");
   }
 
   @Test
@@ -381,7 +382,7 @@ public abstract class TopicContract {
     reader.subscribe(TopicStart.oldest(), recorder);
     publish(2, 2);
 
-    awaitTold("m1", "m2");
+    awaitNotified("m1", "m2");
     assertThatThrownBy(() -> reader.publish("x")).isInstanceOf(NotPermittedException.class);
   }
 
@@ -390,7 +391,7 @@ public abstract class TopicContract {
     topic.subscribe(TopicStart.now(), recorder);
     store.close();
 
-    awaitTold("closed");
+    awaitNotified("closed");
     assertThatThrownBy(() -> topic.publish("x")).isInstanceOf(StoreClosedException.class);
     assertThatThrownBy(() -> topic.subscribe(TopicStart.now(), recorder))
         .isInstanceOf(StoreClosedException.class);

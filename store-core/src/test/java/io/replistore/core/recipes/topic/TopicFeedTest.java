@@ -31,7 +31,7 @@ class TopicFeedTest implements TopicListener<String> {
   private final StoreTopic<String> topic =
       new StoreTopic<>(
           "t", store, Codec.utf8(), TopicOptions.DEFAULT, new RecipeContext(executor, ticker));
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   @AfterEach
   void close() {
@@ -40,41 +40,41 @@ class TopicFeedTest implements TopicListener<String> {
 
   @Override
   public void onMessages(TopicBatch<String> batch) {
-    batch.messages().forEach(message -> told.add(message.value()));
+    batch.messages().forEach(message -> reported.add(message.value()));
   }
 
   @Override
   public void onGap(TopicGap gap) {
-    told.add("gap");
+    reported.add("gap");
   }
 
   @Override
   public void onClosed(Throwable cause) {
-    told.add("closed");
+    reported.add("closed");
   }
 
   @Test
-  void compacted_noThreadToReadWhatIsKept_goesOnWhenThereIsOne() {
+  void compacted_noThreadToReadWhatIsKept_continuesWhenThereIsOne() {
     TopicStart first = TopicStart.from(topic.publish("a"));
     store.kv().compact(topic.publish("b"), o -> o.physically());
     executor.failNext(1);
     topic.subscribe(first, this);
-    assertThat(told).isEmpty();
+    assertThat(reported).isEmpty();
 
     ticker.advance(Duration.ofSeconds(1));
     topic.publish("c");
 
-    assertThat(told).containsExactly("a", "b", "c");
+    assertThat(reported).containsExactly("a", "b", "c");
   }
 
   @Test
-  void startAtOldest_messagesAreMoreThanOneAnswerCanHave_getsAll() {
+  void startAtOldest_messagesAreMoreThanOneResponseCanHave_getsAll() {
     for (int i = 0; i < 3; i++) {
       topic.publish(i + "x".repeat(MESSAGE_MAX / 2));
     }
 
     topic.subscribe(TopicStart.oldest(), this);
 
-    assertThat(told).extracting(message -> message.charAt(0)).containsExactly('0', '1', '2');
+    assertThat(reported).extracting(message -> message.charAt(0)).containsExactly('0', '1', '2');
   }
 }

@@ -90,7 +90,7 @@ class TopicModelTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void run_randomSteps_losesAndRepeatsNothingUntold(long seed) {
+  void run_randomSteps_losesAndRepeatsNothingUnreported(long seed) {
     Random random = new Random(seed);
     int gaps = 0;
     int messages = 0;

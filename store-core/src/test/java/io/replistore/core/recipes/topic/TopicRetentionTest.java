@@ -37,7 +37,7 @@ class TopicRetentionTest {
   }
 
   @Test
-  void keysExceedAnAnswer_keepsHardlyMoreThanItShould() {
+  void keysExceedAnResponse_keepsHardlyMoreThanItShould() {
     publish(KEPT, TopicOptions.MESSAGES_MAX);
     publish(KEPT / 10, KEPT);
 

@@ -111,7 +111,7 @@ class LiveViewTest {
   }
 
   @Test
-  void listener_hearsWhatIsThereAndEveryChange() {
+  void listener_receivesWhatIsThereAndEveryChange() {
     put("/a/1", "x");
     LiveView view = store.watch().view(RANGE);
     view.addListener(listener);
@@ -127,7 +127,7 @@ class LiveViewTest {
   }
 
   @Test
-  void compaction_ofWhatTheViewMissed_relistsAndTellsTheDifference() {
+  void compaction_ofWhatTheViewMissed_relistsAndReportsTheDifference() {
     put("/a/gone", "1");
     put("/a/kept", "1");
     put("/a/changed", "1");
@@ -270,7 +270,7 @@ class LiveViewTest {
   }
 
   @Test
-  void change_insideAListener_isHeardAfterwards() {
+  void change_insideAListener_isReceivedAfterwards() {
     LiveView view = store.watch().view(RANGE);
     view.addListener(
         update -> {
@@ -285,7 +285,7 @@ class LiveViewTest {
   }
 
   @Test
-  void subscription_closed_hearsNothingMore() {
+  void subscription_closed_receivesNothingMore() {
     LiveView view = store.watch().view(RANGE);
     Subscription subscription = view.addListener(listener);
     subscription.close();
@@ -314,7 +314,7 @@ class LiveViewTest {
   }
 
   @Test
-  void addListener_toAViewThatHasEnded_tellsTheLastContentAndTheEnd() {
+  void addListener_toAViewThatHasEnded_reportsTheLastContentAndTheEnd() {
     put("/a/1", "x");
     LiveView view = store.watch().view(RANGE);
     view.close();
@@ -351,7 +351,7 @@ class LiveViewTest {
   }
 
   @Test
-  void view_badInput_isRefused() {
+  void view_badInput_isRejected() {
     assertThatThrownBy(() -> store.watch().view(KeyRange.none()))
         .isInstanceOf(InvalidRangeException.class);
     assertThatThrownBy(() -> store.watch().view(RANGE, o -> o.entriesMax(0)))

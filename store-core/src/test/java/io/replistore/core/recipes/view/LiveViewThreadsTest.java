@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Views on a store with threads of its own. */
 class LiveViewThreadsTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final KeyRange RANGE = KeyRange.prefix("/a/");
 
   private final ReplicatedStore store =
@@ -70,11 +70,11 @@ class LiveViewThreadsTest {
       last = store.kv().put("/a/" + i % 10, "v" + i).revision();
     }
 
-    assertThat(view.await(last)).succeedsWithin(PATIENCE);
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(quick.map).hasSize(10));
+    assertThat(view.await(last)).succeedsWithin(TIMEOUT);
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(quick.map).hasSize(10));
     assertThat(slow.map).isEmpty();
     released.countDown();
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(slow.map).isEqualTo(map(view)));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(slow.map).isEqualTo(map(view)));
     assertThat(slow.misfits).isEmpty();
     assertThat(quick.misfits).isEmpty();
   }
@@ -86,7 +86,7 @@ class LiveViewThreadsTest {
   }
 
   @Test
-  void manyViews_listenersBlock_goOnAllTheSame() {
+  void manyViews_listenersBlock_resumeAllTheSame() {
     List<LiveView> views = new ArrayList<>();
     List<RecordingListener> listeners = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -95,7 +95,7 @@ class LiveViewThreadsTest {
       view.addListener(listener);
       views.add(view);
       listeners.add(listener);
-      assertThat(view.ready()).succeedsWithin(PATIENCE);
+      assertThat(view.ready()).succeedsWithin(TIMEOUT);
     }
     CountDownLatch blocked = new CountDownLatch(2);
     for (int i = 0; i < 2; i++) {
@@ -109,7 +109,7 @@ class LiveViewThreadsTest {
               });
     }
     store.kv().put("/hold", "now");
-    await().atMost(PATIENCE).until(() -> blocked.getCount() == 0);
+    await().atMost(TIMEOUT).until(() -> blocked.getCount() == 0);
     for (int i = 0; i < 50; i++) {
       store.kv().put("/a/" + i, "v");
     }
@@ -118,10 +118,10 @@ class LiveViewThreadsTest {
 
     List<KeyValue> expected = store.kv().range(RANGE).keyValues();
     for (int i = 0; i < views.size(); i++) {
-      assertThat(views.get(i).await(last)).succeedsWithin(PATIENCE);
+      assertThat(views.get(i).await(last)).succeedsWithin(TIMEOUT);
       assertThat(views.get(i).snapshot()).containsExactlyElementsOf(expected);
       RecordingListener listener = listeners.get(i);
-      await().atMost(PATIENCE).until(() -> List.copyOf(listener.map.values()).equals(expected));
+      await().atMost(TIMEOUT).until(() -> List.copyOf(listener.map.values()).equals(expected));
       assertThat(listener.map.values()).containsExactlyElementsOf(expected);
       assertThat(listener.misfits).isEmpty();
     }
@@ -157,14 +157,14 @@ class LiveViewThreadsTest {
                 }
               }));
     }
-    writers.forEach(writer -> assertThat(writer).succeedsWithin(PATIENCE));
+    writers.forEach(writer -> assertThat(writer).succeedsWithin(TIMEOUT));
     Revision last = store.kv().put("/a/last", "x").revision();
     List<KeyValue> expected = store.kv().range(RANGE).keyValues();
     for (int i = 0; i < views.size(); i++) {
       assertThat(views.get(i).await(last).join()).containsExactlyElementsOf(expected);
       RecordingListener listener = listeners.get(i);
       LiveView view = views.get(i);
-      await().atMost(PATIENCE).untilAsserted(() -> assertThat(listener.map).isEqualTo(map(view)));
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(listener.map).isEqualTo(map(view)));
       assertThat(listener.misfits).isEmpty();
     }
   }
@@ -190,10 +190,10 @@ class LiveViewThreadsTest {
     store.kv().put("/a/1", "x");
     entered.await();
     CompletableFuture<Void> closing = OwnThread.run(store::close);
-    await().atMost(PATIENCE).until(() -> view.state() == LiveView.State.CLOSED);
+    await().atMost(TIMEOUT).until(() -> view.state() == LiveView.State.CLOSED);
     assertThat(closing).isNotDone();
     released.countDown();
-    assertThat(closing).succeedsWithin(PATIENCE);
+    assertThat(closing).succeedsWithin(TIMEOUT);
     assertThat(last).hasValue("closed");
   }
 
@@ -208,7 +208,7 @@ class LiveViewThreadsTest {
         });
     store.kv().put("/a/1", "x");
 
-    assertThat(closed).succeedsWithin(PATIENCE);
+    assertThat(closed).succeedsWithin(TIMEOUT);
     assertThat(view.state()).isEqualTo(LiveView.State.CLOSED);
   }
 }

@@ -101,7 +101,7 @@ class RangeViewRetryTest {
   }
 
   @Test
-  void start_withoutALeader_saysSoAndTriesUntilThereIsOne() {
+  void start_withoutALeader_reportsItAndTriesUntilThereIsOne() {
     failure = new NoLeaderException();
     view.start();
 

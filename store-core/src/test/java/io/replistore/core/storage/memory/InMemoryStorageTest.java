@@ -47,7 +47,7 @@ class InMemoryStorageTest {
   }
 
   @Test
-  void restore_anyByteFlippedOrMissing_refusesAndKeepsOldContent() throws IOException {
+  void restore_anyByteFlippedOrMissing_rejectsAndKeepsOldContent() throws IOException {
     Path checkpoint = temp.resolve("checkpoint");
     try (InMemoryStorage storage = new InMemoryStorage()) {
       put(storage, INDEX, "key", "value");
@@ -58,17 +58,17 @@ class InMemoryStorageTest {
       for (int i = 0; i < good.length; i++) {
         byte[] bad = good.clone();
         bad[i] ^= 0x20;
-        assertRefused(storage, checkpoint, bad);
-        assertRefused(storage, checkpoint, Arrays.copyOf(good, i));
+        assertRejected(storage, checkpoint, bad);
+        assertRejected(storage, checkpoint, Arrays.copyOf(good, i));
       }
-      assertRefused(storage, checkpoint, Arrays.copyOf(good, good.length + 1));
+      assertRejected(storage, checkpoint, Arrays.copyOf(good, good.length + 1));
       Files.write(file, good);
       storage.restore(checkpoint);
       assertThat(entries(storage, INDEX)).containsExactly("key=value");
     }
   }
 
-  private static void assertRefused(InMemoryStorage storage, Path checkpoint, byte[] content)
+  private static void assertRejected(InMemoryStorage storage, Path checkpoint, byte[] content)
       throws IOException {
     Files.write(checkpoint.resolve("tables"), content);
     assertThatThrownBy(() -> storage.restore(checkpoint)).isInstanceOf(CorruptionException.class);

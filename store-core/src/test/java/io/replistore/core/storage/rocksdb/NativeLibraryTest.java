@@ -17,21 +17,21 @@ class NativeLibraryTest {
   @TempDir Path temp;
 
   @Test
-  void open_directoryOfTheLibraryIsMissing_saysSoEachTimeUntilItIsThere() throws Exception {
+  void open_directoryOfTheLibraryIsMissing_reportsItEachTimeUntilItIsThere() throws Exception {
     Path libraries = temp.resolve("libraries");
-    List<String> said = open(libraries);
+    List<String> reported = open(libraries);
 
-    assertThat(said).hasSize(3);
-    assertThat(said.subList(0, 2))
+    assertThat(reported).hasSize(3);
+    assertThat(reported.subList(0, 2))
         .allMatch(line -> line.startsWith(StorageException.class.getName()))
         .allMatch(line -> line.contains(libraries + ", which must be writable"))
         .allMatch(line -> line.contains("ROCKSDB_SHAREDLIB_DIR"));
-    assertThat(said.get(2)).isEqualTo(OPENED);
+    assertThat(reported.get(2)).isEqualTo(OPENED);
   }
 
   private List<String> open(Path libraries) throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    Path said = temp.resolve("said");
+    Path reported = temp.resolve("said");
     ProcessBuilder builder =
         new ProcessBuilder(
                 java,
@@ -42,7 +42,7 @@ class NativeLibraryTest {
                 NativeLibraryTest.class.getName(),
                 temp.resolve("data").toString(),
                 libraries.toString())
-            .redirectOutput(said.toFile())
+            .redirectOutput(reported.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
     Process process = builder.start();
@@ -51,7 +51,7 @@ class NativeLibraryTest {
     } finally {
       process.destroyForcibly();
     }
-    return Files.readAllLines(said);
+    return Files.readAllLines(reported);
   }
 
   /** Opens a storage three times, the last time with a directory for the library. */

@@ -44,7 +44,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void open_heldByOther_isRefusedUntilThatIsClosed() {
+  void open_heldByOther_isRejectedUntilThatIsClosed() {
     try (OrderedStorage storage = open()) {
       put(storage, INDEX, "a", "1");
       assertThatThrownBy(this::open)
@@ -58,7 +58,7 @@ class RocksDbFailureTest {
 
   /** As a tool does that opens the database itself. */
   @Test
-  void open_heldByRocksDbAlone_isRefused() throws RocksDBException {
+  void open_heldByRocksDbAlone_isRejected() throws RocksDBException {
     open().close();
     RocksDatabase other = RocksDatabase.open(temp.resolve("db"), RocksDbOptions.DEFAULT, false);
     assertThatThrownBy(this::open).isInstanceOf(DataDirectoryInUseException.class);
@@ -151,7 +151,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void failures_ofTheMedium_areToldFromDamage() {
+  void failures_ofTheMedium_areNotifiedFromDamage() {
     Status full = new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space left");
     Status damaged = new Status(Status.Code.Corruption, Status.SubCode.None, "bad checksum");
 
@@ -179,7 +179,7 @@ class RocksDbFailureTest {
   }
 
   @Test
-  void open_compressionMissing_isToldFromOtherFailures() {
+  void open_compressionMissing_isNotifiedFromOtherFailures() {
     Path directory = temp.resolve("db");
     assertThatThrownBy(
             () ->

@@ -49,7 +49,7 @@ class FinalCheckTest {
   }
 
   @Test
-  void compareFiles_changedOnDiskAfterImport_isToldApart() throws IOException {
+  void compareFiles_changedOnDiskAfterImport_isNotifiedApart() throws IOException {
     store.kv().put(file.key(), CONTENT);
     Files.writeString(file.path(), "changed");
 
@@ -76,7 +76,7 @@ class FinalCheckTest {
   }
 
   @Test
-  void compareWrites_refusedThereOrOtherValue_isNotSo() {
+  void compareWrites_rejectedThereOrOtherValue_isNotSo() {
     store.kv().put(WRITE, Writer.valueOf(WRITE));
     check.compareWrites(Map.of(WRITE, Fate.ACKNOWLEDGED));
     check.compareWrites(Map.of(WRITE, Fate.INDETERMINATE));

@@ -34,8 +34,8 @@ final class Certificates {
   }
 
   private static void create(Path file) throws IOException, InterruptedException {
-    Manifest asked = Manifest.read("certificate.yaml", "Certificate");
-    Object name = asked.list("spec", "dnsNames").get(0).yaml();
+    Manifest requested = Manifest.read("certificate.yaml", "Certificate");
+    Object name = requested.list("spec", "dnsNames").get(0).yaml();
     List<String> command =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),

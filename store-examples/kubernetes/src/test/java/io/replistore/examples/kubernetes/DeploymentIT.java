@@ -93,7 +93,7 @@ class DeploymentIT {
   }
 
   @Test
-  void statefulSet_scaledToFiveAndBack_goesOn() throws Exception {
+  void statefulSet_scaledToFiveAndBack_continues() throws Exception {
     runIfFull(
         (kubernetes, orders) -> {
           kubernetes.startVoters("orders-3", "orders-4");

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A client that gives orders all the time, to any pod, and remembers which were accepted. */
 final class Orders implements AutoCloseable {
-  private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
+  private static final Duration RESPONSE_MAX = Duration.ofMinutes(2);
 
   /** The pods are to have time for other things than orders. */
   private static final Duration PAUSE = Duration.ofMillis(50);
@@ -50,7 +50,7 @@ final class Orders implements AutoCloseable {
   /** Waits until more orders are accepted: the cluster works. */
   void awaitMore() {
     int before = count();
-    await("more orders").atMost(ANSWER_MAX).until(() -> count() > before + 3);
+    await("more orders").atMost(RESPONSE_MAX).until(() -> count() > before + 3);
   }
 
   /** Every pod must have every order that any pod has accepted. */

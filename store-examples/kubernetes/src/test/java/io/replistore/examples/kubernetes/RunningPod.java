@@ -30,26 +30,26 @@ record RunningPod(String name, String ip, int httpPort, Process process, Manifes
 
   /** The status of a GET; 0 if nobody answers. */
   int get(String path) {
-    return ask(HttpRequest.newBuilder(uri(path)).build());
+    return query(HttpRequest.newBuilder(uri(path)).build());
   }
 
   /** The status of a PUT; 0 if nobody answers. */
   int put(String path) {
-    return ask(HttpRequest.newBuilder(uri(path)).PUT(BodyPublishers.ofString(path)).build());
+    return query(HttpRequest.newBuilder(uri(path)).PUT(BodyPublishers.ofString(path)).build());
   }
 
   private URI uri(String path) {
     return URI.create("http://" + ip + ":" + httpPort + path);
   }
 
-  private static int ask(HttpRequest request) {
+  private static int query(HttpRequest request) {
     try {
-      HttpResponse<Void> answer =
+      HttpResponse<Void> response =
           CLIENT
               .sendAsync(request, BodyHandlers.discarding())
               .orTimeout(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS)
               .join();
-      return answer.statusCode();
+      return response.statusCode();
     } catch (CompletionException e) {
       return UNREACHED;
     }

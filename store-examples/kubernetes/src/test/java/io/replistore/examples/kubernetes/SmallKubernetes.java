@@ -37,7 +37,7 @@ final class SmallKubernetes implements AutoCloseable {
   }
 
   /** Shorter than in production, as pods that are gone are to be forgotten within the test. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration READY_MAX = Duration.ofMinutes(4);
   private static final String SERVICE = "orders-store.default.svc";
@@ -109,7 +109,7 @@ final class SmallKubernetes implements AutoCloseable {
     started++;
     String ip = network + started / 250 + "." + (1 + started % 250);
     Map<String, String> environment = new TreeMap<>(manifest.environment(name, ip));
-    environment.put("STORE_PATIENCE", PATIENCE.toString());
+    environment.put("STORE_PATIENCE", TIMEOUT.toString());
     environment.put("STORE_PORT", Integer.toString(storePort));
     environment.put("HTTP_PORT", Integer.toString(httpPort));
     environment.merge("JDK_JAVA_OPTIONS", options(manifest), (given, more) -> given + " " + more);

@@ -71,7 +71,7 @@ class PackagedServiceIT {
 
   @ParameterizedTest
   @MethodSource("packingsAndJdks")
-  void service_packed_answersAndEndsWithoutAComplaint(Packing packing, Jdk jdk) throws Exception {
+  void service_packed_respondsAndEndsWithoutAComplaint(Packing packing, Jdk jdk) throws Exception {
     List<Integer> ports = LoopbackPorts.free(2);
     int http = ports.get(0);
     List<String> command = jdk.java();

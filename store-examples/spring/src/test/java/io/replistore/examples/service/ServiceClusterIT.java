@@ -17,7 +17,7 @@ class ServiceClusterIT {
   private final ServiceClient client = new ServiceClient();
 
   @Test
-  void service_killedUpdatedAndStopped_answersAndLogsNoError(@TempDir Path directory)
+  void service_killedUpdatedAndStopped_respondsAndLogsNoError(@TempDir Path directory)
       throws Exception {
     List<Integer> ports = LoopbackPorts.free(6);
     List<Integer> http = ports.subList(3, 6);

@@ -15,7 +15,7 @@ class SettingsServiceTest {
   private final ServiceClient client = new ServiceClient();
 
   @Test
-  void service_inMemory_answers() throws Exception {
+  void service_inMemory_responds() throws Exception {
     try (ConfigurableApplicationContext context =
         SpringApplication.run(
             SettingsService.class,

@@ -30,8 +30,8 @@ class VisitsApplicationTest {
   }
 
   private static String read(URL page) throws IOException {
-    try (InputStream answer = page.openStream()) {
-      return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
+    try (InputStream response = page.openStream()) {
+      return new String(response.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 }

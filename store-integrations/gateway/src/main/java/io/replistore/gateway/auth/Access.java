@@ -44,7 +44,7 @@ public final class Access {
   }
 
   /** For a client whose certificate names an unknown user. */
-  static Access ofStranger(String name) {
+  static Access ofUnknownUser(String name) {
     return new Access(name, NEVER, false, Set.of(), List.of());
   }
 

@@ -24,7 +24,7 @@ final class StartupGate {
 
   // Both guarded by waiting.
   private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
-  private boolean isAsked;
+  private boolean isRequested;
 
   private volatile boolean isReached;
 
@@ -56,11 +56,11 @@ final class StartupGate {
     boolean isFirst;
     synchronized (waiting) {
       waiting.add(turn);
-      isFirst = !isAsked;
-      isAsked = true;
+      isFirst = !isRequested;
+      isRequested = true;
     }
     if (isFirst) {
-      ask();
+      query();
     }
     if (!turn.isDone()) {
       limit(turn, () -> giveUp(turn), timeout, timer);
@@ -68,11 +68,11 @@ final class StartupGate {
     return turn;
   }
 
-  private void ask() {
+  private void query() {
     try {
       CompletableFuture<?> unused = known.get().whenComplete((done, failure) -> end(failure));
     } catch (RuntimeException | Error e) {
-      refuse(e); // otherwise it would never be retried
+      reject(e); // otherwise it would never be retried
     }
   }
 
@@ -106,7 +106,7 @@ final class StartupGate {
     if (failure == null) {
       letPass();
     } else {
-      refuse(failure);
+      reject(failure);
     }
   }
 
@@ -121,7 +121,7 @@ final class StartupGate {
     synchronized (waiting) {
       CompletableFuture<Boolean> next = waiting.poll();
       if (next == null) {
-        isAsked = false;
+        isRequested = false;
         isReached = true;
       }
       return next;
@@ -129,13 +129,13 @@ final class StartupGate {
   }
 
   /** Fails all waiters. One that retries from its failure callback starts a new attempt instead. */
-  private void refuse(Throwable failure) {
-    List<CompletableFuture<Boolean>> refused;
+  private void reject(Throwable failure) {
+    List<CompletableFuture<Boolean>> rejected;
     synchronized (waiting) {
-      refused = List.copyOf(waiting);
+      rejected = List.copyOf(waiting);
       waiting.clear();
-      isAsked = false;
+      isRequested = false;
     }
-    refused.forEach(turn -> turn.completeExceptionally(failure));
+    rejected.forEach(turn -> turn.completeExceptionally(failure));
   }
 }

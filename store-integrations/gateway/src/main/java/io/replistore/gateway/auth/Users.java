@@ -154,7 +154,7 @@ public final class Users {
     }
     Optional<Access> found = user(name).map(user -> Access.of(name, user, permissions(user)));
     found.ifPresent(made -> access.put(name, made));
-    return found.orElseGet(() -> Access.ofStranger(name));
+    return found.orElseGet(() -> Access.ofUnknownUser(name));
   }
 
   private List<Permission> permissions(User user) {

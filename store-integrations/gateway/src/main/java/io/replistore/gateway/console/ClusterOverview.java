@@ -77,7 +77,7 @@ public record ClusterOverview(
 
   /** Queries the leader, so it may block for an election timeout. */
   public static ClusterOverview of(
-      ReplicatedStore store, RequestMetrics figures, @Nullable Instant lastSnapshot) {
+      ReplicatedStore store, RequestMetrics metrics, @Nullable Instant lastSnapshot) {
     ClusterHealth health = store.cluster().health();
     return new ClusterOverview(
         store.cluster().name(),
@@ -90,7 +90,7 @@ public record ClusterOverview(
         LastBackup.atLeader(store.cluster()),
         lastSnapshot == null ? null : lastSnapshot.toString(),
         RequestMetrics.INTERVAL.toSeconds(),
-        figures.all());
+        metrics.all());
   }
 
   private static String reason(LeaderAbsence absence) {

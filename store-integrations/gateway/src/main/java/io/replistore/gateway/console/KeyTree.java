@@ -21,7 +21,7 @@ public final class KeyTree {
   private static final int NODES_MAX = 100;
 
   /** How many keys are read at once. Those in the last folder are skipped, the others were not. */
-  private static final int KEYS_AT_ONCE = 100;
+  private static final int KEYS_PER_PAGE = 100;
 
   private KeyTree() {}
 
@@ -43,14 +43,14 @@ public final class KeyTree {
     KeyRange rest = range;
     while (nodes.size() < NODES_MAX) {
       List<KeyValue> read =
-          store.stream(rest, o -> o.serializable().keysOnly().limit(KEYS_AT_ONCE)).toList();
+          store.stream(rest, o -> o.serializable().keysOnly().limit(KEYS_PER_PAGE)).toList();
       for (KeyValue entry : read) {
         Bytes node = node(entry.key(), prefix.length());
         if (nodes.isEmpty() || !nodes.get(nodes.size() - 1).equals(node)) {
           nodes.add(node);
         }
       }
-      if (read.size() < KEYS_AT_ONCE) {
+      if (read.size() < KEYS_PER_PAGE) {
         return new Page(nodes, null);
       }
       rest = after(nodes.get(nodes.size() - 1), prefix.length(), range.endExclusive());

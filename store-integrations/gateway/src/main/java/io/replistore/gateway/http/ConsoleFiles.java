@@ -73,6 +73,6 @@ final class ConsoleFiles {
         .with("Referrer-Policy", "no-referrer")
         // Prevents stale files after an upgrade.
         .with("Cache-Control", "no-cache")
-        .answer(200, TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), ""), text);
+        .respond(200, TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), ""), text);
   }
 }

@@ -67,7 +67,7 @@ public final class ConsolePages {
     String name = exchange.path().substring(FOLDER.length());
     switch (name) {
       case "state" ->
-          answer(exchange, caller, StatusRequest.getDefaultInstance(), () -> state.apply(caller));
+          respond(exchange, caller, StatusRequest.getDefaultInstance(), () -> state.apply(caller));
       case "keys" -> keys(exchange, caller);
       default -> files.handle(exchange, name);
     }
@@ -92,7 +92,7 @@ public final class ConsolePages {
             .setSerializable(true)
             .setKeysOnly(true)
             .build();
-    answer(
+    respond(
         exchange,
         caller,
         request,
@@ -125,17 +125,17 @@ public final class ConsolePages {
   }
 
   /** Responds with the result of {@code read}, if the client is authorized for {@code request}. */
-  private void answer(Exchange exchange, Caller caller, Message request, Supplier<?> read) {
-    CompletableFuture<String> answer =
-        gate.answerLike(
+  private void respond(Exchange exchange, Caller caller, Message request, Supplier<?> read) {
+    CompletableFuture<String> response =
+        gate.respondLike(
             request,
             caller,
             () -> CompletableFuture.supplyAsync(() -> GSON.toJson(read.get()), blocking));
     Outcomes.of(
-        answer,
+        response,
         (text, failure) -> {
           if (failure == null) {
-            exchange.answer(200, "application/json", text);
+            exchange.respond(200, "application/json", text);
           } else {
             exchange.fail(ErrorMapping.status(failure));
           }

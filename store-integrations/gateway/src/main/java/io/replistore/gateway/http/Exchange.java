@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
 final class Exchange {
   private final ChannelHandlerContext context;
-  private final HttpHeaders asked;
+  private final HttpHeaders requested;
   private final boolean keepsAlive;
   private final OriginCheck browsers;
   private final Runnable onEnd;
@@ -56,7 +56,7 @@ final class Exchange {
       OriginCheck browsers,
       Runnable onEnd) {
     this.context = context;
-    this.asked = request.headers();
+    this.requested = request.headers();
     // Nothing after a malformed request is read.
     this.keepsAlive = HttpUtil.isKeepAlive(request) && request.decoderResult().isSuccess();
     this.browsers = browsers;
@@ -137,16 +137,16 @@ final class Exchange {
 
   /** Sends a browser to another page. */
   void redirect(String location) {
-    with(HttpHeaderNames.LOCATION.toString(), location).answer(302, "text/plain", "");
+    with(HttpHeaderNames.LOCATION.toString(), location).respond(302, "text/plain", "");
   }
 
   /** Responds with a complete text. */
-  void answer(int code, String type, String text) {
-    answer(code, type, Unpooled.wrappedBuffer(text.getBytes(UTF_8)));
+  void respond(int code, String type, String text) {
+    respond(code, type, Unpooled.wrappedBuffer(text.getBytes(UTF_8)));
   }
 
   /** Responds with a complete body, and releases it. */
-  void answer(int code, String type, ByteBuf body) {
+  void respond(int code, String type, ByteBuf body) {
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(code), body);
     describe(response, type);
@@ -156,12 +156,12 @@ final class Exchange {
 
   /** Responds with an error, using the field names of both old and new etcd releases. */
   void fail(Status status) {
-    answer(HttpCodes.of(status.getCode()), "application/json", ErrorText.of(status));
+    respond(HttpCodes.of(status.getCode()), "application/json", ErrorText.of(status));
   }
 
   /** Responds with an error to a streaming request. */
   void failStream(Status status) {
-    answer(HttpCodes.of(status.getCode()), "application/json", ErrorText.ofStream(status));
+    respond(HttpCodes.of(status.getCode()), "application/json", ErrorText.ofStream(status));
   }
 
   /** Starts a chunked response. */
@@ -211,7 +211,7 @@ final class Exchange {
         .add(further)
         .set(HttpHeaderNames.CONTENT_TYPE, type)
         .set("X-Content-Type-Options", "nosniff");
-    browsers.allow(asked, response.headers());
+    browsers.allow(requested, response.headers());
     HttpUtil.setKeepAlive(response, keepsAlive);
   }
 

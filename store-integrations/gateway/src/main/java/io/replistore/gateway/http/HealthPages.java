@@ -37,21 +37,22 @@ public final class HealthPages {
 
   private static final List<String> READY = List.of(DATA, LOCAL_READ, NO_LEARNER, READ);
 
-  private final Supplier<Optional<StoreException>> refusal;
+  private final Supplier<Optional<StoreException>> rejection;
 
-  /** Also reports the member as not serving while {@code refusal} returns a reason. */
-  public HealthPages(Supplier<Optional<StoreException>> refusal) {
-    this.refusal = refusal;
+  /** Also reports the member as not serving while {@code rejection} returns a reason. */
+  public HealthPages(Supplier<Optional<StoreException>> rejection) {
+    this.rejection = rejection;
   }
 
   /** Whether the member is ready, has a leader and no critical alarm, and serves a read. */
   void health(Exchange exchange, Caller caller) {
     Optional<String> reason = reason(exchange, caller);
     if (reason.isPresent() || isSerializable(exchange)) {
-      tell(exchange, reason.orElse(""));
+      report(exchange, reason.orElse(""));
     } else {
       read(
-          caller, failure -> tell(exchange, failure.map(text -> "RANGE ERROR:" + text).orElse("")));
+          caller,
+          failure -> report(exchange, failure.map(text -> "RANGE ERROR:" + text).orElse("")));
     }
   }
 
@@ -91,9 +92,9 @@ public final class HealthPages {
   }
 
   private void read(Caller caller, Consumer<Optional<String>> next) {
-    Optional<StoreException> refused = refusal.get();
-    if (refused.isPresent()) {
-      next.accept(refused.map(StoreException::describe));
+    Optional<StoreException> rejected = rejection.get();
+    if (rejected.isPresent()) {
+      next.accept(rejected.map(StoreException::describe));
       return;
     }
     Outcomes.of(
@@ -105,11 +106,11 @@ public final class HealthPages {
                     .map(StoreException::describe)));
   }
 
-  private static void tell(Exchange exchange, String reason) {
+  private static void report(Exchange exchange, String reason) {
     JsonObject body = new JsonObject();
     body.addProperty("health", Boolean.toString(reason.isEmpty()));
     body.addProperty("reason", reason);
-    exchange.answer(reason.isEmpty() ? 200 : 503, "application/json", body.toString());
+    exchange.respond(reason.isEmpty() ? 200 : 503, "application/json", body.toString());
   }
 
   /**
@@ -139,11 +140,11 @@ public final class HealthPages {
     if (wanted.contains(READ) && notReady.isPresent()) {
       // etcd has no check for this, and a probe that excludes the read must not depend on the
       // quorum.
-      tell(exchange, made, Stream.of(new Check(READ, notReady)));
+      report(exchange, made, Stream.of(new Check(READ, notReady)));
     } else if (wanted.contains(READ)) {
-      read(caller, failure -> tell(exchange, made, Stream.of(new Check(READ, failure))));
+      read(caller, failure -> report(exchange, made, Stream.of(new Check(READ, failure))));
     } else {
-      tell(exchange, made, Stream.empty());
+      report(exchange, made, Stream.empty());
     }
     return true;
   }
@@ -159,12 +160,12 @@ public final class HealthPages {
   }
 
   /** Lists the checks if one has failed, or on request. */
-  private static void tell(Exchange exchange, List<Check> made, Stream<Check> further) {
+  private static void report(Exchange exchange, List<Check> made, Stream<Check> further) {
     List<Check> checks = Stream.concat(made.stream(), further).toList();
-    boolean isWell = checks.stream().allMatch(check -> check.failure().isEmpty());
-    boolean isShort = isWell && exchange.parameter("verbose").isEmpty();
+    boolean isHealthy = checks.stream().allMatch(check -> check.failure().isEmpty());
+    boolean isShort = isHealthy && exchange.parameter("verbose").isEmpty();
     String details = isShort ? "" : checks.stream().map(Check::line).collect(Collectors.joining());
-    exchange.answer(isWell ? 200 : 503, TEXT, details + (isWell ? "ok\n" : ""));
+    exchange.respond(isHealthy ? 200 : 503, TEXT, details + (isHealthy ? "ok\n" : ""));
   }
 
   private record Check(String name, Optional<String> failure) {

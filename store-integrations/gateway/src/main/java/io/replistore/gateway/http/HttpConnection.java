@@ -84,15 +84,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
     Status rejection = request.rejection();
     if (request.decoderResult().isFailure()) {
       HttpResponseStatus problem = problem(request.decoderResult().cause());
-      exchange.answer(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
+      exchange.respond(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
     } else if (!browsers.admits(request.headers(), isEncrypted || json == null)) {
       exchange.fail(Status.PERMISSION_DENIED.withDescription("this host or origin is not allowed"));
     } else if (EtcdStatus.TOO_LARGE.status().equals(rejection)) {
-      exchange.answer(413, "application/json", ErrorText.of(EtcdStatus.TOO_LARGE.status()));
+      exchange.respond(413, "application/json", ErrorText.of(EtcdStatus.TOO_LARGE.status()));
     } else if (rejection != null) {
       exchange.fail(rejection);
     } else if (request.method().equals(HttpMethod.OPTIONS)) {
-      exchange.answer(200, "text/plain", "");
+      exchange.respond(200, "text/plain", "");
     } else if (json != null && path.startsWith("/v3")) {
       json.handle(exchange, request, caller(request));
     } else {

@@ -69,7 +69,7 @@ public final class JsonCalls {
       // Browsers follow links unprompted, and pages need no CORS permission for that.
       exchange.fail(Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
     } else if (call instanceof Call.Single<?, ?> single) {
-      turns.take(exchange, () -> answer(single, body, exchange, caller));
+      turns.take(exchange, () -> respond(single, body, exchange, caller));
     } else if (call instanceof Call.Streamed<?, ?> streamed) {
       turns.take(exchange, () -> stream(streamed, body, exchange, caller));
     } else {
@@ -77,10 +77,10 @@ public final class JsonCalls {
     }
   }
 
-  private <Q extends Message, A extends Message> void answer(
+  private <Q extends Message, A extends Message> void respond(
       Call.Single<Q, A> call, String body, Exchange exchange, Caller caller) {
-    CompletableFuture<A> answer = gate.answer(call, parse(call.method(), body), caller);
-    PendingResponse pending = new PendingResponse(answer);
+    CompletableFuture<A> response = gate.respond(call, parse(call.method(), body), caller);
+    PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
     exchange.whenOver(
         () -> {
@@ -88,16 +88,16 @@ public final class JsonCalls {
           share.release();
         });
     Outcomes.of(
-        answer,
+        response,
         (result, failure) -> {
           pending.forget();
-          if (answer.isCancelled()) {
+          if (response.isCancelled()) {
             return;
           }
           if (failure != null) {
             exchange.fail(ErrorMapping.status(failure));
           } else if (share.take(result.getSerializedSize())) {
-            exchange.attempt(() -> exchange.answer(200, TYPE, written(result)));
+            exchange.attempt(() -> exchange.respond(200, TYPE, written(result)));
           } else {
             exchange.fail(EtcdStatus.TOO_MANY_REQUESTS.status());
           }
@@ -109,15 +109,15 @@ public final class JsonCalls {
       Call.Streamed<Q, A> call, String body, Exchange exchange, Caller caller) {
     boolean isOne = call.method().getType().clientSendsOneMessage();
     Iterator<String> bodies = isOne ? List.of(body).iterator() : new JsonObjects(body);
-    ResponseQueue<A> answers = new ResponseQueue<>(new JsonSink<>(exchange), budget);
-    Call.Requests<Q> requests = gate.open(call, answers, caller);
-    exchange.whenWritable(answers::drain);
+    ResponseQueue<A> responses = new ResponseQueue<>(new JsonSink<>(exchange), budget);
+    Call.Requests<Q> requests = gate.open(call, responses, caller);
+    exchange.whenWritable(responses::drain);
     exchange.whenOver(
         () -> {
-          answers.close();
+          responses.close();
           requests.onClosed();
         });
-    handOn(call.method(), bodies, requests, answers, exchange);
+    handOn(call.method(), bodies, requests, responses, exchange);
   }
 
   /** Dispatches the remaining requests, each after the previous one was handled. */
@@ -125,14 +125,14 @@ public final class JsonCalls {
       MethodDescriptor<Q, ?> method,
       Iterator<String> bodies,
       Call.Requests<Q> requests,
-      ResponseQueue<?> answers,
+      ResponseQueue<?> responses,
       Exchange exchange) {
     Runnable further =
         () -> {
           try {
-            handOn(method, bodies, requests, answers, exchange);
+            handOn(method, bodies, requests, responses, exchange);
           } catch (StatusRuntimeException e) {
-            answers.fail(e); // The response may have started.
+            responses.fail(e); // The response may have started.
           }
         };
     Outcomes.of(
@@ -196,9 +196,9 @@ public final class JsonCalls {
     }
 
     @Override
-    public void send(A answer) {
+    public void send(A response) {
       begin();
-      exchange.send("{\"result\":" + text(answer) + "}\n");
+      exchange.send("{\"result\":" + text(response) + "}\n");
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class MetricsPage {
         CompletableFuture.supplyAsync(() -> text(caller.store()), blocking),
         (text, failure) -> {
           if (failure == null) {
-            exchange.answer(200, "text/plain; version=0.0.4; charset=utf-8", text);
+            exchange.respond(200, "text/plain; version=0.0.4; charset=utf-8", text);
           } else {
             exchange.fail(ErrorMapping.status(failure));
           }

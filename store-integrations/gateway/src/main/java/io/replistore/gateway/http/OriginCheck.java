@@ -85,10 +85,10 @@ public final class OriginCheck {
   }
 
   /** Adds the CORS headers that let the page read the response. */
-  void allow(HttpHeaders asked, HttpHeaders answered) {
-    String origin = asked.get(HttpHeaderNames.ORIGIN);
+  void allow(HttpHeaders requested, HttpHeaders responded) {
+    String origin = requested.get(HttpHeaderNames.ORIGIN);
     if (origin != null && isWelcome(origin)) {
-      answered
+      responded
           .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
           .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, "POST, GET, OPTIONS")
           .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, "accept, content-type, authorization")

@@ -28,7 +28,7 @@ public final class Pages {
       return;
     }
     switch (exchange.path()) {
-      case "/version" -> exchange.answer(200, "application/json", version());
+      case "/version" -> exchange.respond(200, "application/json", version());
       case "/health" -> health.health(exchange, caller);
       case "/metrics" -> metrics.handle(exchange, caller);
       default ->

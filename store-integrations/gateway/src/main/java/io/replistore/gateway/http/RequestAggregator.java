@@ -123,14 +123,14 @@ final class RequestAggregator extends SimpleChannelInboundHandler<HttpObject> {
       passOn(context, request);
       return;
     }
-    boolean asksFirst = HttpUtil.is100ContinueExpected(head);
+    boolean queriesFirst = HttpUtil.is100ContinueExpected(head);
     long length = HttpUtil.getContentLength(head, 0L);
     Status rejection = reserve(request, length);
     if (rejection != null) {
       // After Expect: 100-continue the body may or may not follow, so the next request cannot be
       // found.
-      reject(context, request, rejection, asksFirst);
-    } else if (asksFirst) {
+      reject(context, request, rejection, queriesFirst);
+    } else if (queriesFirst) {
       context.writeAndFlush(
           new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
     }

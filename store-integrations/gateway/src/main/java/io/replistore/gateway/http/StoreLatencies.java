@@ -79,9 +79,9 @@ public final class StoreLatencies implements TimingListener {
   }
 
   @Override
-  public void onRoundTrip(MemberId other, boolean answered, long nanos) {
+  public void onRoundTrip(MemberId other, boolean responded, long nanos) {
     Peer peer = peers.computeIfAbsent(other, key -> new Peer());
-    if (answered) {
+    if (responded) {
       peer.roundTrips.add(nanos);
     } else {
       peer.failures.increment();

@@ -19,26 +19,26 @@ import java.util.stream.Stream;
 public final class EtcdServices {
   private EtcdServices() {}
 
-  /** The calls that the gateway of {@code home} serves. */
-  public static List<Call<?, ?>> all(GatewayContext home) {
+  /** The calls that the gateway of {@code context} serves. */
+  public static List<Call<?, ?>> all(GatewayContext context) {
     return Stream.of(
-            new KeyValueCalls(home).all(),
-            watch(home),
-            new LeaseCalls(home).all(),
-            new ClusterCalls(home).all(),
-            new MaintenanceCalls(home).all(),
-            new AuthCalls(home).all(),
-            new LockCalls(home).all(),
-            new ElectionCalls(home).all(),
+            new KeyValueCalls(context).all(),
+            watch(context),
+            new LeaseCalls(context).all(),
+            new ClusterCalls(context).all(),
+            new MaintenanceCalls(context).all(),
+            new AuthCalls(context).all(),
+            new LockCalls(context).all(),
+            new ElectionCalls(context).all(),
             HealthCalls.all())
         .flatMap(List::stream)
         .toList();
   }
 
-  private static List<Call<?, ?>> watch(GatewayContext home) {
+  private static List<Call<?, ?>> watch(GatewayContext context) {
     return List.of(
         new Call.Streamed<>(
             WatchGrpc.getWatchMethod(),
-            (answers, caller) -> new WatchStream(home, answers, caller)));
+            (responses, caller) -> new WatchStream(context, responses, caller)));
   }
 }

@@ -119,7 +119,7 @@ public final class GatewayServer implements AutoCloseable {
             config.certificatesNameUsers(),
             limits.requestTimeout(),
             threads.timer(),
-            threads.answers(),
+            threads.responses(),
             threads.passwords());
     parts.add(guard::close);
     LeaderAbsence absence = new LeaderAbsence(store.cluster(), threads.timer(), ABSENCE_MAX);
@@ -127,7 +127,7 @@ public final class GatewayServer implements AutoCloseable {
     EtcdIds identity = new EtcdIds(store.cluster().name(), store.cluster().self());
     MemberMetadata notes = new MemberMetadata(store, identity, MemberMetadata.CALM);
     DelayedExecutor later = new DelayedExecutor(threads.timer(), threads.blocking());
-    GatewayContext home =
+    GatewayContext context =
         new GatewayContext(
             identity,
             threads.blocking(),
@@ -141,11 +141,11 @@ public final class GatewayServer implements AutoCloseable {
     CallerFactory callers =
         new CallerFactory(
             shown -> config.views().apply(store, shown),
-            threads.answers(),
+            threads.responses(),
             limits.requestTimeout());
-    List<Call<?, ?>> calls = EtcdServices.all(home);
+    List<Call<?, ?>> calls = EtcdServices.all(context);
     CallCounts counts = new CallCounts(calls);
-    this.gate = new CallLimiter(limits.callsMax(), absence, counts, new Authorizer(home));
+    this.gate = new CallLimiter(limits.callsMax(), absence, counts, new Authorizer(context));
     config
         .tls()
         .ifPresent(
@@ -154,12 +154,12 @@ public final class GatewayServer implements AutoCloseable {
     ClientTraffic traffic = new ClientTraffic();
     StoreLatencies times = new StoreLatencies(identity);
     parts.add(store.monitoring().addTimingListener(times));
-    SendBudget budget = new SendBudget(limits.answerBytesMax(), threads.answers());
+    SendBudget budget = new SendBudget(limits.answerBytesMax(), threads.responses());
     Future<?> unused =
         threads
             .timer()
             .scheduleWithFixedDelay(
-                budget::giveUpInVain, UNREAD_SECONDS, UNREAD_SECONDS, TimeUnit.SECONDS);
+                budget::abortStalled, UNREAD_SECONDS, UNREAD_SECONDS, TimeUnit.SECONDS);
     UploadLimits uploads =
         new UploadLimits(
             limits.requestBytesMax(), limits.requestTimeout().multipliedBy(UPLOAD_TIMEOUTS));
@@ -174,7 +174,7 @@ public final class GatewayServer implements AutoCloseable {
                         connections::get, traffic::receivedBytes, traffic::sentBytes),
                     times,
                     threads.blocking()),
-                config.hasConsole() ? Optional.of(console(store, home)) : Optional.empty()),
+                config.hasConsole() ? Optional.of(console(store, context)) : Optional.empty()),
             browsers,
             callers,
             uploads);
@@ -185,16 +185,17 @@ public final class GatewayServer implements AutoCloseable {
             new Protocols(http, GrpcUploads.installer(calls, uploads), accounts(limits)),
             config
                 .tls()
-                .map(tls -> new ServerTls(tls, config.certificatesNameUsers(), threads.answers())),
+                .map(
+                    tls -> new ServerTls(tls, config.certificatesNameUsers(), threads.responses())),
             listeners,
             connections));
     new GrpcServices(gate, new GrpcCallers(callers), budget).of(calls).forEach(builder::addService);
     this.server = builder.build();
     server.start();
     parts.add(server::shutdownNow);
-    home.urls().publish(store.cluster());
+    context.urls().publish(store.cluster());
     parts.add(notes.follow(this::clientUrls, later));
-    home.invitations().resume(store.cluster());
+    context.invitations().resume(store.cluster());
   }
 
   /** Opens a gateway. */
@@ -239,18 +240,18 @@ public final class GatewayServer implements AutoCloseable {
         .permitKeepAliveWithoutCalls(true);
   }
 
-  private ConsolePages console(ReplicatedStore store, GatewayContext home) {
-    RequestMetrics figures = new RequestMetrics();
-    parts.add(store.monitoring().addTimingListener(figures));
+  private ConsolePages console(ReplicatedStore store, GatewayContext context) {
+    RequestMetrics metrics = new RequestMetrics();
+    parts.add(store.monitoring().addTimingListener(metrics));
     long millis = RequestMetrics.INTERVAL.toMillis();
     Future<?> unused =
         threads
             .timer()
             .scheduleWithFixedDelay(
-                () -> figures.sample(store), millis, millis, TimeUnit.MILLISECONDS);
+                () -> metrics.sample(store), millis, millis, TimeUnit.MILLISECONDS);
     return new ConsolePages(
         gate,
-        caller -> ClusterOverview.of(caller.store(), figures, home.lastSnapshot().get()),
+        caller -> ClusterOverview.of(caller.store(), metrics, context.lastSnapshot().get()),
         threads.blocking());
   }
 

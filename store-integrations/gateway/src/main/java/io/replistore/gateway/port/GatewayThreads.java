@@ -46,7 +46,7 @@ final class GatewayThreads implements AutoCloseable {
 
   private final EventLoopGroup accepting = loops(1, "accept");
   private final EventLoopGroup connections = loops(PROCESSORS, "connection");
-  private final ExecutorService answers =
+  private final ExecutorService responses =
       Executors.newFixedThreadPool(Math.max(2, PROCESSORS), named("answer"));
   private final ThreadPoolExecutor blocking =
       new ThreadPoolExecutor(
@@ -103,8 +103,8 @@ final class GatewayThreads implements AutoCloseable {
     return connections;
   }
 
-  Executor answers() {
-    return answers;
+  Executor responses() {
+    return responses;
   }
 
   Executor blocking() {
@@ -130,7 +130,7 @@ final class GatewayThreads implements AutoCloseable {
     blocking.shutdownNow();
     backups.shutdownNow();
     passwords.shutdownNow();
-    answers.shutdown();
+    responses.shutdown();
     for (EventLoopGroup group : List.of(accepting, connections)) {
       group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
     }

@@ -35,7 +35,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
   /** The start of the HTTP/2 preface; no HTTP/1 method starts with it. */
   private static final byte[] PREFACE = "PRI * HTTP/2.0".getBytes(US_ASCII);
 
-  private static final int PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 30;
 
   private final GrpcHttp2ConnectionHandler grpc;
   private final Protocols protocols;
@@ -66,8 +66,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
     count.add(context.channel());
-    tooLate =
-        context.executor().schedule(() -> context.close(), PATIENCE_SECONDS, TimeUnit.SECONDS);
+    tooLate = context.executor().schedule(() -> context.close(), TIMEOUT_SECONDS, TimeUnit.SECONDS);
     ListenEndpoint listener = ListenEndpoint.of(listeners, context.channel().localAddress());
     try {
       tls.filter(used -> listener.takesTls())
@@ -112,12 +111,12 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     boolean takesCalls =
         ListenEndpoint.of(listeners, context.channel().localAddress()).takesCalls();
     if (!isPreface) {
-      handOver(context, protocols.http().handlers(session(context), takesCalls, connection));
+      transfer(context, protocols.http().handlers(session(context), takesCalls, connection));
     } else if (!takesCalls) {
       context.close();
     } else if (length == PREFACE.length) {
       protocols.grpcLimits().accept(grpc, connection);
-      handOver(context, InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
+      transfer(context, InternalProtocolNegotiators.serverPlaintext().newHandler(grpc));
       // The handler that was just added has taken its place now.
     }
   }
@@ -127,7 +126,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     return encryption == null ? null : encryption.engine().getSession();
   }
 
-  private void handOver(ChannelHandlerContext context, ChannelHandler... next) {
+  private void transfer(ChannelHandlerContext context, ChannelHandler... next) {
     ChannelPipeline pipeline = context.pipeline();
     String after = context.name();
     for (ChannelHandler handler : next) {

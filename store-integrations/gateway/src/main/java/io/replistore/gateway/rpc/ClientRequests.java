@@ -10,13 +10,13 @@ import io.replistore.gateway.translate.Outcomes;
 /** Dispatches a stream's requests, each after the previous one has been handled. */
 final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
   private final Call.Requests<Q> requests;
-  private final ResponseQueue<A> answers;
+  private final ResponseQueue<A> responses;
   private final ServerCallStreamObserver<A> client;
 
   ClientRequests(
-      Call.Requests<Q> requests, ResponseQueue<A> answers, ServerCallStreamObserver<A> client) {
+      Call.Requests<Q> requests, ResponseQueue<A> responses, ServerCallStreamObserver<A> client) {
     this.requests = requests;
-    this.answers = answers;
+    this.responses = responses;
     this.client = client;
     client.setOnCancelHandler(this::close);
     client.setOnCloseHandler(this::close);
@@ -24,7 +24,7 @@ final class ClientRequests<Q, A extends Message> implements StreamObserver<Q> {
   }
 
   private void close() {
-    answers.close();
+    responses.close();
     requests.onClosed();
   }
 

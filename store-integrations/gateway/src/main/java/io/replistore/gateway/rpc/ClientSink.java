@@ -16,8 +16,8 @@ record ClientSink<A>(ServerCallStreamObserver<A> client) implements ResponseQueu
   }
 
   @Override
-  public void send(A answer) {
-    client.onNext(answer);
+  public void send(A response) {
+    client.onNext(response);
   }
 
   @Override

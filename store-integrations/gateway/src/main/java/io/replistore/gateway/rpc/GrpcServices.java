@@ -60,15 +60,15 @@ public final class GrpcServices {
       ServerCallHandler<Q, A> handler =
           ServerCalls.asyncUnaryCall(
               (request, client) ->
-                  answer(call, request, caller, (ServerCallStreamObserver<A>) client));
+                  respond(call, request, caller, (ServerCallStreamObserver<A>) client));
       return handler.startCall(transport, headers);
     };
   }
 
-  private <Q extends Message, A extends Message> void answer(
+  private <Q extends Message, A extends Message> void respond(
       Call.Single<Q, A> call, Q request, Caller caller, ServerCallStreamObserver<A> client) {
-    CompletableFuture<A> answer = gate.answer(call, request, caller);
-    PendingResponse pending = new PendingResponse(answer);
+    CompletableFuture<A> response = gate.respond(call, request, caller);
+    PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
     client.setOnCancelHandler(
         () -> {
@@ -77,7 +77,7 @@ public final class GrpcServices {
         });
     client.setOnCloseHandler(share::release);
     Outcomes.of(
-        answer,
+        response,
         (result, failure) -> {
           pending.forget();
           if (failure != null) {
@@ -104,12 +104,12 @@ public final class GrpcServices {
 
   private <Q extends Message, A extends Message> StreamObserver<Q> open(
       Call.Streamed<Q, A> call, Caller caller, ServerCallStreamObserver<A> client) {
-    ResponseQueue<A> answers = new ResponseQueue<>(new ClientSink<>(client), budget);
+    ResponseQueue<A> responses = new ResponseQueue<>(new ClientSink<>(client), budget);
     client.disableAutoRequest();
-    client.setOnReadyHandler(answers::drain);
+    client.setOnReadyHandler(responses::drain);
     try {
-      Call.Requests<Q> requests = gate.open(call, answers, caller);
-      return new ClientRequests<>(requests, answers, client);
+      Call.Requests<Q> requests = gate.open(call, responses, caller);
+      return new ClientRequests<>(requests, responses, client);
     } catch (RuntimeException e) {
       client.onError(ErrorMapping.status(e).asRuntimeException());
       return new Ignored<>();

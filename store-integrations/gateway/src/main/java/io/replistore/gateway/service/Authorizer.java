@@ -23,13 +23,13 @@ import java.util.function.Supplier;
  * ones.
  */
 public final class Authorizer {
-  private final GatewayContext home;
+  private final GatewayContext context;
   private final Authenticator guard;
 
-  /** Authenticates clients with the guard of {@code home}. */
-  public Authorizer(GatewayContext home) {
-    this.home = home;
-    this.guard = home.guard();
+  /** Authenticates clients with the guard of {@code context}. */
+  public Authorizer(GatewayContext context) {
+    this.context = context;
+    this.guard = context.guard();
   }
 
   /**
@@ -82,9 +82,9 @@ public final class Authorizer {
       if (admitted == Permit.GRANTED) {
         return action.get();
       }
-      CancellableFuture<A> answer = CancellableFuture.of(admitted).then(passed -> action.get());
-      answer.cancelWith(admitted);
-      return answer;
+      CancellableFuture<A> response = CancellableFuture.of(admitted).then(passed -> action.get());
+      response.cancelWith(admitted);
+      return response;
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -145,7 +145,7 @@ public final class Authorizer {
       return each(leases.written(), caller, access.unwritable());
     }
     return request instanceof LeaseLeasesRequest
-        ? CancellableFuture.of(home.blocking(() -> all(caller)))
+        ? CancellableFuture.of(context.blocking(() -> all(caller)))
             .then(all -> each(all, caller, access.unreadable()))
         : each(leases.read(), caller, access.unreadable());
   }

@@ -40,14 +40,14 @@ public sealed interface Call<Q extends Message, A extends Message> {
      * Starts executing {@code request}. May throw if it is invalid. If the client disconnects, the
      * future is cancelled.
      */
-    CompletableFuture<A> answer(Q request, Caller caller);
+    CompletableFuture<A> respond(Q request, Caller caller);
   }
 
   /** Opens a stream. */
   @FunctionalInterface
   interface Opener<Q, A extends Message> {
-    /** Opens a stream that sends {@code answers}; returns the handler of its requests. */
-    Requests<Q> open(ResponseQueue<A> answers, Caller caller);
+    /** Opens a stream that sends {@code responses}; returns the handler of its requests. */
+    Requests<Q> open(ResponseQueue<A> responses, Caller caller);
   }
 
   /** Handles the requests of a stream. It is never called concurrently. */

@@ -65,33 +65,35 @@ public final class CallLimiter implements AutoCloseable {
   }
 
   /** Executes a call. Cancel the returned future if the client disconnects. */
-  public <Q extends Message, A extends Message> CompletableFuture<A> answer(
+  public <Q extends Message, A extends Message> CompletableFuture<A> respond(
       Call.Single<Q, A> call, Q request, Caller caller) {
     CallCounts.Running running = counts.begin(call);
     boolean hasCodes = !WITHOUT_CODES.contains(call.method().getServiceName());
-    CompletableFuture<A> answer =
-        answerLike(
+    CompletableFuture<A> response =
+        respondLike(
             request,
             caller,
-            admitted -> call.action().answer(request, admitted),
+            admitted -> call.action().respond(request, admitted),
             failure ->
                 running.end(
                     failure == null
                         ? Status.OK
                         : ErrorMapping.known(
                             hasCodes ? failure : ErrorMapping.withoutCode(failure))));
-    return hasCodes ? answer : CancellableFuture.of(answer).mapFailure(ErrorMapping::withoutCode);
+    return hasCodes
+        ? response
+        : CancellableFuture.of(response).mapFailure(ErrorMapping::withoutCode);
   }
 
   /**
    * Runs {@code action}, which has its own response format, if the client may make {@code request}.
    */
-  public <A> CompletableFuture<A> answerLike(
+  public <A> CompletableFuture<A> respondLike(
       Message request, Caller caller, Supplier<CompletableFuture<A>> action) {
-    return answerLike(request, caller, admitted -> action.get(), failure -> {});
+    return respondLike(request, caller, admitted -> action.get(), failure -> {});
   }
 
-  private <A> CompletableFuture<A> answerLike(
+  private <A> CompletableFuture<A> respondLike(
       Message request,
       Caller caller,
       Function<Caller, CompletableFuture<A>> action,
@@ -114,7 +116,7 @@ public final class CallLimiter implements AutoCloseable {
 
   /** Opens a stream. */
   public <Q extends Message, A extends Message> Call.Requests<Q> open(
-      Call.Streamed<Q, A> call, ResponseQueue<A> answers, Caller caller) {
+      Call.Streamed<Q, A> call, ResponseQueue<A> responses, Caller caller) {
     CallCounts.Running running = counts.begin(call);
     Subscription place;
     try {
@@ -124,11 +126,11 @@ public final class CallLimiter implements AutoCloseable {
       throw e;
     }
     Subscription need =
-        caller.needsLeader() ? absence.onAbsence(() -> answers.fail(noLeader())) : () -> {};
-    Call.Requests<Q> requests = call.opener().open(answers, caller);
-    open.add(answers);
+        caller.needsLeader() ? absence.onAbsence(() -> responses.fail(noLeader())) : () -> {};
+    Call.Requests<Q> requests = call.opener().open(responses, caller);
+    open.add(responses);
     return new Counted<>(
-        new Admitted<>(requests, answers, caller), answers, List.of(place, need), running);
+        new Admitted<>(requests, responses, caller), responses, List.of(place, need), running);
   }
 
   /**
@@ -138,7 +140,7 @@ public final class CallLimiter implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    open.forEach(answers -> answers.fail(EtcdStatus.STOPPED.exception()));
+    open.forEach(responses -> responses.fail(EtcdStatus.STOPPED.exception()));
   }
 
   /** Takes a slot for a unary call; closing the result frees it. */
@@ -197,12 +199,12 @@ public final class CallLimiter implements AutoCloseable {
   /** Checks each request of a stream. */
   private final class Admitted<Q extends Message> implements Call.Requests<Q> {
     private final Call.Requests<Q> requests;
-    private final ResponseQueue<?> answers;
+    private final ResponseQueue<?> responses;
     private final Caller caller;
 
-    Admitted(Call.Requests<Q> requests, ResponseQueue<?> answers, Caller caller) {
+    Admitted(Call.Requests<Q> requests, ResponseQueue<?> responses, Caller caller) {
       this.requests = requests;
-      this.answers = answers;
+      this.responses = responses;
       this.caller = caller;
     }
 
@@ -212,11 +214,11 @@ public final class CallLimiter implements AutoCloseable {
           .passInStream(request, caller, () -> requests.next(request).thenApply(done -> true))
           .exceptionally(
               failure -> {
-                answers.fail(failure);
+                responses.fail(failure);
                 return false;
               })
           // A client that sends without reading would fill the heap with responses.
-          .thenCompose(done -> answers.whenRead());
+          .thenCompose(done -> responses.whenRead());
     }
 
     @Override
@@ -236,18 +238,18 @@ public final class CallLimiter implements AutoCloseable {
 
   private final class Counted<Q> implements Call.Requests<Q> {
     private final Call.Requests<Q> requests;
-    private final ResponseQueue<?> answers;
+    private final ResponseQueue<?> responses;
     private final List<Subscription> held;
     private final CallCounts.Running running;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     Counted(
         Call.Requests<Q> requests,
-        ResponseQueue<?> answers,
+        ResponseQueue<?> responses,
         List<Subscription> held,
         CallCounts.Running running) {
       this.requests = requests;
-      this.answers = answers;
+      this.responses = responses;
       this.held = held;
       this.running = running;
     }
@@ -266,8 +268,8 @@ public final class CallLimiter implements AutoCloseable {
     public void onClosed() {
       if (isClosed.compareAndSet(false, true)) {
         held.forEach(Subscription::close);
-        open.remove(answers);
-        running.end(answers.ending());
+        open.remove(responses);
+        running.end(responses.ending());
         requests.onClosed();
       }
     }

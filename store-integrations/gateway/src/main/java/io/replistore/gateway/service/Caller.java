@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param direct the same view, completing on the thread that has the result, which may be the apply
  *     thread: only for responses of a few bytes
  * @param timeout the timeout of the client's requests
- * @param patience the client's own deadline, for calls that may outlast the request timeout
+ * @param clientTimeout the client's own deadline, for calls that may outlast the request timeout
  * @param needsLeader whether the client wants the call to fail while there is no leader
  * @param token the client's auth token
  * @param certificates the client's certificate chain, its own first
@@ -33,7 +33,7 @@ public record Caller(
     AsyncStore async,
     AsyncStore direct,
     Duration timeout,
-    Duration patience,
+    Duration clientTimeout,
     boolean needsLeader,
     Optional<String> token,
     List<X509Certificate> certificates,
@@ -50,7 +50,7 @@ public record Caller(
         async,
         direct,
         timeout,
-        patience,
+        clientTimeout,
         needsLeader,
         token,
         certificates,

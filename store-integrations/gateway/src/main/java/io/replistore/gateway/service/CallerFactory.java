@@ -21,7 +21,7 @@ public final class CallerFactory {
   private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
 
   /** The longest timeout that a store accepts. */
-  private static final Duration PATIENCE_MAX = Duration.ofDays(1);
+  private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
   private final Function<List<X509Certificate>, ReplicatedStore> stores;
   private final Executor executor;
@@ -67,13 +67,13 @@ public final class CallerFactory {
       List<X509Certificate> certificates,
       ConnectionResources connection) {
     Known store = known(stores.apply(certificates));
-    Duration patience = limited(timeout.orElse(PATIENCE_MAX), PATIENCE_MAX);
+    Duration clientTimeout = limited(timeout.orElse(TIMEOUT_MAX), TIMEOUT_MAX);
     return new Caller(
         store.store(),
         store.async(),
         store.direct(),
-        limited(patience, timeoutMax),
-        patience,
+        limited(clientTimeout, timeoutMax),
+        clientTimeout,
         needsLeader,
         token.map(shown -> BEARER.matcher(shown).replaceFirst("")),
         certificates,

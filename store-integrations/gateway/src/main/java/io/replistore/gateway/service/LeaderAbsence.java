@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 /** Notifies streams that require a leader when there has been none for a while. */
 public final class LeaderAbsence implements AutoCloseable {
   private final ScheduledExecutorService timer;
-  private final Duration patience;
+  private final Duration timeout;
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private final Subscription subscription;
 
   // Guarded by this object.
   private @Nullable Future<?> due;
 
-  /** Watches {@code cluster}; an election may take {@code patience}. */
-  public LeaderAbsence(Cluster cluster, ScheduledExecutorService timer, Duration patience) {
+  /** Watches {@code cluster}; an election may take {@code timeout}. */
+  public LeaderAbsence(Cluster cluster, ScheduledExecutorService timer, Duration timeout) {
     this.timer = timer;
-    this.patience = patience;
+    this.timeout = timeout;
     this.subscription = cluster.addListener((leader, term) -> onLeader(leader));
   }
 
@@ -51,7 +51,7 @@ public final class LeaderAbsence implements AutoCloseable {
       try {
         due =
             timer.schedule(
-                () -> listeners.forEach(Runnable::run), patience.toMillis(), TimeUnit.MILLISECONDS);
+                () -> listeners.forEach(Runnable::run), timeout.toMillis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         // The gateway is being closed, which ends all streams.
       }

@@ -46,36 +46,37 @@ public final class ErrorMapping {
   private static final Logger log = LoggerFactory.getLogger(ErrorMapping.class);
 
   /** Most specific first. */
-  private static final Map<Class<? extends Throwable>, EtcdStatus> REFUSALS = new LinkedHashMap<>();
+  private static final Map<Class<? extends Throwable>, EtcdStatus> REJECTIONS =
+      new LinkedHashMap<>();
 
   static {
-    REFUSALS.put(EmptyKeyException.class, EtcdStatus.KEY_EMPTY);
-    REFUSALS.put(KeyNotFoundException.class, EtcdStatus.KEY_NOT_FOUND);
-    REFUSALS.put(DuplicateKeyException.class, EtcdStatus.KEY_TWICE);
-    REFUSALS.put(CompactedException.class, EtcdStatus.COMPACTED);
-    REFUSALS.put(FutureRevisionException.class, EtcdStatus.FUTURE_REVISION);
-    REFUSALS.put(LeaseNotFoundException.class, EtcdStatus.LEASE_NOT_FOUND);
-    REFUSALS.put(LeaseExistsException.class, EtcdStatus.LEASE_EXISTS);
-    REFUSALS.put(InvalidDurationException.class, EtcdStatus.LEASE_TOO_LONG);
-    REFUSALS.put(NoSpaceException.class, EtcdStatus.NO_SPACE);
-    REFUSALS.put(OverloadedException.class, EtcdStatus.TOO_MANY_REQUESTS);
-    REFUSALS.put(AnswerTooLargeException.class, EtcdStatus.ANSWER_TOO_LARGE);
-    REFUSALS.put(NotPermittedException.class, EtcdStatus.NOT_PERMITTED);
-    REFUSALS.put(LeaseKeysOutsideException.class, EtcdStatus.NOT_PERMITTED);
-    REFUSALS.put(LearnerException.class, EtcdStatus.LEARNER);
-    REFUSALS.put(MemberNotFoundException.class, EtcdStatus.MEMBER_NOT_FOUND);
-    REFUSALS.put(MemberExistsException.class, EtcdStatus.MEMBER_URLS_TAKEN);
-    REFUSALS.put(NotLearnerException.class, EtcdStatus.NOT_LEARNER);
-    REFUSALS.put(LearnerNotReadyException.class, EtcdStatus.LEARNER_BEHIND);
-    REFUSALS.put(InvalidConfigException.class, EtcdStatus.BAD_LEADER);
-    REFUSALS.put(NoLeaderException.class, EtcdStatus.NO_LEADER);
-    REFUSALS.put(UnavailableException.class, EtcdStatus.TIMED_OUT);
-    REFUSALS.put(IndeterminateException.class, EtcdStatus.TIMED_OUT);
-    REFUSALS.put(StoreClosedException.class, EtcdStatus.STOPPED);
-    REFUSALS.put(StorageException.class, EtcdStatus.STOPPED);
-    REFUSALS.put(CorruptionException.class, EtcdStatus.STOPPED);
-    REFUSALS.put(UnsupportedFormatException.class, EtcdStatus.STOPPED);
-    REFUSALS.put(MemberRemovedException.class, EtcdStatus.STOPPED);
+    REJECTIONS.put(EmptyKeyException.class, EtcdStatus.KEY_EMPTY);
+    REJECTIONS.put(KeyNotFoundException.class, EtcdStatus.KEY_NOT_FOUND);
+    REJECTIONS.put(DuplicateKeyException.class, EtcdStatus.KEY_TWICE);
+    REJECTIONS.put(CompactedException.class, EtcdStatus.COMPACTED);
+    REJECTIONS.put(FutureRevisionException.class, EtcdStatus.FUTURE_REVISION);
+    REJECTIONS.put(LeaseNotFoundException.class, EtcdStatus.LEASE_NOT_FOUND);
+    REJECTIONS.put(LeaseExistsException.class, EtcdStatus.LEASE_EXISTS);
+    REJECTIONS.put(InvalidDurationException.class, EtcdStatus.LEASE_TOO_LONG);
+    REJECTIONS.put(NoSpaceException.class, EtcdStatus.NO_SPACE);
+    REJECTIONS.put(OverloadedException.class, EtcdStatus.TOO_MANY_REQUESTS);
+    REJECTIONS.put(AnswerTooLargeException.class, EtcdStatus.ANSWER_TOO_LARGE);
+    REJECTIONS.put(NotPermittedException.class, EtcdStatus.NOT_PERMITTED);
+    REJECTIONS.put(LeaseKeysOutsideException.class, EtcdStatus.NOT_PERMITTED);
+    REJECTIONS.put(LearnerException.class, EtcdStatus.LEARNER);
+    REJECTIONS.put(MemberNotFoundException.class, EtcdStatus.MEMBER_NOT_FOUND);
+    REJECTIONS.put(MemberExistsException.class, EtcdStatus.MEMBER_URLS_TAKEN);
+    REJECTIONS.put(NotLearnerException.class, EtcdStatus.NOT_LEARNER);
+    REJECTIONS.put(LearnerNotReadyException.class, EtcdStatus.LEARNER_BEHIND);
+    REJECTIONS.put(InvalidConfigException.class, EtcdStatus.BAD_LEADER);
+    REJECTIONS.put(NoLeaderException.class, EtcdStatus.NO_LEADER);
+    REJECTIONS.put(UnavailableException.class, EtcdStatus.TIMED_OUT);
+    REJECTIONS.put(IndeterminateException.class, EtcdStatus.TIMED_OUT);
+    REJECTIONS.put(StoreClosedException.class, EtcdStatus.STOPPED);
+    REJECTIONS.put(StorageException.class, EtcdStatus.STOPPED);
+    REJECTIONS.put(CorruptionException.class, EtcdStatus.STOPPED);
+    REJECTIONS.put(UnsupportedFormatException.class, EtcdStatus.STOPPED);
+    REJECTIONS.put(MemberRemovedException.class, EtcdStatus.STOPPED);
   }
 
   private ErrorMapping() {}
@@ -92,10 +93,10 @@ public final class ErrorMapping {
   /** The status for {@code failure}, without logging. */
   public static Status known(Throwable failure) {
     Throwable cause = unwrapped(failure);
-    if (cause instanceof StatusRuntimeException refused) {
-      return refused.getStatus();
+    if (cause instanceof StatusRuntimeException rejected) {
+      return rejected.getStatus();
     }
-    return cause instanceof CancellationException ? Status.CANCELLED : refusal(cause).status();
+    return cause instanceof CancellationException ? Status.CANCELLED : rejection(cause).status();
   }
 
   /**
@@ -121,7 +122,7 @@ public final class ErrorMapping {
     return cause;
   }
 
-  private static EtcdStatus refusal(Throwable failure) {
+  private static EtcdStatus rejection(Throwable failure) {
     if (failure instanceof LimitExceededException exceeded) {
       return ofLimit(exceeded.limit());
     }
@@ -133,7 +134,7 @@ public final class ErrorMapping {
       boolean isAnybodyLeft = !risk.answering().isEmpty() || !risk.silent().isEmpty();
       return isAnybodyLeft ? EtcdStatus.UNHEALTHY : EtcdStatus.NOT_ENOUGH_STARTED;
     }
-    return REFUSALS.entrySet().stream()
+    return REJECTIONS.entrySet().stream()
         .filter(entry -> entry.getKey().isInstance(failure))
         .map(Map.Entry::getValue)
         .findFirst()

@@ -27,12 +27,12 @@ public final class Outcomes {
         };
     of(
         future,
-        (answer, failure) -> {
+        (response, failure) -> {
           try {
-            action.accept(answer, failure);
+            action.accept(response, failure);
           } finally {
             if (failure == null) {
-              seen.complete(answer);
+              seen.complete(response);
             } else {
               seen.completeExceptionally(failure);
             }
@@ -49,9 +49,9 @@ public final class Outcomes {
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
     CompletableFuture<T> unused =
         future.whenComplete(
-            (answer, failure) -> {
+            (response, failure) -> {
               try {
-                action.accept(answer, failure);
+                action.accept(response, failure);
               } catch (RuntimeException | Error e) {
                 log.error("cannot handle a response", e);
               }

@@ -123,19 +123,19 @@ public final class Reads {
   }
 
   /** The response to a single-key lookup. */
-  public static RangeResponse answer(
+  public static RangeResponse response(
       RangeRequest request, GetResult result, ResponseHeader header) {
-    RangeResponse.Builder answer = RangeResponse.newBuilder().setHeader(header);
+    RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(header);
     KeyValue found = result.keyValue();
     if (found != null) {
-      answer.addKvs(Wire.keyValue(request.getKeysOnly() ? found.withoutValue() : found));
-      answer.setCount(1);
+      response.addKvs(Wire.keyValue(request.getKeysOnly() ? found.withoutValue() : found));
+      response.setCount(1);
     }
-    return answer.build();
+    return response.build();
   }
 
   /** The response to any other read. */
-  public static RangeResponse answer(
+  public static RangeResponse response(
       RangeRequest request, RangeResult result, ResponseHeader header) {
     List<KeyValue> entries = result.keyValues();
     boolean more = result.more();
@@ -143,12 +143,12 @@ public final class Reads {
       more = entries.size() > request.getLimit();
       entries = firstSorted(request, entries);
     }
-    RangeResponse.Builder answer =
+    RangeResponse.Builder response =
         RangeResponse.newBuilder().setHeader(header).setMore(more).setCount(result.count());
     for (KeyValue entry : entries) {
-      answer.addKvs(Wire.keyValue(request.getKeysOnly() ? entry.withoutValue() : entry));
+      response.addKvs(Wire.keyValue(request.getKeysOnly() ? entry.withoutValue() : entry));
     }
-    return answer.build();
+    return response.build();
   }
 
   private static List<KeyValue> firstSorted(RangeRequest request, List<KeyValue> entries) {

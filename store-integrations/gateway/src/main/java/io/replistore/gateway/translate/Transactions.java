@@ -148,31 +148,31 @@ public final class Transactions {
   }
 
   /** The response to a transaction. */
-  public static TxnResponse answer(
+  public static TxnResponse response(
       KvPb.TxnRequest request, TxnResult result, ResponseHeader header) {
-    TxnResponse.Builder answer =
+    TxnResponse.Builder response =
         TxnResponse.newBuilder().setHeader(header).setSucceeded(result.succeeded());
-    List<RequestOp> asked =
+    List<RequestOp> requested =
         result.succeeded() ? request.getSuccessList() : request.getFailureList();
-    for (int i = 0; i < asked.size(); i++) {
-      answer.addResponses(answer(asked.get(i), result.results().get(i)));
+    for (int i = 0; i < requested.size(); i++) {
+      response.addResponses(response(requested.get(i), result.results().get(i)));
     }
-    return answer.build();
+    return response.build();
   }
 
-  private static ResponseOp answer(RequestOp asked, OpResult result) {
+  private static ResponseOp response(RequestOp requested, OpResult result) {
     ResponseHeader header =
         ResponseHeader.newBuilder().setRevision(result.revision().value()).build();
-    ResponseOp.Builder answer = ResponseOp.newBuilder();
+    ResponseOp.Builder response = ResponseOp.newBuilder();
     if (result instanceof RangeResult range) {
-      answer.setResponseRange(Reads.answer(asked.getRequestRange(), range, header));
+      response.setResponseRange(Reads.response(requested.getRequestRange(), range, header));
     } else if (result instanceof PutResult put) {
-      answer.setResponsePut(Writes.answer(put, header));
+      response.setResponsePut(Writes.response(put, header));
     } else if (result instanceof DeleteResult delete) {
-      answer.setResponseDeleteRange(Writes.answer(delete, header));
+      response.setResponseDeleteRange(Writes.response(delete, header));
     } else if (result instanceof TxnResult txn) {
-      answer.setResponseTxn(answer(asked.getRequestTxn(), txn, header));
+      response.setResponseTxn(response(requested.getRequestTxn(), txn, header));
     }
-    return answer.build();
+    return response.build();
   }
 }

@@ -36,8 +36,8 @@ public final class WatchMessages {
   }
 
   /** The cancel reason; clients compare it with Go's formatting of the error. */
-  public static String reason(StatusRuntimeException refusal) {
-    Status status = refusal.getStatus();
+  public static String reason(StatusRuntimeException rejection) {
+    Status status = rejection.getStatus();
     return "rpc error: code = "
         + GrpcCodeNames.of(status.getCode())
         + " desc = "

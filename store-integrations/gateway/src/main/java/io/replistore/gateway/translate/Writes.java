@@ -56,20 +56,20 @@ public final class Writes {
   }
 
   /** The response to a put. */
-  public static PutResponse answer(PutResult result, ResponseHeader header) {
-    PutResponse.Builder answer = PutResponse.newBuilder().setHeader(header);
+  public static PutResponse response(PutResult result, ResponseHeader header) {
+    PutResponse.Builder response = PutResponse.newBuilder().setHeader(header);
     KeyValue previous = result.previous();
     if (previous != null) {
-      answer.setPrevKv(Wire.keyValue(previous));
+      response.setPrevKv(Wire.keyValue(previous));
     }
-    return answer.build();
+    return response.build();
   }
 
   /** The response to a delete. */
-  public static DeleteRangeResponse answer(DeleteResult result, ResponseHeader header) {
-    DeleteRangeResponse.Builder answer =
+  public static DeleteRangeResponse response(DeleteResult result, ResponseHeader header) {
+    DeleteRangeResponse.Builder response =
         DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deleted());
-    result.previous().forEach(entry -> answer.addPrevKvs(Wire.keyValue(entry)));
-    return answer.build();
+    result.previous().forEach(entry -> response.addPrevKvs(Wire.keyValue(entry)));
+    return response.build();
   }
 }

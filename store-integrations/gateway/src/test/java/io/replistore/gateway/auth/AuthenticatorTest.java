@@ -57,7 +57,7 @@ class AuthenticatorTest {
     return guard.access(guard.users().now(), Optional.empty(), List.of());
   }
 
-  private <E extends StoreException> E refused(Class<E> reason) {
+  private <E extends StoreException> E rejected(Class<E> reason) {
     return catchThrowableOfType(reason, this::access);
   }
 
@@ -70,18 +70,18 @@ class AuthenticatorTest {
   void access_storeHasEnded_eachClientGetsAnExceptionOfItsOwn() {
     store.close();
 
-    assertThat(refused(StoreClosedException.class))
-        .isNotSameAs(refused(StoreClosedException.class));
+    assertThat(rejected(StoreClosedException.class))
+        .isNotSameAs(rejected(StoreClosedException.class));
   }
 
   @Test
-  void access_viewOfTheUsersHasEnded_isRefusedUntilTheyAreKnownAgain() {
+  void access_viewOfTheUsersHasEnded_isRejectedUntilTheyAreKnownAgain() {
     AtomicInteger changes = new AtomicInteger();
     Subscription unused = guard.onChange(changes::incrementAndGet);
     assertThat(access().isUnlimited()).isTrue();
 
     endView();
-    assertThat(refused(MemoryExhaustedException.class)).isNotNull();
+    assertThat(rejected(MemoryExhaustedException.class)).isNotNull();
     assertThat(guard.failure()).isPresent();
     store.kv().put(Users.STATE, AuthCodec.of(new AuthState(true, 2, Bytes.utf8("secret"))));
     assertThat(changes).hasValue(0);
@@ -93,13 +93,13 @@ class AuthenticatorTest {
   }
 
   @Test
-  void access_storeEndsWhileTheUsersAreNotKnown_isRefusedForGood() {
+  void access_storeEndsWhileTheUsersAreNotKnown_isRejectedForGood() {
     endView();
     store.close();
 
     later.remove().run();
 
-    assertThat(refused(StoreClosedException.class)).isNotNull();
+    assertThat(rejected(StoreClosedException.class)).isNotNull();
     assertThat(later).isEmpty();
   }
 }

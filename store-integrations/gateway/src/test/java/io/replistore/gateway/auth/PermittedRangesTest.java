@@ -21,7 +21,7 @@ class PermittedRangesTest {
   }
 
   @Test
-  void contains_anyRanges_asIfEachKeyWereAsked() {
+  void contains_anyRanges_asIfEachKeyWereRequested() {
     Random random = new Random(1);
     for (int run = 0; run < 2_000; run++) {
       boolean[] held = new boolean[9];

@@ -100,7 +100,7 @@ class StartupGateTest {
   }
 
   @Test
-  void questionFails_soDoesWhoWaits_andTheNextOneAsksAgain() {
+  void questionFails_soDoesWhoWaits_andTheNextOneQueriesAgain() {
     AtomicInteger questions = new AtomicInteger();
     StartupGate readiness =
         new StartupGate(

@@ -40,17 +40,17 @@ class LastBackupTest {
               () -> {
                 ReplicatedStore leader = cluster.leader().store();
                 new RequestMetrics().sample(leader);
-                String told = LastBackup.atLeader(cluster.followers().get(0).store().cluster());
+                String reported = LastBackup.atLeader(cluster.followers().get(0).store().cluster());
                 assertThat(leader.monitoring().scheduledBackups().get(0).newest())
                     .map(Instant::toString)
                     .get()
-                    .isEqualTo(told);
+                    .isEqualTo(reported);
               });
     }
   }
 
   @Test
-  void publish_viewOfTheStore_tellsNothing() {
+  void publish_viewOfTheStore_reportsNothing() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       awaitBackup(store);
       LastBackup.publish(store.readOnly());
@@ -59,13 +59,13 @@ class LastBackupTest {
   }
 
   @Test
-  void publish_allAttributesTaken_figuresGoOn() {
+  void publish_allAttributesTaken_metricsResume() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       IntStream.range(0, 16).forEach(i -> store.cluster().setAttribute("a" + i, ""));
       awaitBackup(store);
-      RequestMetrics figures = new RequestMetrics();
-      figures.sample(store);
-      assertThat(figures.all()).hasSize(1);
+      RequestMetrics metrics = new RequestMetrics();
+      metrics.sample(store);
+      assertThat(metrics.all()).hasSize(1);
     }
   }
 }

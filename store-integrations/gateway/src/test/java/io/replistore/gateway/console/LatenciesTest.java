@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LatenciesTest {
   @Test
-  void most_areWithinTheTimeThatIsTold() {
+  void most_areWithinTheTimeThatIsNotified() {
     Latencies latencies = new Latencies();
     for (int i = 0; i < 995; i++) {
       latencies.add(1_000_000);

@@ -55,7 +55,8 @@ class ExchangeTest {
   }
 
   @Test
-  void answerInParts_endedByTheThreadOfTheConnection_endsAfterThePartsOfOthers() throws Exception {
+  void responseInParts_endedByTheThreadOfTheConnection_endsAfterThePartsOfOthers()
+      throws Exception {
     withExchange(
         (channel, exchange) -> {
           channel

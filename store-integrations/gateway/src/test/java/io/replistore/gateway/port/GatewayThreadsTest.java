@@ -17,7 +17,7 @@ class GatewayThreadsTest {
     try (GatewayThreads threads = new GatewayThreads()) {
       USER.set("ann");
       Thread.currentThread().setContextClassLoader(null);
-      for (Executor pool : List.of(threads.answers(), threads.connections(), threads.timer())) {
+      for (Executor pool : List.of(threads.responses(), threads.connections(), threads.timer())) {
         assertThat(CompletableFuture.supplyAsync(USER::get, pool).join()).isNull();
         assertThat(
                 CompletableFuture.supplyAsync(

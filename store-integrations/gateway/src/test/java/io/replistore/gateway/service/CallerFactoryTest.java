@@ -19,8 +19,8 @@ class CallerFactoryTest {
     assertThat(timeout(Optional.of(Duration.ofSeconds(2)))).isEqualTo(Duration.ofSeconds(2));
     assertThat(timeout(Optional.of(Duration.ofSeconds(60)))).isEqualTo(MAX);
     assertThat(timeout(Optional.empty())).isEqualTo(MAX);
-    assertThat(caller(Optional.of(Duration.ofSeconds(60))).patience()).hasSeconds(60);
-    assertThat(caller(Optional.empty()).patience()).isEqualTo(Duration.ofDays(1));
+    assertThat(caller(Optional.of(Duration.ofSeconds(60))).clientTimeout()).hasSeconds(60);
+    assertThat(caller(Optional.empty()).clientTimeout()).isEqualTo(Duration.ofDays(1));
   }
 
   @Test

@@ -56,7 +56,7 @@ class PermitTest {
   private static WeakReference<Permit> closed(Authenticator guard, Caller caller) {
     Permit permit = Permit.granted(guard, caller, access -> access.requireRead(KeyRange.all()));
     permit.close();
-    permit.whenRevoked(refusal -> {});
+    permit.whenRevoked(rejection -> {});
     return new WeakReference<>(permit);
   }
 }

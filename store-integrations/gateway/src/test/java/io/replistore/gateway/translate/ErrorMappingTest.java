@@ -25,7 +25,7 @@ class ErrorMappingTest {
 
   @ParameterizedTest
   @MethodSource("whatStopsAMember")
-  void memberHasStopped_clientsGoOnElsewhere(StoreException cause) {
+  void memberHasStopped_clientsResumeElsewhere(StoreException cause) {
     assertThat(ErrorMapping.known(cause)).isSameAs(EtcdStatus.STOPPED.status());
   }
 }

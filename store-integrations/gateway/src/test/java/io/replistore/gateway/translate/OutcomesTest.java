@@ -12,10 +12,10 @@ class OutcomesTest {
   private final List<String> seen = new ArrayList<>();
 
   @Test
-  void after_answered_isSeenOnlyAfterTheAction() {
+  void after_responded_isSeenOnlyAfterTheAction() {
     Outcomes.of(
-        Outcomes.after(future, (answer, failure) -> seen.add("action " + answer)),
-        (answer, failure) -> seen.add("caller " + answer));
+        Outcomes.after(future, (response, failure) -> seen.add("action " + response)),
+        (response, failure) -> seen.add("caller " + response));
 
     future.complete("a");
 
@@ -23,11 +23,11 @@ class OutcomesTest {
   }
 
   @Test
-  void after_actionFails_isAnsweredAllTheSame() {
+  void after_actionFails_getsAResponseAllTheSame() {
     CompletableFuture<String> after =
         Outcomes.after(
             future,
-            (answer, failure) -> {
+            (response, failure) -> {
               throw new IllegalStateException("a test fails on purpose");
             });
 
@@ -39,7 +39,7 @@ class OutcomesTest {
   @Test
   void after_isCancelled_cancelsTheFuture() {
     CompletableFuture<String> after =
-        Outcomes.after(future, (answer, failure) -> seen.add(failure.getClass().getSimpleName()));
+        Outcomes.after(future, (response, failure) -> seen.add(failure.getClass().getSimpleName()));
 
     assertThat(after.cancel(false)).isTrue();
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A lock of the store with the semantics of {@link java.util.concurrent.locks.ReentrantLock}. */
 final class RegistryLock implements Lock {
   /** After this time the acquisition is retried, which loses the position in the queue. */
-  private static final Duration PATIENCE = Duration.ofDays(1);
+  private static final Duration TIMEOUT = Duration.ofDays(1);
 
   private final SessionRecipes recipes;
   private final FencedLock lock;
@@ -54,7 +54,7 @@ final class RegistryLock implements Lock {
 
   @Override
   public void lockInterruptibly() throws InterruptedException {
-    while (!tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    while (!tryLock(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       // The lock is still held elsewhere, or there is no leader.
     }
   }
@@ -67,7 +67,7 @@ final class RegistryLock implements Lock {
     // Lock.tryLock() ignores the interrupt flag, which would fail the request to the store.
     boolean interrupted = Thread.interrupted();
     try {
-      locked = local && (isReentry(mine) || take(mine, ask(() -> lock.tryLock().orElse(null))));
+      locked = local && (isReentry(mine) || take(mine, query(() -> lock.tryLock().orElse(null))));
       return locked;
     } finally {
       leaveUnless(locked, local, mine);
@@ -117,7 +117,7 @@ final class RegistryLock implements Lock {
   /** Returns null if the timeout or the maximum wait of one attempt expires. */
   private @Nullable HeldLock waitPatiently(long deadline) throws InterruptedException {
     try {
-      HeldLock held = ask(() -> request(deadline - System.nanoTime()));
+      HeldLock held = query(() -> request(deadline - System.nanoTime()));
       if (held != null && Thread.interrupted()) {
         held.close();
         throw new InterruptedException();
@@ -135,7 +135,7 @@ final class RegistryLock implements Lock {
 
   private @Nullable HeldLock request(long nanos) {
     return nanos > 0
-        ? lock.lock(Duration.ofNanos(Math.min(nanos, PATIENCE.toNanos())))
+        ? lock.lock(Duration.ofNanos(Math.min(nanos, TIMEOUT.toNanos())))
         : lock.tryLock().orElse(null);
   }
 
@@ -143,7 +143,7 @@ final class RegistryLock implements Lock {
    * Retries if the session is lost while waiting. The store replaces its default session, but not
    * one that the application opened.
    */
-  private @Nullable HeldLock ask(Supplier<@Nullable HeldLock> request) {
+  private @Nullable HeldLock query(Supplier<@Nullable HeldLock> request) {
     while (true) {
       try {
         return request.get();

@@ -122,13 +122,13 @@ class LeaderHandoverTest {
     assertOrderlyHandover((initiator, context) -> initiator.stop(() -> {}));
   }
 
-  private void assertOrderlyHandover(BiConsumer<ReplistoreLeaderInitiator, Context> handOver) {
+  private void assertOrderlyHandover(BiConsumer<ReplistoreLeaderInitiator, Context> transfer) {
     Worker a = new Worker("a");
     ReplistoreLeaderInitiator initiator = start(store.coordination().openSession(), a);
     Context context = a.context.join();
     start(store.coordination().openSession(), new Worker("b"));
 
-    handOver.accept(initiator, context);
+    transfer.accept(initiator, context);
 
     await().until(() -> calls.contains("a interrupted"));
     assertThat(context.isLeader()).isFalse();

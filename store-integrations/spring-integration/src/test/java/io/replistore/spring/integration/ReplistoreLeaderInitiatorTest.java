@@ -47,7 +47,7 @@ class ReplistoreLeaderInitiatorTest {
   }
 
   @Test
-  void stop_listenerIsSlow_endsWhenItWasTold() {
+  void stop_listenerIsSlow_endsWhenItWasNotified() {
     try (ReplicatedStore store = InMemoryStore.create()) {
       List<Object> events = new CopyOnWriteArrayList<>();
       CompletableFuture<Void> mayEnd = new CompletableFuture<>();
@@ -88,43 +88,43 @@ class ReplistoreLeaderInitiatorTest {
   }
 
   @Test
-  void candidateAndListenersThrow_allOfThemAreTold() {
+  void candidateAndListenersThrow_allOfThemAreNotified() {
     try (ReplicatedStore store = InMemoryStore.create()) {
-      List<String> told = new CopyOnWriteArrayList<>();
+      List<String> reported = new CopyOnWriteArrayList<>();
       ReplistoreLeaderInitiator initiator =
-          new ReplistoreLeaderInitiator(store.coordination(), new ThrowingCandidate(told));
+          new ReplistoreLeaderInitiator(store.coordination(), new ThrowingCandidate(reported));
       initiator.setApplicationEventPublisher(
-          event -> tellAndThrow(told, event.getClass().getSimpleName()));
+          event -> notifyAndThrow(reported, event.getClass().getSimpleName()));
       initiator.start();
-      await().until(() -> told.size() >= 4);
+      await().until(() -> reported.size() >= 4);
 
       initiator.stop();
 
-      assertThat(told).startsWith("OnGrantedEvent", "granted", "revoked", "OnRevokedEvent");
+      assertThat(reported).startsWith("OnGrantedEvent", "granted", "revoked", "OnRevokedEvent");
     }
   }
 
-  private static void tellAndThrow(List<String> told, String what) {
-    told.add(what);
+  private static void notifyAndThrow(List<String> reported, String what) {
+    reported.add(what);
     throw new IllegalStateException("as if");
   }
 
   private static final class ThrowingCandidate extends AbstractCandidate {
-    private final List<String> told;
+    private final List<String> reported;
 
-    ThrowingCandidate(List<String> told) {
+    ThrowingCandidate(List<String> reported) {
       super("a", "billing");
-      this.told = told;
+      this.reported = reported;
     }
 
     @Override
     public void onGranted(Context context) {
-      tellAndThrow(told, "granted");
+      notifyAndThrow(reported, "granted");
     }
 
     @Override
     public void onRevoked(Context context) {
-      tellAndThrow(told, "revoked");
+      notifyAndThrow(reported, "revoked");
     }
   }
 

@@ -69,7 +69,7 @@ class ReplistoreLockRegistryTest {
 
   /** The store waits for a year at most, and the registry for a day before it asks again. */
   @Test
-  void tryLock_forLongerThanTheStoreWaits_asksAgain() {
+  void tryLock_forLongerThanTheStoreWaits_queriesAgain() {
     ManualTicker clock = new ManualTicker();
     try (ReplicatedStore own = InMemoryStore.create(o -> o.ticker(clock))) {
       Lock held = new ReplistoreLockRegistry(own.coordination().openSession()).obtain("a");
@@ -105,7 +105,7 @@ class ReplistoreLockRegistryTest {
   }
 
   @Test
-  void sessionIsLost_callsThatWait_goOnWithTheNext() {
+  void sessionIsLost_callsThatWait_resumeWithTheNext() {
     Map<String, ThrowingConsumer<Lock>> calls =
         Map.of(
             "a", Lock::lock,
@@ -153,7 +153,7 @@ class ReplistoreLockRegistryTest {
   }
 
   @Test
-  void unlock_lockWasLost_saysSo() {
+  void unlock_lockWasLost_reportsIt() {
     Lock lock = here.obtain("a");
     lock.lock();
     store.kv().delete(KeyRange.prefix("/coordination/lock/a/"));

@@ -136,7 +136,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
   }
 
   /** Sets the listener for latency measurements. Must be called before the node starts. */
-  public void tellTimes(TimingListener listener) {
+  public void reportTimes(TimingListener listener) {
     timings = listener;
   }
 
@@ -224,7 +224,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
       List<Outcome> outcomes = entries.isEmpty() ? List.of() : machine.apply(List.copyOf(entries));
       timings.onLogStep(LogStep.APPLY, System.nanoTime() - began);
       whenApplied.onApplied(batchEntries, taken - batchEntries, batchBytes);
-      answer(List.copyOf(awaited), outcomes);
+      respond(List.copyOf(awaited), outcomes);
     }
     clearBatch();
   }
@@ -238,10 +238,10 @@ public final class RaftStateMachine extends StateMachineAdapter {
   }
 
   /** Notifies each proposer separately, so that one failure does not affect the others. */
-  private void answer(List<Awaited> answered, List<Outcome> outcomes) {
-    for (Awaited one : answered) {
+  private void respond(List<Awaited> responded, List<Outcome> outcomes) {
+    for (Awaited one : responded) {
       List<Outcome> own = outcomes.subList(one.from, one.to);
-      if (!one.proposer.onAppliedAtOnce(own)) {
+      if (!one.proposer.onAppliedInline(own)) {
         Tasks.executeOrRun(executors.completer(), () -> one.proposer.onApplied(own));
       }
     }
@@ -292,8 +292,8 @@ public final class RaftStateMachine extends StateMachineAdapter {
 
   /** jraft describes the failure in its status, and sometimes adds a cause. */
   private static StoreException ofNode(RaftException e) {
-    String said = Objects.requireNonNullElse(e.getStatus().getErrorMsg(), e.getType().name());
-    String what = "the Raft node has stopped: " + said;
+    String reported = Objects.requireNonNullElse(e.getStatus().getErrorMsg(), e.getType().name());
+    String what = "the Raft node has stopped: " + reported;
     StoreException failure = StoreException.unexpected(what, e.getCause());
     return DISK_ERRORS.contains(e.getType()) && failure instanceof CorruptionException
         ? new StorageException(what, e.getCause())

@@ -7,10 +7,10 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Action;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Decision;
+import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Observation;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Peers;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Seed;
-import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Situation;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
@@ -219,7 +219,7 @@ public final class Bootstrap {
     return waited().compareTo(neededAfter) >= 0;
   }
 
-  private Situation situation() {
+  private Observation observation() {
     List<String> founders =
         members.founders().stream()
             .map(MemberEntry::id)
@@ -229,7 +229,7 @@ public final class Bootstrap {
     List<String> callers = byName.keySet().stream().filter(n -> !founders.contains(n)).toList();
     // Read first: a result that arrives in between must not look like one without addresses.
     boolean isPending = settings.discovery().isPresent() && !members.addresses().hasDiscovered();
-    return new Situation(
+    return new Observation(
         settings.rule(),
         seed,
         new Peers(
@@ -244,7 +244,7 @@ public final class Bootstrap {
 
   private synchronized void evaluate() {
     if (!isDecided) {
-      Situation now = situation();
+      Observation now = observation();
       status = new Status(status.base(), needsLeader(), BootstrapPolicy.isPreparing(now));
       apply(BootstrapPolicy.decide(now));
     }
@@ -310,7 +310,7 @@ public final class Bootstrap {
     if (isDecided) {
       return Optional.empty();
     }
-    Decision decision = BootstrapPolicy.decide(situation());
+    Decision decision = BootstrapPolicy.decide(observation());
     return backupFailure
         .filter(failure -> decision.action() == Action.READ_BACKUP)
         .map(failure -> "this member has no data, and restoreFrom is being retried: " + failure)

@@ -106,7 +106,7 @@ public final class BootstrapPolicy {
    * @param listeningPeriod the time within which a running member contacts this one
    * @param needsLeader whether a request on an initial member has used up half of its timeout
    */
-  record Situation(
+  record Observation(
       Rule rule,
       Seed seed,
       Peers peers,
@@ -137,7 +137,7 @@ public final class BootstrapPolicy {
   /** An action, and the reason to show to the operator. */
   record Decision(Action action, String reason) {}
 
-  static Decision decide(Situation now) {
+  static Decision decide(Observation now) {
     Peers peers = now.peers();
     List<String> inCluster =
         names(IN_CLUSTER::equals, List.of(peers.founders(), peers.callers(), peers.discovered()));
@@ -174,7 +174,7 @@ public final class BootstrapPolicy {
   }
 
   /** Whether the other initial members must not count on this one yet. */
-  static boolean isPreparing(Situation now) {
+  static boolean isPreparing(Observation now) {
     return forbidden(now.rule()).isEmpty()
         && (now.seed() == Seed.PENDING || searching(now).isPresent());
   }
@@ -184,7 +184,7 @@ public final class BootstrapPolicy {
     return state == READY || state == PREPARING || (own == Seed.PENDING && state == OTHER_BACKUP);
   }
 
-  private static Optional<String> missingFounders(Situation now, List<String> missing) {
+  private static Optional<String> missingFounders(Observation now, List<String> missing) {
     if (missing.isEmpty() || isMajorityEnough(now, missing)) {
       return Optional.empty();
     }
@@ -207,7 +207,7 @@ public final class BootstrapPolicy {
   }
 
   /** A staged backup proves that a cluster existed, so a missing member may have newer data. */
-  private static boolean isMajorityEnough(Situation now, List<String> missing) {
+  private static boolean isMajorityEnough(Observation now, List<String> missing) {
     int all = now.peers().founders().size() + 1;
     return now.rule() == Rule.MAJORITY
         && now.seed() != Seed.STAGED
@@ -229,7 +229,7 @@ public final class BootstrapPolicy {
   }
 
   /** Why an existing cluster may still turn up; empty if the search is over. */
-  private static Optional<String> searching(Situation now) {
+  private static Optional<String> searching(Observation now) {
     if (now.seed() != Seed.RESTORED) {
       if (now.peers().isDiscoveryPending() && !now.isOverdue(DISCOVERY_WAIT)) {
         return Optional.of("this member has no data and is waiting for a result from discovery");
@@ -256,7 +256,7 @@ public final class BootstrapPolicy {
         || (state == OTHER_BACKUP && own == Seed.EMPTY);
   }
 
-  private static List<String> founders(Situation now, Predicate<PeerState> test) {
+  private static List<String> founders(Observation now, Predicate<PeerState> test) {
     return names(test, List.of(now.peers().founders()));
   }
 

@@ -37,7 +37,7 @@ public final class ClusterIdGuard {
   /** Persists the cluster ID beside the log. */
   public interface Storage {
     /** The log's cluster ID. */
-    ClusterId founding();
+    ClusterId clusterId();
 
     /** Identifies the backup that the cluster was restored from; 0 if it started empty. */
     long base();
@@ -47,7 +47,7 @@ public final class ClusterIdGuard {
      *
      * @throws io.replistore.api.error.StorageException if it cannot be written
      */
-    void record(ClusterId founding);
+    void record(ClusterId clusterId);
   }
 
   /** The guard's view of this member's log. */
@@ -72,7 +72,7 @@ public final class ClusterIdGuard {
 
   public ClusterIdGuard(Storage storage) {
     this.storage = storage;
-    own = storage.founding();
+    own = storage.clusterId();
   }
 
   /** This member's cluster ID. */

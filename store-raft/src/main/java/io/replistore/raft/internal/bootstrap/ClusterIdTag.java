@@ -15,17 +15,17 @@ public final class ClusterIdTag {
 
   private ClusterIdTag() {}
 
-  /** Serializes {@code message}, appending {@code founding} unless it is 0. */
-  public static byte[] encode(Message message, long founding) {
-    if (founding == 0) {
+  /** Serializes {@code message}, appending {@code clusterId} unless it is 0. */
+  public static byte[] encode(Message message, long clusterId) {
+    if (clusterId == 0) {
       return message.toByteArray();
     }
     int length = message.getSerializedSize();
-    byte[] body = new byte[length + CodedOutputStream.computeFixed64Size(FIELD, founding)];
+    byte[] body = new byte[length + CodedOutputStream.computeFixed64Size(FIELD, clusterId)];
     CodedOutputStream out = CodedOutputStream.newInstance(body);
     try {
       message.writeTo(out);
-      out.writeFixed64(FIELD, founding);
+      out.writeFixed64(FIELD, clusterId);
     } catch (IOException e) {
       throw new IllegalStateException("message is larger than its computed size", e);
     }

@@ -16,7 +16,7 @@ import java.util.Arrays;
  *
  * <p>Older releases neither send nor understand it.
  *
- * @param founding the sender's cluster ID
+ * @param clusterId the sender's cluster ID
  * @param hasEntries whether it has log entries
  * @param incarnation the number of its {@link Incarnation}
  * @param base identifies the backup that its cluster was restored from; 0 if it started empty
@@ -26,7 +26,7 @@ import java.util.Arrays;
  * @param isPreparing whether it has no data and is not ready to bootstrap yet
  */
 public record MessageHeader(
-    ClusterId founding,
+    ClusterId clusterId,
     boolean hasEntries,
     int incarnation,
     long base,
@@ -45,14 +45,14 @@ public record MessageHeader(
   private static final int PREPARING = 32;
 
   /** A header as 0.2.0 sends it. */
-  public MessageHeader(ClusterId founding, boolean hasEntries, int incarnation, long base) {
-    this(founding, hasEntries, incarnation, base, false, false, false, false);
+  public MessageHeader(ClusterId clusterId, boolean hasEntries, int incarnation, long base) {
+    this(clusterId, hasEntries, incarnation, base, false, false, false, false);
   }
 
   /** This header serialized, followed by {@code message}. */
   public byte[] before(byte[] message) {
     int flags =
-        (founding.isCertain() ? CERTAIN : 0)
+        (clusterId.isCertain() ? CERTAIN : 0)
             | (hasEntries ? HAS_ENTRIES : 0)
             | (readsExtendedHealth ? EXTENDED_HEALTH : 0)
             | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
@@ -61,7 +61,7 @@ public record MessageHeader(
     return ByteBuffer.allocate(LENGTH + message.length)
         .put(VERSION)
         .put((byte) flags)
-        .putLong(founding.id())
+        .putLong(clusterId.id())
         .putInt(incarnation)
         .putLong(base)
         .put(message)
@@ -80,9 +80,9 @@ public record MessageHeader(
     ByteBuffer in = ByteBuffer.wrap(bytes);
     HessianReader.requireVersion("a message between members", in.get(), VERSION);
     int flags = in.get();
-    ClusterId founding = new ClusterId(in.getLong(), (flags & CERTAIN) != 0);
+    ClusterId clusterId = new ClusterId(in.getLong(), (flags & CERTAIN) != 0);
     return new MessageHeader(
-        founding,
+        clusterId,
         (flags & HAS_ENTRIES) != 0,
         in.getInt(),
         in.getLong(),
@@ -98,9 +98,9 @@ public record MessageHeader(
   }
 
   /** Whether the two members have data from different bootstraps. */
-  public boolean isStrangerTo(MessageHeader other) {
-    if (founding.isCertain() && other.founding.isCertain()) {
-      return founding.id() != other.founding.id();
+  public boolean isOtherClusterThan(MessageHeader other) {
+    if (clusterId.isCertain() && other.clusterId.isCertain()) {
+      return clusterId.id() != other.clusterId.id();
     }
     return isNewerThan(other) || other.isNewerThan(this);
   }
@@ -109,9 +109,9 @@ public record MessageHeader(
    * Whether {@code other} has data of an older release, and this cluster was bootstrapped later.
    */
   private boolean isNewerThan(MessageHeader other) {
-    return founding.isCertain()
-        && ClusterId.isOfNewCluster(founding.id())
-        && other.founding.id() == 0
+    return clusterId.isCertain()
+        && ClusterId.isOfNewCluster(clusterId.id())
+        && other.clusterId.id() == 0
         && other.hasEntries;
   }
 }

@@ -35,7 +35,7 @@ public final class PeerIdentities {
   private final Members members;
   private final ClusterIdGuard guard;
   private final Ticker ticker;
-  private final Map<MemberId, Answer> answers = new ConcurrentHashMap<>();
+  private final Map<MemberId, Response> responses = new ConcurrentHashMap<>();
 
   /** When members on 0.1.0 last asked for a vote with an empty log. */
   private final Map<MemberId, Long> emptyCandidates = new ConcurrentHashMap<>();
@@ -53,7 +53,7 @@ public final class PeerIdentities {
    * @param header its header, if it runs this release
    * @param nanos when the request ended
    */
-  private record Answer(Kind kind, MessageHeader header, long nanos) {}
+  private record Response(Kind kind, MessageHeader header, long nanos) {}
 
   private enum Kind {
     HEADER,
@@ -72,7 +72,7 @@ public final class PeerIdentities {
   }
 
   /** Forwards the peers' headers to {@code undecided}; null stops that. */
-  public void tell(@Nullable Bootstrap undecided) {
+  public void notifyListener(@Nullable Bootstrap undecided) {
     bootstrap = undecided;
   }
 
@@ -102,7 +102,7 @@ public final class PeerIdentities {
   }
 
   /** This member's cluster ID; 0 if there is none. */
-  public long foundingId() {
+  public long clusterId() {
     return guard.own().id();
   }
 
@@ -117,7 +117,7 @@ public final class PeerIdentities {
     if (undecided != null) {
       undecided.onHeader(id, header);
     }
-    if (!own().isStrangerTo(header)) {
+    if (!own().isOtherClusterThan(header)) {
       return Optional.empty();
     }
     report(id.name(), header);
@@ -140,15 +140,15 @@ public final class PeerIdentities {
   /** Called with the header of every request, whose sender need not be a member. */
   public void onRequest(MessageHeader sender) {
     Bootstrap undecided = bootstrap;
-    if (undecided != null && sender.founding().isCertain()) {
+    if (undecided != null && sender.clusterId().isCertain()) {
       undecided.onClusterRequest(sender);
     }
   }
 
   /** Called when a request is rejected because its sender has a different cluster ID. */
-  public void onStranger(MessageHeader sender) {
+  public void onOutsider(MessageHeader sender) {
     // A member is reported by name when it is polled.
-    if (strangers().isEmpty()) {
+    if (foreignPeers().isEmpty()) {
       report("unknown", sender);
     }
   }
@@ -172,7 +172,7 @@ public final class PeerIdentities {
   }
 
   private void remember(MemberId id, Kind kind, MessageHeader header) {
-    answers.put(id, new Answer(kind, header, ticker.nanos()));
+    responses.put(id, new Response(kind, header, ticker.nanos()));
   }
 
   /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
@@ -182,22 +182,22 @@ public final class PeerIdentities {
 
   /** A member's header, if it responded to the last request. */
   public Optional<MessageHeader> header(MemberId id) {
-    return Optional.ofNullable(answers.get(id))
-        .filter(answer -> answer.kind() == Kind.HEADER)
-        .map(Answer::header);
+    return Optional.ofNullable(responses.get(id))
+        .filter(response -> response.kind() == Kind.HEADER)
+        .map(Response::header);
   }
 
   /** A member's last reported incarnation; empty if it is unreachable or has not decided yet. */
   public OptionalInt incarnation(MemberId id) {
-    Answer answer = answers.get(id);
-    int number = answer == null ? 0 : answer.header().incarnation();
+    Response response = responses.get(id);
+    int number = response == null ? 0 : response.header().incarnation();
     return number == 0 ? OptionalInt.empty() : OptionalInt.of(number);
   }
 
   /** Whether an instance last reported that it is configured as one of several initial members. */
   public boolean isConfiguredAsPeer(MemberId id) {
-    Answer answer = answers.get(id);
-    return answer != null && answer.header().isConfiguredAsPeer();
+    Response response = responses.get(id);
+    return response != null && response.header().isConfiguredAsPeer();
   }
 
   /** Whether such an instance is empty, and has found that a cluster exists. */
@@ -208,15 +208,15 @@ public final class PeerIdentities {
   }
 
   public boolean runsOlderRelease(MemberId id) {
-    Answer answer = answers.get(id);
-    return answer != null && answer.kind() == Kind.OLDER_RELEASE;
+    Response response = responses.get(id);
+    return response != null && response.kind() == Kind.OLDER_RELEASE;
   }
 
   private String describe(MemberId id, MessageHeader header) {
     return "member "
         + id
         + " has data with a different cluster ID ("
-        + ClusterId.text(header.founding().id())
+        + ClusterId.text(header.clusterId().id())
         + ", ours is "
         + ClusterId.text(guard.own().id())
         + ")";
@@ -233,7 +233,7 @@ public final class PeerIdentities {
           members.self(),
           other,
           ClusterId.text(guard.own().id()),
-          ClusterId.text(header.founding().id()));
+          ClusterId.text(header.clusterId().id()));
     }
   }
 
@@ -260,8 +260,8 @@ public final class PeerIdentities {
   }
 
   private boolean isAsKnown(MemberEntry member) {
-    OptionalInt said = incarnation(member.id());
-    return said.isEmpty() || said.getAsInt() == member.incarnation();
+    OptionalInt reported = incarnation(member.id());
+    return reported.isEmpty() || reported.getAsInt() == member.incarnation();
   }
 
   /** Why there is no leader, if too few members with data are reachable; empty otherwise. */
@@ -299,22 +299,24 @@ public final class PeerIdentities {
     return guard.hasEntries()
         ? ". To continue with this member's data and lose any later writes, restart it with forceNewCluster="
             + new RecoveryPoint(
-                members.self().name(), ClusterId.text(foundingId()), guard.lastIndex())
+                members.self().name(), ClusterId.text(clusterId()), guard.lastIndex())
         : "";
   }
 
   private boolean isSilent(MemberId id) {
-    Answer answer = answers.get(id);
-    return answer != null && answer.kind() == Kind.NONE;
+    Response response = responses.get(id);
+    return response != null && response.kind() == Kind.NONE;
   }
 
   /** Describes a member with a different cluster ID; empty if there is none. */
-  public Optional<String> strangers() {
+  public Optional<String> foreignPeers() {
     MessageHeader own = own();
     for (MemberId id : members.others()) {
-      Answer answer = answers.get(id);
-      if (answer != null && answer.kind() == Kind.HEADER && own.isStrangerTo(answer.header())) {
-        return Optional.of(describe(id, answer.header()));
+      Response response = responses.get(id);
+      if (response != null
+          && response.kind() == Kind.HEADER
+          && own.isOtherClusterThan(response.header())) {
+        return Optional.of(describe(id, response.header()));
       }
     }
     return Optional.empty();
@@ -349,8 +351,9 @@ public final class PeerIdentities {
    * Whether a member is reachable and has log entries, or runs a release that does not report it.
    */
   public boolean mayHaveData(MemberId id) {
-    Answer answer = answers.get(id);
-    return answer != null && (answer.kind() == Kind.OLDER_RELEASE || answer.header().hasEntries());
+    Response response = responses.get(id);
+    return response != null
+        && (response.kind() == Kind.OLDER_RELEASE || response.header().hasEntries());
   }
 
   /**
@@ -361,12 +364,12 @@ public final class PeerIdentities {
   public OptionalLong idFor(MemberTable table) {
     boolean isNew = table.isEmpty();
     for (MemberId id : members.others()) {
-      Answer answer = answers.get(id);
+      Response response = responses.get(id);
       boolean isReady =
-          answer != null
-              && (isNew || answer.nanos() - leadingSinceNanos >= 0)
-              && (answer.kind() == Kind.HEADER || (isNew && answer.kind() == Kind.NONE))
-              && !own().isStrangerTo(answer.header());
+          response != null
+              && (isNew || response.nanos() - leadingSinceNanos >= 0)
+              && (response.kind() == Kind.HEADER || (isNew && response.kind() == Kind.NONE))
+              && !own().isOtherClusterThan(response.header());
       if (!isReady) {
         return OptionalLong.empty();
       }
@@ -380,11 +383,11 @@ public final class PeerIdentities {
    */
   public ClusterVersion commonVersion(MemberTable table) {
     for (MemberId id : members.others()) {
-      Answer answer = answers.get(id);
-      if (answer == null
-          || answer.kind() != Kind.HEADER
-          || !answer.header().readsExtendedHealth()
-          || (!table.isEmpty() && answer.nanos() - leadingSinceNanos < 0)) {
+      Response response = responses.get(id);
+      if (response == null
+          || response.kind() != Kind.HEADER
+          || !response.header().readsExtendedHealth()
+          || (!table.isEmpty() && response.nanos() - leadingSinceNanos < 0)) {
         return ClusterVersion.V0_2;
       }
     }

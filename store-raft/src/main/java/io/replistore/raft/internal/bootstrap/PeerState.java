@@ -32,7 +32,7 @@ enum PeerState {
    *     began to bootstrap only now, and may count on this member
    */
   static PeerState of(MessageHeader header, long base, boolean isBound, boolean wasEmpty) {
-    if (header.founding().isCertain() || header.incarnation() > Incarnation.FIRST) {
+    if (header.clusterId().isCertain() || header.incarnation() > Incarnation.FIRST) {
       return header.base() == base || !isBound ? IN_CLUSTER : OTHER_BACKUP;
     }
     if (header.isPreparing()) {
@@ -41,7 +41,7 @@ enum PeerState {
     if (header.base() != base) {
       return header.base() == 0 && !header.hasEntries() ? NOT_RESTORED : OTHER_BACKUP;
     }
-    if (header.hasEntries() && header.founding().id() == 0) {
+    if (header.hasEntries() && header.clusterId().id() == 0) {
       return OLDER_RELEASE;
     }
     return !header.hasEntries() || wasEmpty ? READY : UNCOMMITTED;

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
  * in the configuration never applies again.
  *
  * @param member the name of the surviving member
- * @param founding the ID of its cluster, as {@link ClusterId#text} formats it
+ * @param clusterId the ID of its cluster, as {@link ClusterId#text} formats it
  * @param index its last log index
  */
-public record RecoveryPoint(String member, String founding, long index) {
+public record RecoveryPoint(String member, String clusterId, long index) {
   private static final Pattern TEXT =
       Pattern.compile("([A-Za-z0-9._-]{1,64}):([0-9a-f]{16}|none):([0-9]{1,18})");
 
@@ -35,6 +35,6 @@ public record RecoveryPoint(String member, String founding, long index) {
 
   @Override
   public String toString() {
-    return member + ":" + founding + ":" + index;
+    return member + ":" + clusterId + ":" + index;
   }
 }

@@ -120,7 +120,7 @@ public final class SplitBrainGuard {
 
   private void onProbed(String address, MemberId target, Optional<MessageHeader> header) {
     probing.remove(address);
-    if (header.isPresent() && others.own().isStrangerTo(header.get())) {
+    if (header.isPresent() && others.own().isOtherClusterThan(header.get())) {
       conflicts.add(address);
       others.report(address, header.get());
       return;

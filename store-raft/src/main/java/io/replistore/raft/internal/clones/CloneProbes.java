@@ -42,7 +42,8 @@ final class CloneProbes {
   /** Looks where {@code other} expects it, since it may have moved after the copy was made. */
   CompletableFuture<Optional<Duplicate>> originalKnownTo(MemberEntry other, String tried) {
     byte[] request = RpcCodec.encodeMember(members.self());
-    return ask(other.address(), other.id(), RpcCodec.Kind.ADDRESS, request, RpcCodec::decodeAddress)
+    return query(
+            other.address(), other.id(), RpcCodec.Kind.ADDRESS, request, RpcCodec::decodeAddress)
         .thenCompose(
             known ->
                 known
@@ -84,7 +85,7 @@ final class CloneProbes {
 
   /** An instance that has failed, has no data or has another cluster ID does not count. */
   private CompletableFuture<Boolean> isRunning(MemberId member, String address) {
-    return ask(address, member, RpcCodec.Kind.REPORT, prober(), HealthCodec::decodeResponse)
+    return query(address, member, RpcCodec.Kind.REPORT, prober(), HealthCodec::decodeResponse)
         .thenApply(response -> response.filter(one -> isRunning(one.report())).isPresent());
   }
 
@@ -108,7 +109,7 @@ final class CloneProbes {
     return RpcCodec.encodeMember(members.isolation().prober());
   }
 
-  private <T> CompletableFuture<Optional<T>> ask(
+  private <T> CompletableFuture<Optional<T>> query(
       String address,
       MemberId member,
       RpcCodec.Kind kind,
@@ -121,7 +122,7 @@ final class CloneProbes {
         .probe(address, member, kind, request, TIMEOUT)
         .thenApply(
             response ->
-                response instanceof RpcCodec.Answer.Done done
+                response instanceof RpcCodec.Response.Done done
                     ? Optional.of(decoder.apply(done.payload().bytes()))
                     : Optional.<T>empty())
         .exceptionally(error -> Optional.empty());

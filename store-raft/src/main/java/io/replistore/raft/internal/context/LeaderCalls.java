@@ -13,17 +13,17 @@ public interface LeaderCalls {
    * Sends {@code payload}.
    *
    * @return the response. Fails with {@link NotSentException} if the request was definitely not
-   *     sent, with {@link UnreadableAnswerException} if the response cannot be decoded, and with
+   *     sent, with {@link UnreadableResponseException} if the response cannot be decoded, and with
    *     any other exception if it is unknown whether the request arrived
    */
-  CompletableFuture<RpcCodec.Answer> call(
+  CompletableFuture<RpcCodec.Response> call(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout);
 
   /**
    * Like {@link #call}, to an instance at {@code address} that may not be a member yet. An instance
    * other than {@code target} only responds to requests that this member makes on its own behalf.
    */
-  default CompletableFuture<RpcCodec.Answer> callAt(
+  default CompletableFuture<RpcCodec.Response> callAt(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     return call(target, kind, payload, timeout);
   }
@@ -32,7 +32,7 @@ public interface LeaderCalls {
    * Like {@link #callAt}, but also sent during {@link Isolation}. The response does not change what
    * this member knows about {@code target}.
    */
-  default CompletableFuture<RpcCodec.Answer> probe(
+  default CompletableFuture<RpcCodec.Response> probe(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     return callAt(address, target, kind, payload, timeout);
   }
@@ -66,10 +66,10 @@ public interface LeaderCalls {
   }
 
   /** The member responded, but the response cannot be decoded, so the outcome is unknown. */
-  final class UnreadableAnswerException extends Exception {
+  final class UnreadableResponseException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    public UnreadableAnswerException(Throwable cause) {
+    public UnreadableResponseException(Throwable cause) {
       super("cannot decode the response", cause);
     }
   }

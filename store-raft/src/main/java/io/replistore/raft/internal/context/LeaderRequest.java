@@ -26,13 +26,13 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
   }
 
   /** Why no further attempt may be made, or null. */
-  protected abstract @Nullable StoreException refusal();
+  protected abstract @Nullable StoreException rejection();
 
   /** Makes a local attempt while this member is the leader. */
   protected abstract CompletableFuture<T> here(Duration left);
 
   /** Sends an attempt to a remote leader. */
-  protected abstract CompletableFuture<T> ask(MemberId leader, Duration left);
+  protected abstract CompletableFuture<T> query(MemberId leader, Duration left);
 
   /** Whether a retry may help although a member responded with {@code failure}. */
   protected abstract boolean isWorthAnotherTry(StoreException failure);
@@ -41,7 +41,7 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
   protected void onRetry(Throwable cause) {}
 
   /** The exception to report if no attempt got a response in time. */
-  protected abstract StoreException unanswered();
+  protected abstract StoreException timeoutError();
 
   /** Makes the first attempt. The future fails with a {@link StoreException}. */
   public final CompletableFuture<T> begin() {
@@ -50,9 +50,9 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
   }
 
   private void attempt() {
-    StoreException refusal = refusal();
-    if (refusal != null) {
-      end(null, refusal);
+    StoreException rejection = rejection();
+    if (rejection != null) {
+      end(null, rejection);
     }
     if (future.isDone()) {
       return;
@@ -61,34 +61,34 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
     MemberId leader = view.leader();
     Duration left = timing.deadlines().left(deadlineNanos);
     if (view.isLeading()) {
-      awaitAnswer(here(left), view);
+      awaitResponse(here(left), view);
     } else if (leader != null && leadership.isFollowing()) {
-      awaitAnswer(ask(leader, left), view);
+      awaitResponse(query(leader, left), view);
     } else {
       timing.retries().when(leadership.changeFrom(view), this::attempt);
     }
   }
 
-  private void awaitAnswer(CompletableFuture<T> answer, LeaderTracker.View asked) {
+  private void awaitResponse(CompletableFuture<T> response, LeaderTracker.View requested) {
     CompletableFuture<?> unused =
-        answer.whenComplete(
+        response.whenComplete(
             (result, failure) -> {
               if (failure == null) {
                 end(result, null);
               } else {
-                onFailure(Futures.cause(failure), asked);
+                onFailure(Futures.cause(failure), requested);
               }
             });
   }
 
-  private void onFailure(Throwable cause, LeaderTracker.View asked) {
+  private void onFailure(Throwable cause, LeaderTracker.View requested) {
     if (cause instanceof StoreException failure && !isWorthAnotherTry(failure)) {
       end(null, failure);
       return;
     }
     onRetry(cause);
     retryDelay = Retries.longer(retryDelay);
-    timing.retries().after(retryDelay, leadership.changeFrom(asked), this::attempt);
+    timing.retries().after(retryDelay, leadership.changeFrom(requested), this::attempt);
   }
 
   /** Completes the request unless it is already complete. */
@@ -107,6 +107,6 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
 
   @Override
   public final void expire() {
-    end(null, unanswered());
+    end(null, timeoutError());
   }
 }

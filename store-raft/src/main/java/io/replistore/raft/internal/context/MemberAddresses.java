@@ -38,7 +38,7 @@ public final class MemberAddresses {
    * address. It stays valid if the table has merely dropped the old address.
    */
   private record Hint(String address, String table) {
-    boolean isNews(String tableNow) {
+    boolean isChange(String tableNow) {
       boolean isNewer =
           table.isEmpty()
               || table.equals(tableNow)
@@ -50,15 +50,15 @@ public final class MemberAddresses {
   /**
    * What was learned about a member since this member was opened.
    *
-   * @param told its reported address
+   * @param reported its reported address
    * @param reached the address where it was last reached
    * @param missed the number of failed attempts since
    */
-  private record Whereabouts(@Nullable Hint told, @Nullable Hint reached, int missed) {
+  private record Whereabouts(@Nullable Hint reported, @Nullable Hint reached, int missed) {
     static final Whereabouts UNKNOWN = new Whereabouts(null, null, 0);
 
     boolean has(String address) {
-      return (told != null && told.address.equals(address))
+      return (reported != null && reported.address.equals(address))
           || (reached != null && reached.address.equals(address));
     }
   }
@@ -97,8 +97,8 @@ public final class MemberAddresses {
     }
     Whereabouts about = about(id);
     LinkedHashSet<String> all = new LinkedHashSet<>();
-    if (about.told != null) {
-      all.add(about.told.address);
+    if (about.reported != null) {
+      all.add(about.reported.address);
     }
     if (about.reached != null) {
       all.add(about.reached.address);
@@ -126,7 +126,7 @@ public final class MemberAddresses {
   }
 
   /** Records an unconfirmed report that a member is now at {@code address}. */
-  public void onTold(MemberId id, String address) {
+  public void onAnnounced(MemberId id, String address) {
     known.compute(
         id,
         (key, old) -> {
@@ -138,9 +138,9 @@ public final class MemberAddresses {
   }
 
   /** The reported addresses that are not confirmed yet, also of members not known otherwise. */
-  public List<String> told() {
+  public List<String> reported() {
     return known.values().stream()
-        .flatMap(about -> Stream.ofNullable(about.told))
+        .flatMap(about -> Stream.ofNullable(about.reported))
         .map(Hint::address)
         .toList();
   }
@@ -178,7 +178,7 @@ public final class MemberAddresses {
         (key, old) ->
             old == null
                 ? new Whereabouts(null, null, 1)
-                : new Whereabouts(old.told, old.reached, old.missed + 1));
+                : new Whereabouts(old.reported, old.reached, old.missed + 1));
   }
 
   /**
@@ -199,7 +199,7 @@ public final class MemberAddresses {
 
   /** The {@code members} that may be at a different address than in the table. */
   public SortedMap<MemberId, String> rumours(Collection<MemberId> members) {
-    return news(members, about -> about.told != null ? about.told : about.reached);
+    return news(members, about -> about.reported != null ? about.reported : about.reached);
   }
 
   private SortedMap<MemberId, String> news(
@@ -207,7 +207,7 @@ public final class MemberAddresses {
     SortedMap<MemberId, String> news = new TreeMap<>();
     for (MemberId id : members) {
       Hint hint = which.apply(about(id));
-      if (hint != null && hint.isNews(table.apply(id))) {
+      if (hint != null && hint.isChange(table.apply(id))) {
         news.put(id, hint.address);
       }
     }

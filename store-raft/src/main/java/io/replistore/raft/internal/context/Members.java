@@ -35,7 +35,7 @@ public final class Members {
   /** This member's incarnation number; 0 until the bootstrap decision is made. */
   private volatile int incarnation;
 
-  private volatile MemberTableHolder book = new MemberTableHolder(MemberTable.EMPTY);
+  private volatile MemberTableHolder holder = new MemberTableHolder(MemberTable.EMPTY);
 
   private Members(
       String cluster,
@@ -89,11 +89,11 @@ public final class Members {
    * @return stops following it, and keeps the last table
    */
   public Runnable follow(MemberTableHolder replicated) {
-    book = replicated;
+    holder = replicated;
     Runnable remove = replicated.addListener(table -> listeners.forEach(Runnable::run));
     return () -> {
       remove.run();
-      book = new MemberTableHolder(replicated.table());
+      holder = new MemberTableHolder(replicated.table());
     };
   }
 
@@ -152,12 +152,12 @@ public final class Members {
 
   /** The replicated table; empty if this member does not have it yet. */
   public MemberTable table() {
-    return book.table();
+    return holder.table();
   }
 
   /** The replicated table, or the configured members as long as there is none. */
   private MemberTable current() {
-    MemberTable table = book.table();
+    MemberTable table = holder.table();
     return table.isEmpty() ? configured : table;
   }
 

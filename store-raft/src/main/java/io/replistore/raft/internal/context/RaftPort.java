@@ -65,7 +65,7 @@ public interface RaftPort {
      *
      * @return false if nothing was done, so that {@link #onApplied} must follow
      */
-    default boolean onAppliedAtOnce(List<Outcome> outcomes) {
+    default boolean onAppliedInline(List<Outcome> outcomes) {
       return false;
     }
 

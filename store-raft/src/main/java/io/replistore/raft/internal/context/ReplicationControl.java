@@ -20,5 +20,5 @@ public interface ReplicationControl {
   boolean restart(MemberId id);
 
   /** Starts a leadership transfer to another voter; returns whether it started. */
-  boolean handOver();
+  boolean transfer();
 }

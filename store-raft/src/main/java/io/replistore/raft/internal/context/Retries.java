@@ -14,7 +14,7 @@ public final class Retries {
   private static final Duration LONGEST = Duration.ofMillis(160);
 
   /** The maximum time that an abandoned request stays in memory. */
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final Ticker ticker;
   private final Executor executor;
@@ -59,7 +59,7 @@ public final class Retries {
    * whether the request is still wanted, and call this again.
    */
   public void when(CompletableFuture<?> event, Runnable task) {
-    after(LOOK, event, task);
+    after(POLL_INTERVAL, event, task);
   }
 
   /**

@@ -31,7 +31,7 @@ public final class RttEstimator {
   }
 
   /** Records a response from {@code from} to a message sent at {@code sentAt}. */
-  public void onAnswer(MemberId from, long sentAt) {
+  public void onResponse(MemberId from, long sentAt) {
     long now = ticker.nanos();
     synchronized (shortest) {
       shortest.merge(from, now - sentAt, Math::min);

@@ -54,8 +54,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   // All guarded by this.
   private long dueNanos;
-  private long askedTerm;
-  private long askedNanos;
+  private long requestedTerm;
+  private long requestedNanos;
   private @Nullable HashScan scan;
   private long polledNanos;
   private boolean isClosed;
@@ -88,20 +88,20 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     LeaderTracker.View view = context.leadership().view();
     MemberId target = view.leader();
-    if (target != null && isEnabled() && shouldAsk(view.term())) {
+    if (target != null && isEnabled() && shouldQuery(view.term())) {
       CompletableFuture<?> unused = send(target, new CheckCodec.Due());
     }
     leader.startIfRequested();
   }
 
-  private synchronized boolean shouldAsk(long term) {
+  private synchronized boolean shouldQuery(long term) {
     long now = ticker.nanos();
     if (now - dueNanos < 0
-        || (term == askedTerm && now - askedNanos < atMostInterval(RETRY_DELAY))) {
+        || (term == requestedTerm && now - requestedNanos < atMostInterval(RETRY_DELAY))) {
       return false;
     }
-    askedTerm = term;
-    askedNanos = now;
+    requestedTerm = term;
+    requestedNanos = now;
     return true;
   }
 
@@ -249,8 +249,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
   }
 
-  private static byte[] payload(RpcCodec.Answer answer) {
-    if (answer instanceof RpcCodec.Answer.Done done) {
+  private static byte[] payload(RpcCodec.Response response) {
+    if (response instanceof RpcCodec.Response.Done done) {
       return done.payload().bytes();
     }
     throw new UnavailableException("the member rejected the corruption check");

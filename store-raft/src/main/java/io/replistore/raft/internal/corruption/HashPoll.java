@@ -24,7 +24,7 @@ final class HashPoll {
 
   private final Ticker ticker;
   private final Executor executor;
-  private final Function<MemberId, CompletableFuture<Progress>> ask;
+  private final Function<MemberId, CompletableFuture<Progress>> query;
   private final BooleanSupplier isWanted;
   private final long startNanos;
   private final Map<MemberId, Long> hashes = new ConcurrentHashMap<>();
@@ -35,17 +35,17 @@ final class HashPoll {
   /**
    * Creates a poll.
    *
-   * @param ask sends the round's request to a member; must not throw
+   * @param query sends the round's request to a member; must not throw
    * @param isWanted whether to continue
    */
   HashPoll(
       Ticker ticker,
       Executor executor,
-      Function<MemberId, CompletableFuture<Progress>> ask,
+      Function<MemberId, CompletableFuture<Progress>> query,
       BooleanSupplier isWanted) {
     this.ticker = ticker;
     this.executor = executor;
-    this.ask = ask;
+    this.query = query;
     this.isWanted = isWanted;
     this.startNanos = ticker.nanos();
   }
@@ -66,7 +66,8 @@ final class HashPoll {
 
   private void poll(MemberId id, @Nullable Seen before, CompletableFuture<Void> done) {
     CompletableFuture<?> unused =
-        ask.apply(id)
+        query
+            .apply(id)
             .whenComplete(
                 (response, failure) -> {
                   Seen seen = response == null ? before : onResponse(id, response, before);

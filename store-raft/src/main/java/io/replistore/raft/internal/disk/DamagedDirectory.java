@@ -73,7 +73,7 @@ public final class DamagedDirectory {
    */
   public void identify(MemberDisk standIn) {
     Optional<DirectoryIdentity> known = readIdentity();
-    standIn.record(known.map(DirectoryIdentity::founding).orElse(ClusterId.NONE));
+    standIn.record(known.map(DirectoryIdentity::clusterId).orElse(ClusterId.NONE));
     standIn.recordIncarnation(
         known.map(DirectoryIdentity::incarnation).orElseGet(DamagedDirectory::newIncarnation));
   }

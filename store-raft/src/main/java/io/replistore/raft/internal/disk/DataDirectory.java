@@ -339,8 +339,8 @@ final class DataDirectory implements AutoCloseable {
    *
    * @throws StorageException if it cannot be written
    */
-  synchronized void record(ClusterId founding) {
-    record(identity.with(founding));
+  synchronized void record(ClusterId clusterId) {
+    record(identity.with(clusterId));
   }
 
   /**

@@ -43,10 +43,10 @@ public final class DirectoryDisk implements MemberDisk {
    *
    * @param cluster the cluster name
    * @param member the member
-   * @param founding the cluster ID; 0 if there is none
+   * @param clusterId the cluster ID; 0 if there is none
    * @param index a log index that the member has reached
    */
-  public record Owner(String cluster, MemberId member, long founding, long index) {}
+  public record Owner(String cluster, MemberId member, long clusterId, long index) {}
 
   /** The owner of {@code directory}; empty if it has never been used. */
   public static Optional<Owner> ownerOf(Path directory) throws IOException {
@@ -56,7 +56,7 @@ public final class DirectoryDisk implements MemberDisk {
                 new Owner(
                     found.cluster(),
                     MemberId.of(found.member()),
-                    found.founding().id(),
+                    found.clusterId().id(),
                     found.index()));
   }
 
@@ -189,8 +189,8 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
-  public ClusterId founding() {
-    return directory.identity().founding();
+  public ClusterId clusterId() {
+    return directory.identity().clusterId();
   }
 
   @Override
@@ -199,8 +199,8 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   @Override
-  public void record(ClusterId founding) {
-    directory.record(founding);
+  public void record(ClusterId clusterId) {
+    directory.record(clusterId);
   }
 
   @Override

@@ -29,9 +29,9 @@ import java.util.regex.Pattern;
  * checksum=crc32c:5a1c90de:58
  * </pre>
  *
- * <p>Once the member has a cluster ID, another line holds it: {@code founding=7c0e51d29a4b8f63}, or
- * {@code offered=...} while it is not certain. A directory that replaces a lost one, or belongs to
- * an added member, has a line such as {@code incarnation=719264213}. A restored directory has
+ * <p>Once the member has a cluster ID, another line holds it: {@code clusterId=7c0e51d29a4b8f63},
+ * or {@code offered=...} while it is not certain. A directory that replaces a lost one, or belongs
+ * to an added member, has a line such as {@code incarnation=719264213}. A restored directory has
  * {@code base=} with a prefix of the backup's digest. With any of these lines the format is 2.
  * Older releases then reject the directory, because they would not check cluster IDs. Format 3 has
  * the same lines; it marks a cluster whose log may contain commands that 0.2.0 cannot read.
@@ -45,7 +45,7 @@ import java.util.regex.Pattern;
  * @param member the member name
  * @param term a term that the member has reached
  * @param index an entry that it has acknowledged
- * @param founding the cluster ID of its log
+ * @param clusterId the cluster ID of its log
  * @param incarnation the incarnation that owns this directory; also {@link Incarnation#FIRST} while
  *     undecided
  * @param base identifies the backup that the cluster was restored from; 0 if it started empty
@@ -56,7 +56,7 @@ record DirectoryIdentity(
     String member,
     long term,
     long index,
-    ClusterId founding,
+    ClusterId clusterId,
     int incarnation,
     long base,
     boolean isFormat3) {
@@ -66,7 +66,7 @@ record DirectoryIdentity(
   private static final Pattern MEMBER_LINE = Pattern.compile("member=([A-Za-z0-9._-]{1,64})");
   private static final Pattern TERM_LINE = Pattern.compile("term=([0-9]{1,18})");
   private static final Pattern INDEX_LINE = Pattern.compile("index=([0-9]{1,18})");
-  private static final Pattern FOUNDING_LINE =
+  private static final Pattern CLUSTER_ID_LINE =
       Pattern.compile("((?:founding|offered)=[0-9a-f]{16})");
   private static final Pattern INCARNATION_LINE = Pattern.compile("incarnation=([0-9]{1,10})");
   private static final Pattern BASE_LINE = Pattern.compile("base=([0-9a-f]{16})");
@@ -99,9 +99,9 @@ record DirectoryIdentity(
       throw new UnsupportedFormatException(root, version, FORMAT);
     }
     int line = 5;
-    ClusterId founding = ClusterId.NONE;
-    if (matches(FOUNDING_LINE, lines, line)) {
-      founding = founding(match(FOUNDING_LINE, lines, line++));
+    ClusterId clusterId = ClusterId.NONE;
+    if (matches(CLUSTER_ID_LINE, lines, line)) {
+      clusterId = clusterId(match(CLUSTER_ID_LINE, lines, line++));
     }
     int incarnation =
         matches(INCARNATION_LINE, lines, line)
@@ -113,7 +113,7 @@ record DirectoryIdentity(
             match(MEMBER_LINE, lines, 2),
             Long.parseLong(match(TERM_LINE, lines, 3)),
             Long.parseLong(match(INDEX_LINE, lines, 4)),
-            founding,
+            clusterId,
             incarnation,
             matches(BASE_LINE, lines, line)
                 ? Long.parseUnsignedLong(match(BASE_LINE, lines, line), 16)
@@ -125,7 +125,7 @@ record DirectoryIdentity(
     return identity;
   }
 
-  private static ClusterId founding(String line) {
+  private static ClusterId clusterId(String line) {
     int id = line.indexOf('=') + 1;
     return new ClusterId(
         Long.parseUnsignedLong(line.substring(id), 16), line.startsWith("founding"));
@@ -147,7 +147,7 @@ record DirectoryIdentity(
     if (isFormat3) {
       return ClusterVersion.V0_3;
     }
-    boolean hasNewerLines = founding.id() != 0 || incarnation != Incarnation.FIRST || base != 0;
+    boolean hasNewerLines = clusterId.id() != 0 || incarnation != Incarnation.FIRST || base != 0;
     return hasNewerLines ? ClusterVersion.V0_2 : ClusterVersion.V0_1;
   }
 
@@ -158,9 +158,9 @@ record DirectoryIdentity(
     lines.append("\nmember=").append(member);
     lines.append("\nterm=").append(term);
     lines.append("\nindex=").append(index).append('\n');
-    if (founding.id() != 0) {
-      lines.append(founding.isCertain() ? "founding=" : "offered=");
-      lines.append(ClusterId.text(founding.id())).append('\n');
+    if (clusterId.id() != 0) {
+      lines.append(clusterId.isCertain() ? "founding=" : "offered=");
+      lines.append(ClusterId.text(clusterId.id())).append('\n');
     }
     if (incarnation != Incarnation.FIRST) {
       lines.append("incarnation=").append(incarnation).append('\n');
@@ -178,7 +178,7 @@ record DirectoryIdentity(
         member,
         Math.max(term, laterTerm),
         Math.max(index, laterIndex),
-        founding,
+        clusterId,
         incarnation,
         base,
         isFormat3);
@@ -186,7 +186,7 @@ record DirectoryIdentity(
 
   /** A copy that does not require any log entry. */
   DirectoryIdentity withoutIndex() {
-    return new DirectoryIdentity(cluster, member, term, 0, founding, incarnation, base, isFormat3);
+    return new DirectoryIdentity(cluster, member, term, 0, clusterId, incarnation, base, isFormat3);
   }
 
   /** A copy with another cluster ID. */
@@ -196,19 +196,20 @@ record DirectoryIdentity(
 
   /** A copy with another incarnation. */
   DirectoryIdentity with(int other) {
-    return new DirectoryIdentity(cluster, member, term, index, founding, other, base, isFormat3);
+    return new DirectoryIdentity(cluster, member, term, index, clusterId, other, base, isFormat3);
   }
 
   /** A copy for a directory restored from a backup. */
   DirectoryIdentity withBase(long restored) {
     return new DirectoryIdentity(
-        cluster, member, term, index, founding, incarnation, restored, isFormat3);
+        cluster, member, term, index, clusterId, incarnation, restored, isFormat3);
   }
 
   /** A copy that releases older than {@code version} reject. */
   DirectoryIdentity with(ClusterVersion version) {
     boolean raised = isFormat3 || !version.isBefore(ClusterVersion.V0_3);
-    return new DirectoryIdentity(cluster, member, term, index, founding, incarnation, base, raised);
+    return new DirectoryIdentity(
+        cluster, member, term, index, clusterId, incarnation, base, raised);
   }
 
   /** Whether the member may have voted or acknowledged entries. */

@@ -45,12 +45,12 @@ final class ReceivedSnapshot extends LocalSnapshotWriter {
       throw e; // aborted: there is a newer snapshot, or this member is closing
     } catch (IOException e) {
       // A full disk truncates the file silently, and only reports an error while still full.
-      IOException refusal = storage.whyNot();
+      IOException rejection = storage.whyNot();
       log.warn(
           "snapshot transfer failed and will be retried because={}",
-          StoreException.describe(refusal == null ? e : refusal));
+          StoreException.describe(rejection == null ? e : rejection));
       DurableFiles.deleteTree(Path.of(getPath()));
-      throw refusal == null ? e : refusal;
+      throw rejection == null ? e : rejection;
     }
   }
 

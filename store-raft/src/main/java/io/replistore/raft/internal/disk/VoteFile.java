@@ -175,10 +175,10 @@ final class VoteFile implements VoteStorage {
     if (hasFailed) {
       return false;
     }
-    Ballot asked = ballot;
-    boolean isBeforeVote = peer.isEmpty() && term == asked.term();
+    Ballot requested = ballot;
+    boolean isBeforeVote = peer.isEmpty() && term == requested.term();
     // A vote that is persisted but then not granted is harmless, because it is never counted.
-    Vote next = new Vote(term, isBeforeVote ? asked.choice().get() : peer.copy());
+    Vote next = new Vote(term, isBeforeVote ? requested.choice().get() : peer.copy());
     if (next.equals(vote)) {
       return true;
     }

@@ -43,8 +43,8 @@ public final class AdaptiveElectionTimeout {
   private int stretch = 1;
   private long neededAt;
   private long leaderTerm = -1;
-  private long answeredAt;
-  private long heardAt;
+  private long respondedAt;
+  private long receivedAt;
   private long countedAt;
   private long longestSilence;
   private long outageEndedAt;
@@ -53,7 +53,7 @@ public final class AdaptiveElectionTimeout {
     this.ticker = ticker;
     this.configuredNanos = electionTimeout.toNanos();
     this.heartbeatNanos = configuredNanos / HEARTBEATS;
-    this.answeredAt = ticker.nanos() - heartbeatNanos;
+    this.respondedAt = ticker.nanos() - heartbeatNanos;
     this.outageEndedAt = ticker.nanos();
   }
 
@@ -80,20 +80,20 @@ public final class AdaptiveElectionTimeout {
     return timeout().multipliedBy(4);
   }
 
-  /** The send timestamp to pass to {@link #onAnswer}. */
+  /** The send timestamp to pass to {@link #onResponse}. */
   public long now() {
     return ticker.nanos();
   }
 
   /** Records the response to a message that was sent at {@code sentAt}. */
-  public void onAnswer(long sentAt) {
+  public void onResponse(long sentAt) {
     long now = ticker.nanos();
     synchronized (this) {
       // Requests that waited for a connection complete in a burst, which counts as one sample.
-      if (now - answeredAt < heartbeatNanos) {
+      if (now - respondedAt < heartbeatNanos) {
         return;
       }
-      answeredAt = now;
+      respondedAt = now;
     }
     note(now - sentAt);
   }
@@ -112,9 +112,9 @@ public final class AdaptiveElectionTimeout {
         countedAt = now;
         longestSilence = 0;
       } else {
-        longestSilence = Math.max(longestSilence, now - heardAt);
+        longestSilence = Math.max(longestSilence, now - receivedAt);
       }
-      heardAt = now;
+      receivedAt = now;
       // Reads cause extra heartbeats, which must not hide long gaps between the others.
       if (now - countedAt < heartbeatNanos) {
         return;

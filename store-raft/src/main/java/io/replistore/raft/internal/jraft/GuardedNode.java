@@ -91,14 +91,14 @@ public final class GuardedNode extends NodeImpl {
   public void onError(RaftException error) {
     if (Internals.read(this, "fsmCaller") instanceof FSMCaller applier
         && applier.isRunningOnFSMThread()) {
-      Future<?> unused = RpcUtils.runInThread(() -> giveWay(error));
+      Future<?> unused = RpcUtils.runInThread(() -> stepDown(error));
     } else {
-      giveWay(error);
+      stepDown(error);
     }
   }
 
   /** Retries until there is enough memory. */
-  private void giveWay(RaftException error) {
+  private void stepDown(RaftException error) {
     boolean isDone = false;
     while (!isDone) {
       try {
@@ -188,11 +188,11 @@ public final class GuardedNode extends NodeImpl {
     }
 
     @Override
-    public void sendResponse(Message answer) {
-      if (isConfirmation(answer) && hasLogFailed()) {
+    public void sendResponse(Message response) {
+      if (isConfirmation(response) && hasLogFailed()) {
         done.run(new Status(RaftError.EIO, "The log cannot be written."));
       } else {
-        done.sendResponse(answer);
+        done.sendResponse(response);
       }
     }
   }
@@ -213,7 +213,7 @@ public final class GuardedNode extends NodeImpl {
    * is modifying the node (and possibly persisting a vote) or sending entries, and the term is not
    * new (which would have to be persisted). Returns whether it ran.
    */
-  boolean handleAtOnce(long term, Runnable handling) {
+  boolean handleInline(long term, Runnable handling) {
     return guard.isPresent()
         ? guard.get().runBetweenVotes(() -> runIfFree(term, handling))
         : runIfFree(term, handling);
@@ -252,7 +252,7 @@ public final class GuardedNode extends NodeImpl {
     return unlessLogFails(
         () ->
             guard.isPresent()
-                ? guard.get().vote(() -> vote(request), () -> refusal(request))
+                ? guard.get().vote(() -> vote(request), () -> rejection(request))
                 : vote(request));
   }
 
@@ -264,7 +264,7 @@ public final class GuardedNode extends NodeImpl {
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
     return isLeader(false)
-        ? refusal(request)
+        ? rejection(request)
         : unlessLogFails(() -> super.handlePreVoteRequest(request));
   }
 
@@ -309,7 +309,7 @@ public final class GuardedNode extends NodeImpl {
    * Rejects a vote with a lower term than the candidate's, as if this member had not seen that
    * term.
    */
-  private static Message refusal(RequestVoteRequest request) {
+  private static Message rejection(RequestVoteRequest request) {
     return RequestVoteResponse.newBuilder()
         .setTerm(Math.max(0, request.getTerm() - 1))
         .setGranted(false)

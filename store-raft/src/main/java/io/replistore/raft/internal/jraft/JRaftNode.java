@@ -179,9 +179,9 @@ public final class JRaftNode implements AutoCloseable {
    * Starts a leadership transfer to the reachable, eligible member with the most complete log;
    * returns whether it started.
    */
-  public boolean handOver() {
+  public boolean transfer() {
     return members.voters().stream()
-        .filter(id -> !id.equals(members.self()) && isAnswering(id))
+        .filter(id -> !id.equals(members.self()) && isResponding(id))
         .sorted(Comparator.comparingLong(this::entriesMissingAt))
         .anyMatch(this::transferLeadershipTo);
   }
@@ -209,9 +209,9 @@ public final class JRaftNode implements AutoCloseable {
     return node.isLeader(false);
   }
 
-  /** See {@link NodeInbox#appendAtOnceBy}. */
-  public void appendAtOnceBy(Executor network) {
-    inbox.appendAtOnceBy(network);
+  /** See {@link NodeInbox#setInlineAppend}. */
+  public void setInlineAppend(Executor network) {
+    inbox.setInlineAppend(network);
   }
 
   /** See {@link NodeInbox#add}. */
@@ -219,19 +219,19 @@ public final class JRaftNode implements AutoCloseable {
     inbox.add(task);
   }
 
-  /** See {@link GuardedNode#handleAtOnce}. */
-  public boolean handleAtOnce(long term, Runnable handling) {
-    return node.handleAtOnce(term, handling);
+  /** See {@link GuardedNode#handleInline}. */
+  public boolean handleInline(long term, Runnable handling) {
+    return node.handleInline(term, handling);
   }
 
   /**
-   * Whether {@code answer} to this node's {@code request} can be handled without blocking: neither
-   * on the disk, to persist a new term or read old entries, nor on another thread that is sending
-   * to that member.
+   * Whether {@code response} to this node's {@code request} can be handled without blocking:
+   * neither on the disk, to persist a new term or read old entries, nor on another thread that is
+   * sending to that member.
    */
-  public boolean isQuick(MemberId from, Object request, Object answer) {
-    return answer instanceof ReadIndexResponse
-        || (answer instanceof AppendEntriesResponse appended
+  public boolean isQuick(MemberId from, Object request, Object response) {
+    return response instanceof ReadIndexResponse
+        || (response instanceof AppendEntriesResponse appended
             && appended.getSuccess()
             && appended.getTerm() <= node.currentTerm()
             && parts().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
@@ -260,12 +260,12 @@ public final class JRaftNode implements AutoCloseable {
   /** Whether a reachable follower still needs entries that the next snapshot would truncate. */
   public boolean isLogNeeded() {
     return members.others().stream()
-        .anyMatch(id -> parts().isLogNeededBy(peerId(id)) && isAnswering(id));
+        .anyMatch(id -> parts().isLogNeededBy(peerId(id)) && isResponding(id));
   }
 
   /** Whether this member is the leader and {@code id} has responded within an election timeout. */
-  public boolean isAnswering(MemberId id) {
-    return parts().isAnswering(peerId(id), node.getOptions().getElectionTimeoutMs());
+  public boolean isResponding(MemberId id) {
+    return parts().isResponding(peerId(id), node.getOptions().getElectionTimeoutMs());
   }
 
   /** See {@link NodeProgress#isWithinReach}. */

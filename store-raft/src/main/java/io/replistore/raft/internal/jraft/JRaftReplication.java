@@ -112,12 +112,12 @@ public final class JRaftReplication implements ReplicationControl {
   }
 
   @Override
-  public boolean handOver() {
+  public boolean transfer() {
     JRaftNode running = node.get();
     if (running == null || !running.isLeading()) {
       return false;
     }
     transfer.prepareAndWait();
-    return running.handOver();
+    return running.transfer();
   }
 }

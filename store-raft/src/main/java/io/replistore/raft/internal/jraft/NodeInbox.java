@@ -27,7 +27,7 @@ final class NodeInbox {
   }
 
   /** Appends small entries on {@code network}, which has to send them anyway. */
-  void appendAtOnceBy(Executor network) {
+  void setInlineAppend(Executor network) {
     this.network = network;
   }
 
@@ -62,11 +62,11 @@ final class NodeInbox {
     }
   }
 
-  private void unlessClosed(Task task, Runnable handOver) {
+  private void unlessClosed(Task task, Runnable transfer) {
     open.readLock().lock();
     try {
       if (!isClosed) {
-        handOver.run();
+        transfer.run();
         return;
       }
     } finally {

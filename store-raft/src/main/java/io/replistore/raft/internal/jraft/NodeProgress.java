@@ -158,7 +158,7 @@ public record NodeProgress(
    * @param term the node's term
    * @param base the entry that represents the cluster's initial state
    */
-  public ClusterIdGuard.Log foundingLog(LongSupplier term, long base) {
+  public ClusterIdGuard.Log bootstrapLog(LongSupplier term, long base) {
     return new ClusterIdGuard.Log() {
       @Override
       public long lastIndex() {
@@ -200,7 +200,7 @@ public record NodeProgress(
    *
    * @param silenceMillisMax the maximum age of its last response
    */
-  boolean isAnswering(PeerId peer, long silenceMillisMax) {
+  boolean isResponding(PeerId peer, long silenceMillisMax) {
     ThreadId replicator = replicators.getReplicator(peer);
     return replicator != null
         && Utils.monotonicMs() - Replicator.getLastRpcSendTimestamp(replicator) <= silenceMillisMax;

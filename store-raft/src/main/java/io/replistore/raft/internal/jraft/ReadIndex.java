@@ -65,7 +65,7 @@ final class ReadIndex {
   /** Requests a read index only for {@link HistoryGuard} to check. Never blocks. */
   private void checkLeader() {
     if (isCheckingLeader.compareAndSet(false, true)) {
-      askLater(new Question(index -> isCheckingLeader.set(false)));
+      queryLater(new Question(index -> isCheckingLeader.set(false)));
     }
   }
 
@@ -79,7 +79,7 @@ final class ReadIndex {
 
   /** See {@link io.replistore.raft.internal.context.RaftPort#readIndex}. */
   void read(ReadListener listener) {
-    ask(
+    query(
         index -> {
           if (index == NONE) {
             listener.onRead(false);
@@ -95,7 +95,7 @@ final class ReadIndex {
    */
   void confirmLeader(long term, ReadListener listener) {
     if (isLeadingIn(term)) {
-      ask(index -> listener.onRead(index != NONE && isLeadingIn(term)));
+      query(index -> listener.onRead(index != NONE && isLeadingIn(term)));
     } else {
       listener.onRead(false);
     }
@@ -106,16 +106,16 @@ final class ReadIndex {
   }
 
   /** Calls {@code listener} with the read index, or with {@link #NONE}. */
-  private void ask(LongConsumer listener) {
+  private void query(LongConsumer listener) {
     Question question = new Question(listener);
-    if (!node.handleAtOnce(0, question::ask)) {
-      askLater(question);
+    if (!node.handleInline(0, question::query)) {
+      queryLater(question);
     }
   }
 
-  private void askLater(Question question) {
+  private void queryLater(Question question) {
     try {
-      patient.execute(question::ask);
+      patient.execute(question::query);
     } catch (RejectedExecutionException e) {
       question.listener.accept(NONE);
     }
@@ -146,14 +146,14 @@ final class ReadIndex {
     private final Optional<AppliedEntry> before = node.history().map(HistoryGuard::applied);
 
     /** The thread that is sending the request; null afterwards. */
-    private volatile @Nullable Thread asking;
+    private volatile @Nullable Thread querying;
 
     Question(LongConsumer listener) {
       this.listener = listener;
     }
 
-    void ask() {
-      asking = Thread.currentThread();
+    void query() {
+      querying = Thread.currentThread();
       try {
         node.handleReadIndexRequest(request, this);
       } catch (LogEntryCorruptedException e) {
@@ -164,7 +164,7 @@ final class ReadIndex {
         run(new Status(-1, "cannot send the ReadIndex request"));
         throw e;
       } finally {
-        asking = null;
+        querying = null;
       }
     }
 
@@ -182,7 +182,7 @@ final class ReadIndex {
                   && isPlausible(response.getIndex())
               ? response.getIndex()
               : NONE;
-      if (Thread.currentThread() == asking) {
+      if (Thread.currentThread() == querying) {
         // A single member responds synchronously. Starting the next round from here would recurse
         // without bound.
         Tasks.executeOrRun(completer, () -> listener.accept(index));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * node.
  */
 public final class TimeoutNow {
-  private static final RpcContext NO_ASKER = new NoAsker();
+  private static final RpcContext NO_REQUESTER = new NoRequester();
 
   private TimeoutNow() {}
 
@@ -24,15 +24,15 @@ public final class TimeoutNow {
    * follower.
    */
   public static void send(RaftServerService node, Members members) {
-    Message refusal = ask(node, members, 0);
-    if (refusal instanceof TimeoutNowResponse response && response.getTerm() > 0) {
+    Message rejection = query(node, members, 0);
+    if (rejection instanceof TimeoutNowResponse response && response.getTerm() > 0) {
       // The node rejected the term; its response contains the current one.
-      Message unused = ask(node, members, response.getTerm());
+      Message unused = query(node, members, response.getTerm());
     }
   }
 
   /** Asks {@code node} to start an election; returns null if it does, otherwise its rejection. */
-  private static @Nullable Message ask(RaftServerService node, Members members, long term) {
+  private static @Nullable Message query(RaftServerService node, Members members, long term) {
     String self = PeerIds.of(members, members.self()).toString();
     TimeoutNowRequest request =
         TimeoutNowRequest.newBuilder()
@@ -41,11 +41,11 @@ public final class TimeoutNow {
             .setPeerId(self)
             .setTerm(term)
             .build();
-    return node.handleTimeoutNowRequest(request, new RpcRequestClosure(NO_ASKER));
+    return node.handleTimeoutNowRequest(request, new RpcRequestClosure(NO_REQUESTER));
   }
 
   /** A context that discards the response. */
-  private static final class NoAsker implements RpcContext {
+  private static final class NoRequester implements RpcContext {
     @Override
     public void sendResponse(Object response) {
       // Success shows in the election that follows.

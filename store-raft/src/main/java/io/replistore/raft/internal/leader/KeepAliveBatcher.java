@@ -38,7 +38,7 @@ final class KeepAliveBatcher {
   private final LeaderRequests requests;
   private final LeaderTracker leadership;
   private final MemberClock timing;
-  private final BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> askSingly;
+  private final BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> querySingly;
   private final BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere;
   private final OpenRequests<KeepAlive> open;
   private final Batcher<KeepAlive> batcher;
@@ -49,22 +49,22 @@ final class KeepAliveBatcher {
   /**
    * Creates a batcher that is closed together with {@code requests}.
    *
-   * @param askSingly asks the leader to renew one lease
+   * @param querySingly asks the leader to renew one lease
    * @param renewHere renews a batch while this member is the leader
    */
   KeepAliveBatcher(
       LeaderRequests requests,
-      BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> askSingly,
+      BiFunction<LeaseId, Duration, CompletableFuture<Outcome>> querySingly,
       BiFunction<List<LeaseId>, Duration, CompletableFuture<List<Outcome>>> renewHere) {
     this.requests = requests;
     this.leadership = requests.context().leadership();
     this.timing = requests.context().timing();
-    this.askSingly = askSingly;
+    this.querySingly = querySingly;
     this.renewHere = renewHere;
     this.open = new OpenRequests<>(timing.ticker(), Deadlines.GRACE);
     this.batcher =
         new Batcher<>(
-            () -> Batcher.Room.SEVERAL,
+            () -> Batcher.PipelineDepth.SEVERAL,
             KeepAliveBatcher::keepOnThisThread,
             this::send,
             timing.ticker()::nanos);
@@ -76,7 +76,7 @@ final class KeepAliveBatcher {
     throw new RejectedExecutionException();
   }
 
-  /** Renews a lease; fails like {@link LeaderRequests#ask}. */
+  /** Renews a lease; fails like {@link LeaderRequests#query}. */
   CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout) {
     KeepAlive keepAlive = new KeepAlive(id, timing.deadlines().after(timeout));
     open.add(keepAlive);
@@ -84,27 +84,27 @@ final class KeepAliveBatcher {
     return keepAlive.outcome;
   }
 
-  private void send(List<KeepAlive> batch, Batcher.Trip trip) {
+  private void send(List<KeepAlive> batch, Batcher.InFlightBatch inFlight) {
     List<KeepAlive> pending = batch.stream().filter(one -> !one.outcome.isDone()).toList();
     boolean isBatched = pending.size() > 1 && leadership.view().term() != unbatchedTerm;
     CompletableFuture<?> sent = isBatched ? sendBatch(pending) : sendSingly(pending);
     if (sent.isDone()) {
-      trip.end();
+      inFlight.end();
       return;
     }
-    Ticker.Timer hold = timing.ticker().schedule(HOLD_MAX, trip::end);
+    Ticker.Timer hold = timing.ticker().schedule(HOLD_MAX, inFlight::end);
     CompletableFuture<?> unused =
         sent.whenComplete(
             (done, failure) -> {
               hold.cancel();
-              trip.end();
+              inFlight.end();
             });
   }
 
   private CompletableFuture<?> sendSingly(List<KeepAlive> batch) {
     return CompletableFuture.allOf(
         batch.stream()
-            .map(one -> askSingly.apply(one.id, left(one.deadlineNanos)).whenComplete(one::end))
+            .map(one -> querySingly.apply(one.id, left(one.deadlineNanos)).whenComplete(one::end))
             .toArray(CompletableFuture<?>[]::new));
   }
 
@@ -112,7 +112,7 @@ final class KeepAliveBatcher {
     List<LeaseId> ids = batch.stream().map(one -> one.id).toList();
     long lastDeadline = batch.stream().mapToLong(KeepAlive::deadlineNanos).max().orElseThrow();
     return requests
-        .ask(
+        .query(
             new LeaderRequests.Exchange<>(
                 RpcCodec.Kind.KEEP_ALIVE_ALL,
                 () -> KeepAliveCodec.encodeIds(ids),
@@ -132,8 +132,8 @@ final class KeepAliveBatcher {
   }
 
   /** One outcome per lease; none if the leader runs a release without batches. */
-  private CompletableFuture<List<Outcome>> decode(RpcCodec.Answer response, int count) {
-    if (response instanceof RpcCodec.Answer.Failed failed
+  private CompletableFuture<List<Outcome>> decode(RpcCodec.Response response, int count) {
+    if (response instanceof RpcCodec.Response.Failed failed
         && String.valueOf(failed.reason().getMessage()).contains(UNKNOWN_REQUEST)) {
       unbatchedTerm = leadership.view().term();
       return CompletableFuture.completedFuture(List.of());
@@ -145,8 +145,8 @@ final class KeepAliveBatcher {
     List<KeepAlive> retries = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
       Outcome outcome = outcomes.get(i);
-      if (outcome instanceof Outcome.Refused refused
-          && LeaderRequests.isRetryable(refused.reason())) {
+      if (outcome instanceof Outcome.Rejected rejected
+          && LeaderRequests.isRetryable(rejected.reason())) {
         retries.add(batch.get(i));
       } else {
         batch.get(i).end(outcome, null);

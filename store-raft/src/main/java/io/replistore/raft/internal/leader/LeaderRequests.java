@@ -48,7 +48,7 @@ public final class LeaderRequests {
       RpcCodec.Kind kind,
       Supplier<byte[]> payload,
       Function<Duration, CompletableFuture<T>> here,
-      Function<RpcCodec.Answer, CompletableFuture<T>> response) {}
+      Function<RpcCodec.Response, CompletableFuture<T>> response) {}
 
   public LeaderRequests(MemberContext context) {
     this.context = context;
@@ -64,20 +64,20 @@ public final class LeaderRequests {
    * @return fails with a {@link StoreException}: the leader's, or an {@link UnavailableException}
    *     on timeout
    */
-  public CompletableFuture<Outcome> ask(Request request, Duration timeout) {
-    return ask(
+  public CompletableFuture<Outcome> query(Request request, Duration timeout) {
+    return query(
         new Exchange<>(
             request.kind, request.payload, request.here, a -> decode(a, OutcomeCodec::decode)),
         timeout);
   }
 
   /** The same for a request with any type of response. */
-  <T> CompletableFuture<T> ask(Exchange<T> exchange, Duration timeout) {
+  <T> CompletableFuture<T> query(Exchange<T> exchange, Duration timeout) {
     Inquiry<T> inquiry = new Inquiry<>(exchange, context.timing().deadlines().after(timeout));
     open.add(inquiry);
-    CompletableFuture<T> answer = inquiry.begin();
-    CompletableFuture<?> unused = answer.whenComplete((done, failure) -> open.remove(inquiry));
-    return answer;
+    CompletableFuture<T> response = inquiry.begin();
+    CompletableFuture<?> unused = response.whenComplete((done, failure) -> open.remove(inquiry));
+    return response;
   }
 
   /** Fails all pending and future requests with {@code cause}. */
@@ -110,12 +110,14 @@ public final class LeaderRequests {
   }
 
   /** The decoded payload of a successful response, or else its failure. */
-  static <T> CompletableFuture<T> decode(RpcCodec.Answer answer, Function<byte[], T> decoder) {
-    if (answer instanceof RpcCodec.Answer.Done done) {
+  static <T> CompletableFuture<T> decode(RpcCodec.Response response, Function<byte[], T> decoder) {
+    if (response instanceof RpcCodec.Response.Done done) {
       return CompletableFuture.completedFuture(decoder.apply(done.payload().bytes()));
     }
     return CompletableFuture.failedFuture(
-        answer instanceof RpcCodec.Answer.Failed failed ? failed.reason() : new NotLeaderSignal());
+        response instanceof RpcCodec.Response.Failed failed
+            ? failed.reason()
+            : new NotLeaderSignal());
   }
 
   /** A request in flight to another member. */
@@ -132,7 +134,7 @@ public final class LeaderRequests {
     }
 
     @Override
-    protected @Nullable StoreException refusal() {
+    protected @Nullable StoreException rejection() {
       return closed.getNow(null);
     }
 
@@ -142,16 +144,16 @@ public final class LeaderRequests {
     }
 
     @Override
-    protected CompletableFuture<T> ask(MemberId leader, Duration left) {
-      CompletableFuture<T> answer =
+    protected CompletableFuture<T> query(MemberId leader, Duration left) {
+      CompletableFuture<T> response =
           context
               .calls()
               .call(leader, request.kind, request.payload.get(), left)
               .thenCompose(request.response);
-      current = new SentRequest(leader, answer);
+      current = new SentRequest(leader, response);
       // The leader may have changed before this attempt became visible.
       onLeadership(leadership.view());
-      return answer;
+      return response;
     }
 
     /**
@@ -170,7 +172,7 @@ public final class LeaderRequests {
     }
 
     @Override
-    protected StoreException unanswered() {
+    protected StoreException timeoutError() {
       return timedOut();
     }
   }

@@ -104,7 +104,7 @@ public final class LeaseClockSwitch implements AutoCloseable {
     private CompletableFuture<?> propose(Command command) {
       CompletableFuture<Outcome> outcome = proposer.proposeInTerm(command, term, timeout);
       return outcome.exceptionallyCompose(
-          error -> Futures.cause(error) instanceof NotLeaderSignal ? refuse() : outcome);
+          error -> Futures.cause(error) instanceof NotLeaderSignal ? reject() : outcome);
     }
   }
 
@@ -112,16 +112,16 @@ public final class LeaseClockSwitch implements AutoCloseable {
   private static final class NoProposals implements LeaseProposals {
     @Override
     public CompletableFuture<?> expire(List<GrantedLease> leases) {
-      return refuse();
+      return reject();
     }
 
     @Override
     public CompletableFuture<?> checkpoint(List<Command.Remaining> entries) {
-      return refuse();
+      return reject();
     }
   }
 
-  private static CompletableFuture<Outcome> refuse() {
+  private static CompletableFuture<Outcome> reject() {
     return CompletableFuture.failedFuture(
         new UnavailableException("this member is not the leader"));
   }

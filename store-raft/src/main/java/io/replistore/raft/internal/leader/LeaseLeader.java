@@ -27,15 +27,15 @@ import java.util.function.Supplier;
  * another member may already be running the lease clock.
  *
  * <p>A renewal must not be delayed by the leader's apply backlog. So it waits at most {@link
- * #PATIENCE} for that, and is then served from the clock of a leader that a quorum has confirmed. A
+ * #TIMEOUT} for that, and is then served from the clock of a leader that a quorum has confirmed. A
  * revocation or expiry requested in the meantime is then reported to the next renewal.
  */
 public final class LeaseLeader implements LeaseAuthority {
-  static final Duration PATIENCE = Duration.ofMillis(200);
+  static final Duration TIMEOUT = Duration.ofMillis(200);
 
   /** The outcome of a lease that a batch does not wait for. The sender retries it. */
   private static final Outcome PENDING =
-      new Outcome.Refused(new UnavailableException("the renewal is waiting for a commit"));
+      new Outcome.Rejected(new UnavailableException("the renewal is waiting for a commit"));
 
   private final LeaderTracker leadership;
   private final LeaseAuthority clock;
@@ -69,7 +69,7 @@ public final class LeaseLeader implements LeaseAuthority {
     this.reader = reader;
     this.keepAlives =
         new KeepAliveBatcher(
-            requests, (id, left) -> ask(RpcCodec.Kind.KEEP_ALIVE, id, left), this::renewAll);
+            requests, (id, left) -> query(RpcCodec.Kind.KEEP_ALIVE, id, left), this::renewAll);
   }
 
   @Override
@@ -79,7 +79,7 @@ public final class LeaseLeader implements LeaseAuthority {
 
   @Override
   public CompletableFuture<LeaseStatus> timeToLive(LeaseId id, Duration timeout) {
-    return ask(RpcCodec.Kind.TIME_TO_LIVE, id, timeout)
+    return query(RpcCodec.Kind.TIME_TO_LIVE, id, timeout)
         .thenApply(outcome -> resultOf(outcome, LeaseStatus.class));
   }
 
@@ -88,7 +88,7 @@ public final class LeaseLeader implements LeaseAuthority {
    *
    * @return fails with {@link NotLeaderSignal} otherwise
    */
-  public CompletableFuture<Outcome> answer(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
+  public CompletableFuture<Outcome> respond(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
     LeaderTracker.View before = leadership.view();
     if (!before.isLeading()) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
@@ -103,7 +103,7 @@ public final class LeaseLeader implements LeaseAuthority {
 
   /**
    * Renews a batch of leases after one confirmation, if this member leads. A lease that is
-   * expiring, or whose recorded TTL must be reset first, holds up the others for {@link #PATIENCE}
+   * expiring, or whose recorded TTL must be reset first, holds up the others for {@link #TIMEOUT}
    * at most.
    *
    * @return an outcome for each lease; fails with {@link NotLeaderSignal} if it does not lead
@@ -123,7 +123,7 @@ public final class LeaseLeader implements LeaseAuthority {
     CompletableFuture<Void> all =
         CompletableFuture.allOf(renewals.toArray(CompletableFuture<?>[]::new));
     if (!all.isDone()) {
-      requests.context().ticker().schedule(PATIENCE, () -> all.complete(null));
+      requests.context().ticker().schedule(TIMEOUT, () -> all.complete(null));
     }
     return all.handle((done, failure) -> renewals.stream().map(LeaseLeader::outcomeNow).toList());
   }
@@ -133,7 +133,7 @@ public final class LeaseLeader implements LeaseAuthority {
       return renewal.getNow(PENDING);
     } catch (CompletionException e) {
       if (Futures.cause(e) instanceof StoreException reason) {
-        return new Outcome.Refused(reason);
+        return new Outcome.Rejected(reason);
       }
       throw e; // Leadership was lost, which fails the whole batch.
     }
@@ -141,9 +141,9 @@ public final class LeaseLeader implements LeaseAuthority {
 
   /** Confirms this leader with a quorum; true if it has also applied all committed entries. */
   private CompletableFuture<Boolean> confirm(Duration timeout) {
-    Duration patience = timeout.compareTo(PATIENCE) < 0 ? timeout : PATIENCE;
+    Duration waitTime = timeout.compareTo(TIMEOUT) < 0 ? timeout : TIMEOUT;
     return barrier
-        .await(patience)
+        .await(waitTime)
         .thenApply(ready -> true)
         .exceptionallyCompose(late -> confirmations.await(timeout).thenApply(confirmed -> false));
   }
@@ -163,16 +163,16 @@ public final class LeaseLeader implements LeaseAuthority {
   }
 
   private CompletableFuture<Outcome> ifLeading(
-      LeaderTracker.View before, Supplier<? extends CompletableFuture<? extends Result>> answer) {
+      LeaderTracker.View before, Supplier<? extends CompletableFuture<? extends Result>> response) {
     return leadership.view().equals(before)
-        ? answer.get().thenApply(Outcome.Done::new)
+        ? response.get().thenApply(Outcome.Done::new)
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
-  private CompletableFuture<Outcome> ask(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
-    return requests.ask(
+  private CompletableFuture<Outcome> query(RpcCodec.Kind kind, LeaseId id, Duration timeout) {
+    return requests.query(
         new LeaderRequests.Request(
-            kind, () -> RpcCodec.encodeLease(id.value()), left -> answer(kind, id, left)),
+            kind, () -> RpcCodec.encodeLease(id.value()), left -> respond(kind, id, left)),
         timeout);
   }
 
@@ -180,8 +180,8 @@ public final class LeaseLeader implements LeaseAuthority {
     if (outcome instanceof Outcome.Done done && type.isInstance(done.result())) {
       return type.cast(done.result());
     }
-    throw outcome instanceof Outcome.Refused refused
-        ? refused.reason()
+    throw outcome instanceof Outcome.Rejected rejected
+        ? rejected.reason()
         : new UnavailableException("unexpected response from the leader");
   }
 }

@@ -183,9 +183,9 @@ public final class ClusterView implements ClusterState {
       throw new TimeoutException();
     }
     node.requestTransfer(target, Duration.ofNanos(left)).get(left, TimeUnit.NANOSECONDS);
-    long patience = Math.min(2 * electionTimeout.toNanos(), endNanos - System.nanoTime());
+    long timeout = Math.min(2 * electionTimeout.toNanos(), endNanos - System.nanoTime());
     try {
-      arrived.get(patience, TimeUnit.NANOSECONDS);
+      arrived.get(timeout, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       // The leader must have aborted the transfer; it is retried if there is time left.
     }
@@ -286,8 +286,8 @@ public final class ClusterView implements ClusterState {
       StateNotifier.Source<T> source, Consumer<T> listener, Function<Runnable, Runnable> changes) {
     StateNotifier<T> notifier = new StateNotifier<>(source, listener);
     // First register, then announce: so a change between the two lines is not missed.
-    Runnable remove = changes.apply(notifier::notifyNews);
-    notifier.notifyNews();
+    Runnable remove = changes.apply(notifier::signal);
+    notifier.signal();
     return () -> {
       notifier.close();
       remove.run();

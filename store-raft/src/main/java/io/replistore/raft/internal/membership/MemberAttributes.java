@@ -23,7 +23,7 @@ public final class MemberAttributes {
   private final LeaderCalls calls;
   private final Duration timeout;
   private final LocalAttributes own = new LocalAttributes();
-  private final Map<MemberId, Map<String, String>> heard = new ConcurrentHashMap<>();
+  private final Map<MemberId, Map<String, String>> received = new ConcurrentHashMap<>();
 
   public MemberAttributes(MemberContext context) {
     members = context.members();
@@ -46,23 +46,23 @@ public final class MemberAttributes {
       return own();
     }
     try {
-      heard.put(member, ask(member).get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+      received.put(member, query(member).get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException | RuntimeException e) {
       // The member is unreachable, or its release does not know this request.
     }
-    heard.keySet().removeIf(id -> !members.contains(id));
-    return heard.getOrDefault(member, Map.of());
+    received.keySet().removeIf(id -> !members.contains(id));
+    return received.getOrDefault(member, Map.of());
   }
 
-  private CompletableFuture<Map<String, String>> ask(MemberId member) {
+  private CompletableFuture<Map<String, String>> query(MemberId member) {
     return calls
         .call(member, RpcCodec.Kind.ATTRIBUTES, new byte[0], timeout)
         .thenApply(
-            answer ->
-                answer instanceof RpcCodec.Answer.Done done
+            response ->
+                response instanceof RpcCodec.Response.Done done
                     ? Map.copyOf(RpcCodec.decodeAttributes(done.payload().bytes()))
-                    : heard.getOrDefault(member, Map.of()));
+                    : received.getOrDefault(member, Map.of()));
   }
 }

@@ -37,28 +37,28 @@ import org.jspecify.annotations.Nullable;
 /** The application's interface for membership changes. The requests go to the leader. */
 public final class MembershipView implements Membership {
   /** How often to try to promote a learner that is still catching up. */
-  private static final long CATCH_UP_LOOK_MILLIS = 50;
+  private static final long CATCH_UP_CHECK_MILLIS = 50;
 
   private final Members members;
   private final MemberChangeRequests requests;
   private final ReadBarrier barrier;
   private final Deadlines deadlines;
   private final Duration requestTimeout;
-  private final boolean isArranged;
-  private final AutopilotView arranging;
+  private final boolean hasAutopilot;
+  private final AutopilotView autopilot;
 
   public MembershipView(
       MemberContext context,
       MemberChangeRequests requests,
       ReadBarrier barrier,
-      AutopilotView arranging) {
+      AutopilotView autopilot) {
     this.members = context.members();
     this.requests = requests;
     this.barrier = barrier;
     this.deadlines = context.timing().deadlines();
     this.requestTimeout = context.config().requestTimeout();
-    this.isArranged = context.config().voters().isPresent();
-    this.arranging = arranging;
+    this.hasAutopilot = context.config().voters().isPresent();
+    this.autopilot = autopilot;
   }
 
   @Override
@@ -130,7 +130,7 @@ public final class MembershipView implements Membership {
 
   private static void pause(StoreException cause) {
     try {
-      TimeUnit.MILLISECONDS.sleep(CATCH_UP_LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(CATCH_UP_CHECK_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw cause;
@@ -155,7 +155,7 @@ public final class MembershipView implements Membership {
 
   @Override
   public Arrangement arrangement() {
-    return arranging.arrangement();
+    return autopilot.arrangement();
   }
 
   @Override
@@ -175,23 +175,23 @@ public final class MembershipView implements Membership {
       throw new QuorumAtRiskException(1, Set.of(), Set.of());
     }
     // Without an active autopilot, the vote is not reassigned to another member.
-    BooleanSupplier isInVain =
-        () -> !isArranged || members.table().heldBy().isPresent() || requests.isRefused();
-    if (arranging.leave(timeout, isInVain)) {
+    BooleanSupplier isFutile =
+        () -> !hasAutopilot || members.table().heldBy().isPresent() || requests.isRejected();
+    if (autopilot.leave(timeout, isFutile)) {
       return;
     }
     try {
       List<Member> unused = change(new MemberChange.Forget(members.self()), deadline());
     } catch (IndeterminateException e) {
       // A removed member is not notified, so it has to ask.
-      if (!arranging.leave(requestTimeout, requests::isRefused)) {
-        arranging.stay();
+      if (!autopilot.leave(requestTimeout, requests::isRejected)) {
+        autopilot.stay();
         throw e;
       }
     } catch (MemberNotFoundException e) {
       // The leader was already removing this member.
     } catch (StoreException e) {
-      arranging.stay();
+      autopilot.stay();
       throw e;
     }
   }

@@ -15,7 +15,7 @@ public final class StateNotifier<T> extends ListenerNotifier {
   private final Consumer<T> listener;
 
   /** The state that was reported last. Written by the turn that runs. */
-  private @Nullable T told;
+  private @Nullable T reported;
 
   /**
    * Where the state comes from.
@@ -43,13 +43,13 @@ public final class StateNotifier<T> extends ListenerNotifier {
   }
 
   @Override
-  protected void tell() {
+  protected void report() {
     if (source.isClosed().getAsBoolean()) {
       return;
     }
     T state = source.state().get();
-    if (told == null || !source.isSame().test(told, state)) {
-      told = state;
+    if (reported == null || !source.isSame().test(reported, state)) {
+      reported = state;
       call(() -> listener.accept(state));
     }
   }

@@ -21,7 +21,7 @@ public final class MemoryDisk implements MemberDisk {
   private volatile MemoryLog log = new MemoryLog();
   private volatile MemoryVote vote = new MemoryVote();
   private volatile InMemoryStorage state = new InMemoryStorage();
-  private volatile ClusterId founding = ClusterId.NONE;
+  private volatile ClusterId clusterId = ClusterId.NONE;
   private volatile int incarnation;
 
   /**
@@ -63,7 +63,7 @@ public final class MemoryDisk implements MemberDisk {
     log = new MemoryLog();
     vote = new MemoryVote();
     state = new InMemoryStorage();
-    founding = ClusterId.NONE;
+    clusterId = ClusterId.NONE;
     incarnation = 0;
   }
 
@@ -83,8 +83,8 @@ public final class MemoryDisk implements MemberDisk {
   public void record(long index) {}
 
   @Override
-  public ClusterId founding() {
-    return founding;
+  public ClusterId clusterId() {
+    return clusterId;
   }
 
   /** Always 0: backups are restored into directories. */
@@ -95,7 +95,7 @@ public final class MemoryDisk implements MemberDisk {
 
   @Override
   public void record(ClusterId belongsTo) {
-    founding = belongsTo;
+    clusterId = belongsTo;
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  */
 final class BatchLinger {
   /** A fraction of an entry's latency, and enough for threads to wake up on a busy machine. */
-  private static final long PATIENCE_NANOS = 100_000;
+  private static final long TIMEOUT_NANOS = 100_000;
 
   /** The maximum number of waits that are skipped after an unsuccessful wait. */
   static final int RESTS_MAX = 63;
@@ -36,19 +36,19 @@ final class BatchLinger {
   /**
    * Returns when as many items have arrived as callers were notified, or after a short timeout.
    *
-   * @param told the number of notified callers
+   * @param reported the number of notified callers
    * @param came the number of items that have arrived since
    */
-  synchronized void await(int told, LongSupplier came) {
+  synchronized void await(int reported, LongSupplier came) {
     if (restsLeft > 0) {
       restsLeft--;
       return;
     }
-    long end = nanos.getAsLong() + PATIENCE_NANOS;
-    while (came.getAsLong() < told && end - nanos.getAsLong() > 0) {
+    long end = nanos.getAsLong() + TIMEOUT_NANOS;
+    while (came.getAsLong() < reported && end - nanos.getAsLong() > 0) {
       pause.run();
     }
-    rests = 4 * came.getAsLong() >= 3L * told ? 0 : Math.min(RESTS_MAX, 2 * rests + 1);
+    rests = 4 * came.getAsLong() >= 3L * reported ? 0 : Math.min(RESTS_MAX, 2 * rests + 1);
     restsLeft = rests;
   }
 }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects items into batches and dispatches each batch as a whole. An item is sent immediately
- * while there is {@link Room} in flight. Otherwise it waits until a batch completes or a full batch
- * has accumulated. So the busier the member is, the larger the batches and the lower the cost per
- * item (compare Nagle's algorithm, RFC 896).
+ * while there is {@link PipelineDepth} in flight. Otherwise it waits until a batch completes or a
+ * full batch has accumulated. So the busier the member is, the larger the batches and the lower the
+ * cost per item (compare Nagle's algorithm, RFC 896).
  *
  * <p>The queue is bounded by the member's limits on pending requests.
  */
@@ -31,17 +31,17 @@ public final class Batcher<T extends Batcher.Item<T>> {
    * How long a batch may hold up the queue. Usually it is just slow, but an error such as running
    * out of memory may have prevented its completion from being reported.
    */
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final Supplier<Room> room;
+  private final Supplier<PipelineDepth> depth;
   private final Executor executor;
-  private final Carrier<T> carrier;
+  private final Sender<T> sender;
   private final LongSupplier nanos;
   private final BatchLinger regrouping;
 
   // All guarded by waiting.
   private final Queue<T> waiting = new ArrayDeque<>();
-  private final List<OpenTrip> onTheWay = new ArrayList<>();
+  private final List<OpenBatch> onTheWay = new ArrayList<>();
   private long waitingBytes;
 
   /** The number of items added so far; written under the lock, read without it. */
@@ -54,7 +54,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
    * The in-flight window: new items are sent while fewer than {@code items} items or fewer than
    * {@code batches} batches are in flight.
    */
-  public enum Room {
+  public enum PipelineDepth {
     /** For low latency, where an extra batch costs more than waiting for the previous one. */
     ONE_BATCH(1, 1),
 
@@ -64,12 +64,12 @@ public final class Batcher<T extends Batcher.Item<T>> {
     final int items;
     final int batches;
 
-    Room(int items, int batches) {
+    PipelineDepth(int items, int batches) {
       this.items = items;
       this.batches = batches;
     }
 
-    static Room on(RttEstimator distance) {
+    static PipelineDepth on(RttEstimator distance) {
       return distance.isFar() ? SEVERAL : ONE_BATCH;
     }
   }
@@ -85,20 +85,20 @@ public final class Batcher<T extends Batcher.Item<T>> {
 
   /** Sends the batches. */
   @FunctionalInterface
-  public interface Carrier<T> {
+  public interface Sender<T> {
     /**
      * Sends one batch. Called by one thread at a time; must not block. If it throws, the batch
      * counts as complete.
      *
      * @param batch the items in arrival order; never empty
-     * @param trip must be ended, on any thread, when the batch is no longer in flight
+     * @param inFlight must be ended, on any thread, when the batch is no longer in flight
      */
-    void carry(List<T> batch, Trip trip);
+    void carry(List<T> batch, InFlightBatch inFlight);
   }
 
   /** A batch in flight. */
   @FunctionalInterface
-  public interface Trip {
+  public interface InFlightBatch {
     /** Marks the batch as complete. Idempotent. */
     void end();
 
@@ -120,30 +120,31 @@ public final class Batcher<T extends Batcher.Item<T>> {
   /**
    * Creates a batcher.
    *
-   * @param room the current in-flight window
+   * @param depth the current in-flight window
    * @param executor dispatches further batches, so that the current thread does only its own; may
    *     reject them
    * @param nanos the clock
    */
-  public Batcher(Supplier<Room> room, Executor executor, Carrier<T> carrier, LongSupplier nanos) {
-    this(room, executor, carrier, nanos, new BatchLinger(System::nanoTime, Thread::yield));
+  public Batcher(
+      Supplier<PipelineDepth> depth, Executor executor, Sender<T> sender, LongSupplier nanos) {
+    this(depth, executor, sender, nanos, new BatchLinger(System::nanoTime, Thread::yield));
   }
 
   Batcher(
-      Supplier<Room> room,
+      Supplier<PipelineDepth> depth,
       Executor executor,
-      Carrier<T> carrier,
+      Sender<T> sender,
       LongSupplier nanos,
       BatchLinger regrouping) {
-    this.room = room;
+    this.depth = depth;
     this.executor = executor;
-    this.carrier = carrier;
+    this.sender = sender;
     this.nanos = nanos;
     this.regrouping = regrouping;
   }
 
   public void add(T one) {
-    OpenTrip next;
+    OpenBatch next;
     synchronized (waiting) {
       waiting.add(one);
       came++;
@@ -179,33 +180,33 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /** Runs on the thread that made the batch possible; waking another one would cost more. */
-  private void handOn(@Nullable OpenTrip first) {
-    for (OpenTrip trip = first; trip != null; trip = nextBatchHere()) {
-      carry(trip);
+  private void handOn(@Nullable OpenBatch first) {
+    for (OpenBatch inFlight = first; inFlight != null; inFlight = nextBatchHere()) {
+      carry(inFlight);
     }
   }
 
-  private void carry(OpenTrip trip) {
+  private void carry(OpenBatch inFlight) {
     try {
-      carrier.carry(trip.batch, trip);
+      sender.carry(inFlight.batch, inFlight);
     } catch (RuntimeException | Error e) {
       synchronized (waiting) {
         // No method call here, because the stack may be full.
-        trip.isOver = true;
+        inFlight.isOver = true;
         isHandingOn = false;
       }
-      Tasks.executeOrRun(executor, () -> onOver(trip));
+      Tasks.executeOrRun(executor, () -> onOver(inFlight));
       throw e;
     }
   }
 
   /** The next batch for this thread; null if there is none or the executor took it. */
-  private @Nullable OpenTrip nextBatchHere() {
-    OpenTrip next = batchAfterHandingOn();
+  private @Nullable OpenBatch nextBatchHere() {
+    OpenBatch next = batchAfterHandingOn();
     return next == null || Tasks.isTaken(executor, () -> handOn(next)) ? null : next;
   }
 
-  private final class OpenTrip implements Trip {
+  private final class OpenBatch implements InFlightBatch {
     final List<T> batch;
     private final long begunAt = nanos.getAsLong();
     private final Runnable end =
@@ -221,12 +222,12 @@ public final class Batcher<T extends Batcher.Item<T>> {
     private boolean isOver;
 
     /** A trip with capacity for {@code items}. */
-    OpenTrip(int items) {
+    OpenBatch(int items) {
       batch = new ArrayList<>(items);
     }
 
     boolean isLost() {
-      return nanos.getAsLong() - begunAt > PATIENCE.toNanos();
+      return nanos.getAsLong() - begunAt > TIMEOUT.toNanos();
     }
 
     @Override
@@ -257,16 +258,16 @@ public final class Batcher<T extends Batcher.Item<T>> {
     }
   }
 
-  private void onOver(OpenTrip trip) {
-    OpenTrip next;
+  private void onOver(OpenBatch inFlight) {
+    OpenBatch next;
     synchronized (waiting) {
-      trip.isOver = true;
+      inFlight.isOver = true;
       next = nextBatch();
     }
     handOn(next);
   }
 
-  private @Nullable OpenTrip batchAfterHandingOn() {
+  private @Nullable OpenBatch batchAfterHandingOn() {
     synchronized (waiting) {
       isHandingOn = false;
       return nextBatch();
@@ -274,13 +275,13 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   /** The batch to dispatch now, or null. The caller holds the lock, and must dispatch the batch. */
-  private @Nullable OpenTrip nextBatch() {
+  private @Nullable OpenBatch nextBatch() {
     forgetThoseOver();
     if (isHandingOn || waiting.isEmpty() || isWorthWaiting()) {
       return null;
     }
     // Allocate first, so that no item is lost if memory runs out.
-    OpenTrip next = new OpenTrip(Math.min(waiting.size(), COUNT_MAX));
+    OpenBatch next = new OpenBatch(Math.min(waiting.size(), COUNT_MAX));
     onTheWay.add(next);
     take(next.batch);
     isHandingOn = true;
@@ -288,7 +289,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   }
 
   private void forgetThoseOver() {
-    onTheWay.removeIf(trip -> trip.isOver);
+    onTheWay.removeIf(inFlight -> inFlight.isOver);
     if (!onTheWay.isEmpty() && onTheWay.get(0).isLost()) {
       onTheWay.remove(0);
       // It may never have been dispatched. Only the newest batch can be in that state.
@@ -298,14 +299,14 @@ public final class Batcher<T extends Batcher.Item<T>> {
 
   private boolean isWorthWaiting() {
     boolean isFull = waiting.size() >= COUNT_MAX || waitingBytes >= BYTES_MAX;
-    Room now = room.get();
+    PipelineDepth now = depth.get();
     return !isFull && onTheWay.size() >= now.batches && itemsOnTheWay() >= now.items;
   }
 
   private int itemsOnTheWay() {
     int items = 0;
-    for (OpenTrip trip : onTheWay) {
-      items += trip.batch.size();
+    for (OpenBatch inFlight : onTheWay) {
+      items += inFlight.batch.size();
     }
     return items;
   }

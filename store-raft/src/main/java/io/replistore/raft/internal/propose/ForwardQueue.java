@@ -28,13 +28,13 @@ final class ForwardQueue {
   private static final Duration FAR = Duration.ofMillis(10);
 
   /** How long the next batch waits for callers that have not been notified yet. */
-  static final Duration UNTOLD_MAX = Duration.ofMillis(10);
+  static final Duration UNREPORTED_MAX = Duration.ofMillis(10);
 
   private final LeaderCalls calls;
   private final MemberClock timing;
   private final Executor executor;
   private final RttEstimator distance;
-  private final OpenRequests<Untold> untold;
+  private final OpenRequests<PendingOutcome> unreported;
 
   /** One per leader, so that a paused or partitioned former leader holds up nothing. */
   private final Map<MemberId, Batcher<Forwarded>> batchers = new ConcurrentHashMap<>();
@@ -47,25 +47,26 @@ final class ForwardQueue {
      *
      * @return completes when no caller is waiting for this response any more
      */
-    CompletableFuture<?> onAnswer(RpcCodec.@Nullable Answer answer, @Nullable Throwable error);
+    CompletableFuture<?> onResponse(
+        RpcCodec.@Nullable Response response, @Nullable Throwable error);
   }
 
   /**
    * A batch that the leader has responded to, whose callers wait for this member to apply it. If
    * that takes long, for example during a snapshot, the next batch does not wait for it.
    */
-  private final class Untold implements OpenRequests.Request {
-    private final Batcher.Trip trip;
-    private final long deadlineNanos = timing.ticker().nanos() + UNTOLD_MAX.toNanos();
+  private final class PendingOutcome implements OpenRequests.Request {
+    private final Batcher.InFlightBatch inFlight;
+    private final long deadlineNanos = timing.ticker().nanos() + UNREPORTED_MAX.toNanos();
 
-    Untold(Batcher.Trip trip) {
-      this.trip = trip;
+    PendingOutcome(Batcher.InFlightBatch inFlight) {
+      this.inFlight = inFlight;
     }
 
     void end() {
-      untold.remove(this);
+      unreported.remove(this);
       // Must not run on the apply thread or the clock thread.
-      Tasks.executeOrRun(executor, trip::end);
+      Tasks.executeOrRun(executor, inFlight::end);
     }
 
     @Override
@@ -75,7 +76,7 @@ final class ForwardQueue {
 
     @Override
     public void expire() {
-      trip.expect(0);
+      inFlight.expect(0);
       end();
     }
   }
@@ -119,7 +120,7 @@ final class ForwardQueue {
     this.timing = timing;
     this.executor = executor;
     this.distance = new RttEstimator(timing.ticker(), FAR);
-    this.untold = new OpenRequests<>(timing.ticker(), Duration.ZERO);
+    this.unreported = new OpenRequests<>(timing.ticker(), Duration.ZERO);
   }
 
   /** Sends the command, possibly slightly later in a batch; immediately if {@code alone}. */
@@ -133,38 +134,39 @@ final class ForwardQueue {
 
   private Batcher<Forwarded> newBatcher() {
     return new Batcher<>(
-        () -> Batcher.Room.on(distance), executor, this::send, timing.ticker()::nanos);
+        () -> Batcher.PipelineDepth.on(distance), executor, this::send, timing.ticker()::nanos);
   }
 
-  private void send(List<Forwarded> batch, Batcher.Trip trip) {
+  private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
     long sentAt = timing.ticker().nanos();
     CompletableFuture<?> unused =
         call(batch)
             .whenComplete(
-                (answer, error) -> {
-                  if (answer instanceof RpcCodec.Answer.Done) {
-                    distance.onAnswer(batch.get(0).leader, sentAt);
-                    trip.expect(batch.size());
+                (response, error) -> {
+                  if (response instanceof RpcCodec.Response.Done) {
+                    distance.onResponse(batch.get(0).leader, sentAt);
+                    inFlight.expect(batch.size());
                   }
-                  end(trip, () -> told(batch, answer, error));
+                  end(inFlight, () -> reported(batch, response, error));
                 });
   }
 
   /**
-   * Notifies the callers through {@code tell}, and ends {@code trip} when they have their results.
+   * Notifies the callers through {@code notify}, and ends {@code inFlight} when they have their
+   * results.
    */
-  private void end(Batcher.Trip trip, Supplier<CompletableFuture<?>> tell) {
-    if (trip.endIfAlone()) {
-      CompletableFuture<?> unused = tell.get();
+  private void end(Batcher.InFlightBatch inFlight, Supplier<CompletableFuture<?>> notify) {
+    if (inFlight.endIfAlone()) {
+      CompletableFuture<?> unused = notify.get();
       return;
     }
-    Untold one = new Untold(trip);
-    untold.add(one);
-    CompletableFuture<?> unused = tell.get().whenComplete((none, failure) -> one.end());
+    PendingOutcome one = new PendingOutcome(inFlight);
+    unreported.add(one);
+    CompletableFuture<?> unused = notify.get().whenComplete((none, failure) -> one.end());
   }
 
   /** Each command has its own deadline locally; the leader gets the latest one. */
-  private CompletableFuture<RpcCodec.Answer> call(List<Forwarded> batch) {
+  private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
     long last = batch.get(0).deadlineNanos;
     for (Forwarded one : batch) {
       last = one.deadlineNanos - last > 0 ? one.deadlineNanos : last;
@@ -180,20 +182,20 @@ final class ForwardQueue {
   }
 
   /** Notifies all listeners; completes when no caller is waiting for the response any more. */
-  private static CompletableFuture<?> told(
-      List<Forwarded> batch, RpcCodec.@Nullable Answer answer, @Nullable Throwable error) {
-    if (batch.size() == 1 || !(answer instanceof RpcCodec.Answer.Done done)) {
+  private static CompletableFuture<?> reported(
+      List<Forwarded> batch, RpcCodec.@Nullable Response response, @Nullable Throwable error) {
+    if (batch.size() == 1 || !(response instanceof RpcCodec.Response.Done done)) {
       // Applies to every command, because the leader validates all before it proposes the first.
-      return all(batch, i -> batch.get(i).listener.onAnswer(answer, error));
+      return all(batch, i -> batch.get(i).listener.onResponse(response, error));
     }
-    List<RpcCodec.Answer> answers;
+    List<RpcCodec.Response> responses;
     try {
-      answers = RpcCodec.decodeAnswers(done.payload().bytes(), batch.size());
+      responses = RpcCodec.decodeResponses(done.payload().bytes(), batch.size());
     } catch (CorruptionException e) {
-      Throwable unreadable = new LeaderCalls.UnreadableAnswerException(e);
-      return all(batch, i -> batch.get(i).listener.onAnswer(null, unreadable));
+      Throwable unreadable = new LeaderCalls.UnreadableResponseException(e);
+      return all(batch, i -> batch.get(i).listener.onResponse(null, unreadable));
     }
-    return all(batch, i -> batch.get(i).listener.onAnswer(answers.get(i), null));
+    return all(batch, i -> batch.get(i).listener.onResponse(responses.get(i), null));
   }
 
   private static CompletableFuture<?> all(

@@ -89,7 +89,7 @@ final class LocalProposal extends PendingProposal {
       proposer
           .forwards()
           .add(
-              new ForwardQueue.Forwarded(leader, bytes, deadlineNanos(), next::onAnswer),
+              new ForwardQueue.Forwarded(leader, bytes, deadlineNanos(), next::onResponse),
               isDoubtful);
     }
     // The leader may have changed between reading the view and setting this attempt.
@@ -108,9 +108,9 @@ final class LocalProposal extends PendingProposal {
   }
 
   private void tryAgain() {
-    StoreException refused = proposer.refusal();
-    if (refused != null) {
-      giveUp(refused, RaftProposer.stopped(refused));
+    StoreException rejected = proposer.rejection();
+    if (rejected != null) {
+      giveUp(rejected, RaftProposer.stopped(rejected));
       return;
     }
     retryDelay = Retries.longer(retryDelay);
@@ -162,17 +162,17 @@ final class LocalProposal extends PendingProposal {
     }
 
     /** Completes when the caller has the outcome, or when this attempt has failed. */
-    private CompletableFuture<?> onAnswer(
-        RpcCodec.@Nullable Answer answer, @Nullable Throwable error) {
+    private CompletableFuture<?> onResponse(
+        RpcCodec.@Nullable Response response, @Nullable Throwable error) {
       if (error != null) {
         if (Futures.cause(error) instanceof LeaderCalls.NotSentException) {
           onNotProposed(null);
         } else {
           onUnknown("the leader did not respond");
         }
-      } else if (answer instanceof RpcCodec.Answer.Done done) {
+      } else if (response instanceof RpcCodec.Response.Done done) {
         onOutcome(done.payload().bytes());
-      } else if (answer instanceof RpcCodec.Answer.Failed failed) {
+      } else if (response instanceof RpcCodec.Response.Failed failed) {
         if (failed.reason() instanceof IndeterminateException) {
           onUnknown("the leader does not know the outcome");
         } else {
@@ -210,7 +210,7 @@ final class LocalProposal extends PendingProposal {
 
     @Override
     public void onApplied(Outcome outcome) {
-      if (outcome instanceof Outcome.AnswerLost lost) {
+      if (outcome instanceof Outcome.ResponseLost lost) {
         end(
             null,
             new IndeterminateException(

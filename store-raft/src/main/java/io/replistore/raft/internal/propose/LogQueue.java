@@ -66,7 +66,7 @@ final class LogQueue {
     // spends most of its time on the network.
     this.batcher =
         new Batcher<>(
-            () -> Batcher.Room.on(timing.distance()),
+            () -> Batcher.PipelineDepth.on(timing.distance()),
             executor,
             this::propose,
             timing.ticker()::nanos);
@@ -87,10 +87,10 @@ final class LogQueue {
     propose(List.of(new Waiting(command, term, listener)), () -> {});
   }
 
-  private void propose(List<Waiting> batch, Batcher.Trip trip) {
+  private void propose(List<Waiting> batch, Batcher.InFlightBatch inFlight) {
     byte[] entry = CommandCodec.join(batch.stream().map(one -> one.command).toList());
     int callers = (int) batch.stream().filter(one -> one.listener.isForCaller()).count();
-    port.propose(entry, batch.get(0).term, new Entry(batch, callers, trip));
+    port.propose(entry, batch.get(0).term, new Entry(batch, callers, inFlight));
   }
 
   /**
@@ -99,13 +99,13 @@ final class LogQueue {
    *
    * @param callers how many of the commands come from local callers
    */
-  private record Entry(List<Waiting> commands, int callers, Batcher.Trip trip)
+  private record Entry(List<Waiting> commands, int callers, Batcher.InFlightBatch inFlight)
       implements RaftPort.EntryListener {
     @Override
     public void onApplied(List<Outcome> outcomes) {
       Iterator<Outcome> next = outcomes.iterator();
-      trip.expect(callers);
-      tell(listener -> listener.onApplied(next.next()));
+      inFlight.expect(callers);
+      report(listener -> listener.onApplied(next.next()));
     }
 
     /**
@@ -113,30 +113,30 @@ final class LogQueue {
      * and the continuation of an internal command may block on the node.
      */
     @Override
-    public boolean onAppliedAtOnce(List<Outcome> outcomes) {
-      boolean isAlone = callers == 1 && trip.endIfAlone();
+    public boolean onAppliedInline(List<Outcome> outcomes) {
+      boolean isAlone = callers == 1 && inFlight.endIfAlone();
       if (isAlone) {
-        tellListeners(listener -> listener.onApplied(outcomes.get(0)));
+        notifyListeners(listener -> listener.onApplied(outcomes.get(0)));
       }
       return isAlone;
     }
 
     @Override
     public void onNotProposed(@Nullable StoreException failure) {
-      tell(listener -> listener.onNotProposed(failure));
+      report(listener -> listener.onNotProposed(failure));
     }
 
     @Override
     public void onUnknown(String reason) {
-      tell(listener -> listener.onUnknown(reason));
+      report(listener -> listener.onUnknown(reason));
     }
 
-    private void tell(Consumer<Listener> result) {
-      tellListeners(result);
-      ListenerCall.run("proposing the next log entry", trip::end);
+    private void report(Consumer<Listener> result) {
+      notifyListeners(result);
+      ListenerCall.run("proposing the next log entry", inFlight::end);
     }
 
-    private void tellListeners(Consumer<Listener> result) {
+    private void notifyListeners(Consumer<Listener> result) {
       for (Waiting one : commands) {
         ListenerCall.run("a write listener", () -> result.accept(one.listener));
       }

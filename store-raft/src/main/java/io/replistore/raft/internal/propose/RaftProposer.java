@@ -60,7 +60,7 @@ public final class RaftProposer implements Proposer {
   private final AtomicInteger pendingCount = new AtomicInteger();
   private final AtomicLong pendingBytes = new AtomicLong();
   private final OpenRequests<PendingProposal> pending;
-  private volatile @Nullable StoreException refusal;
+  private volatile @Nullable StoreException rejection;
 
   /**
    * Creates a proposer.
@@ -152,9 +152,9 @@ public final class RaftProposer implements Proposer {
   }
 
   private CompletableFuture<Outcome> begin(PendingProposal one, int max) {
-    StoreException refused = refusal;
-    if (refused != null) {
-      return CompletableFuture.failedFuture(one.notProposed(refused));
+    StoreException rejected = rejection;
+    if (rejected != null) {
+      return CompletableFuture.failedFuture(one.notProposed(rejected));
     }
     if (pendingCount.incrementAndGet() > max) {
       pendingCount.decrementAndGet();
@@ -169,9 +169,9 @@ public final class RaftProposer implements Proposer {
     pending.add(one);
     one.begin();
     // A close between the first check and here has missed this proposal.
-    StoreException refusedMeanwhile = refusal;
-    if (refusedMeanwhile != null) {
-      one.giveUp(refusedMeanwhile, stopped(refusedMeanwhile));
+    StoreException rejectedMeanwhile = rejection;
+    if (rejectedMeanwhile != null) {
+      one.giveUp(rejectedMeanwhile, stopped(rejectedMeanwhile));
     }
     return one.future();
   }
@@ -195,7 +195,7 @@ public final class RaftProposer implements Proposer {
    * indeterminate if they may be.
    */
   public void close(StoreException cause) {
-    refusal = cause;
+    rejection = cause;
     pending.forEach(one -> one.giveUp(cause, stopped(cause)));
   }
 
@@ -236,8 +236,8 @@ public final class RaftProposer implements Proposer {
   }
 
   /** Why proposals are rejected, or null. */
-  @Nullable StoreException refusal() {
-    return refusal;
+  @Nullable StoreException rejection() {
+    return rejection;
   }
 
   /** Releases the capacity that {@code one} held. */

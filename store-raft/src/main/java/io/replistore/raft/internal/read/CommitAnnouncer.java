@@ -77,13 +77,14 @@ public final class CommitAnnouncer {
   private void first() {
     isScheduled.set(false);
     repeat.cancel();
-    announceUntilHeard(members.others(), REPEAT_PAUSE);
+    announceUntilAcknowledged(members.others(), REPEAT_PAUSE);
   }
 
-  private void announceUntilHeard(List<MemberId> others, Duration pause) {
+  private void announceUntilAcknowledged(List<MemberId> others, Duration pause) {
     List<MemberId> behind = announce(others);
     if (!behind.isEmpty() && pause.compareTo(REPEAT_PAUSE_MAX) <= 0) {
-      repeat = ticker.schedule(pause, () -> announceUntilHeard(behind, pause.multipliedBy(2)));
+      repeat =
+          ticker.schedule(pause, () -> announceUntilAcknowledged(behind, pause.multipliedBy(2)));
     }
   }
 

@@ -36,20 +36,20 @@ final class HedgedRounds {
 
   /** Called when a read is waiting for a round. */
   void start() {
-    lookAfter(firstDelay());
+    checkAfter(firstDelay());
   }
 
   private Duration firstDelay() {
     return leadership.view().isLeading() ? LEADER_DELAY : FOLLOWER_DELAY;
   }
 
-  private void lookAfter(Duration delay) {
+  private void checkAfter(Duration delay) {
     if (isWatching.get() || !isWatching.compareAndSet(false, true)) {
       return;
     }
     try {
       long oldest = reads.oldest();
-      ticker.schedule(delay, () -> look(oldest, delay));
+      ticker.schedule(delay, () -> check(oldest, delay));
     } catch (RuntimeException | Error e) {
       // Out of memory or stack overflow. The next read must retry.
       isWatching.set(false);
@@ -57,7 +57,7 @@ final class HedgedRounds {
     }
   }
 
-  private void look(long oldestBefore, Duration delay) {
+  private void check(long oldestBefore, Duration delay) {
     // Reset before checking, so that a round that starts afterwards is watched too.
     isWatching.set(false);
     long oldest = reads.oldest();
@@ -66,9 +66,9 @@ final class HedgedRounds {
     }
     if (oldest != oldestBefore) {
       // The reads that wait now have come later, and get the full delay.
-      lookAfter(firstDelay());
+      checkAfter(firstDelay());
     } else {
-      lookAfter(delay.compareTo(LEADER_DELAY) < 0 ? delay.multipliedBy(2) : delay);
+      checkAfter(delay.compareTo(LEADER_DELAY) < 0 ? delay.multipliedBy(2) : delay);
       rounds.beginAnother();
     }
   }

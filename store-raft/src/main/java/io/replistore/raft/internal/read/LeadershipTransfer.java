@@ -27,7 +27,7 @@ public final class LeadershipTransfer {
   private final LeaderLease lease;
   private final Optional<VoteGuard> guard;
   private final Ticker ticker;
-  private final Duration patience;
+  private final Duration timeout;
 
   /**
    * Creates the helper.
@@ -41,7 +41,7 @@ public final class LeadershipTransfer {
     this.lease = lease;
     this.guard = guard;
     this.ticker = context.ticker();
-    this.patience = context.config().electionTimeout();
+    this.timeout = context.config().electionTimeout();
   }
 
   /**
@@ -58,22 +58,23 @@ public final class LeadershipTransfer {
     lease.giveUpThrough(term);
     onReleased(term);
     byte[] payload = RpcCodec.encodeTerm(term);
-    List<CompletableFuture<Void>> told =
+    List<CompletableFuture<Void>> reported =
         members.all().stream()
             .map(Member::id)
             .filter(member -> !member.equals(members.self()))
-            .map(member -> calls.call(member, RpcCodec.Kind.RELEASE, payload, patience))
-            .map(answer -> answer.<Void>handle((done, failure) -> null))
+            .map(member -> calls.call(member, RpcCodec.Kind.RELEASE, payload, timeout))
+            .map(response -> response.<Void>handle((done, failure) -> null))
             .toList();
-    CompletableFuture<Void> all = CompletableFuture.allOf(told.toArray(CompletableFuture[]::new));
-    Ticker.Timer timer = ticker.schedule(patience, () -> all.complete(null));
+    CompletableFuture<Void> all =
+        CompletableFuture.allOf(reported.toArray(CompletableFuture[]::new));
+    Ticker.Timer timer = ticker.schedule(timeout, () -> all.complete(null));
     return all.whenComplete((done, failure) -> timer.cancel());
   }
 
   /** Like {@link #prepare}, but blocks until it completes. */
   public void prepareAndWait() {
     try {
-      prepare().get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      prepare().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

@@ -131,16 +131,16 @@ final class ReadIndexRounds {
   }
 
   /** If a round failed to start and still gets a response, only the first call counts. */
-  private void end(Round round, boolean success, LeaderTracker.View asked) {
+  private void end(Round round, boolean success, LeaderTracker.View requested) {
     List<CompletableFuture<Void>> served = success ? reads.takeUpTo(round.newestRead) : List.of();
     // Complete first: most readers return immediately, and then all share the next round.
     served.forEach(read -> read.complete(null));
-    run(next(round, success, asked));
+    run(next(round, success, requested));
   }
 
   /** Decides what follows {@code ended}: the next round now, a delayed retry, or nothing. */
   private synchronized @Nullable Round next(
-      Round ended, boolean success, LeaderTracker.View asked) {
+      Round ended, boolean success, LeaderTracker.View requested) {
     underWay.remove(ended);
     if (success) {
       retryDelay = Duration.ZERO;
@@ -152,7 +152,7 @@ final class ReadIndexRounds {
       return newRound();
     }
     retryDelay = Retries.longer(retryDelay);
-    retryBy(() -> retries.after(retryDelay, leadership.changeFrom(asked), this::retry));
+    retryBy(() -> retries.after(retryDelay, leadership.changeFrom(requested), this::retry));
     return null;
   }
 

@@ -43,11 +43,11 @@ public final class VoteGuard {
   public <T> T confirm(long term, Supplier<T> heartbeat, Predicate<T> isConfirmed) {
     lock.readLock().lock();
     try {
-      T answer = heartbeat.get();
-      if (isConfirmed.test(answer)) {
+      T response = heartbeat.get();
+      if (isConfirmed.test(response)) {
         promise(term);
       }
-      return answer;
+      return response;
     } finally {
       lock.readLock().unlock();
     }
@@ -86,12 +86,12 @@ public final class VoteGuard {
     }
   }
 
-  /** Returns the result of {@code vote}, or that of {@code refusal} while a promise lasts. */
-  public <T> T vote(Supplier<T> vote, Supplier<T> refusal) {
+  /** Returns the result of {@code vote}, or that of {@code rejection} while a promise lasts. */
+  public <T> T vote(Supplier<T> vote, Supplier<T> rejection) {
     lock.writeLock().lock();
     try {
       boolean isPromised = ticker.nanos() - confirmedAt < nanos && confirmedTerm > releasedTerm;
-      return isPromised ? refusal.get() : vote.get();
+      return isPromised ? rejection.get() : vote.get();
     } finally {
       lock.writeLock().unlock();
     }

@@ -33,7 +33,7 @@ final class WaitingReads {
   // All guarded by this.
   private final Deque<Read> reads = new ArrayDeque<>();
   private long newest = NONE;
-  private @Nullable StoreException refusal;
+  private @Nullable StoreException rejection;
 
   private record Read(
       long number, Duration timeout, long deadlineNanos, CompletableFuture<Void> future) {}
@@ -50,8 +50,8 @@ final class WaitingReads {
   CompletableFuture<Void> add(Duration timeout) {
     CompletableFuture<Void> future = new CompletableFuture<>();
     synchronized (this) {
-      if (refusal != null) {
-        return CompletableFuture.failedFuture(refusal);
+      if (rejection != null) {
+        return CompletableFuture.failedFuture(rejection);
       }
       if (reads.size() >= max) {
         return CompletableFuture.failedFuture(new OverloadedException("waitingReadsMax", max));
@@ -106,7 +106,7 @@ final class WaitingReads {
   void close(StoreException cause) {
     List<CompletableFuture<Void>> all;
     synchronized (this) {
-      refusal = cause;
+      rejection = cause;
       all = takeUpTo(newest);
     }
     all.forEach(future -> future.completeExceptionally(cause));

@@ -32,7 +32,7 @@ final class DirectorySeed {
    * The member's initial metadata.
    *
    * @param members the members of the new cluster
-   * @param founding its cluster ID
+   * @param clusterId its cluster ID
    * @param incarnation this member's incarnation; 0 if it must query the other initial members
    *     first
    * @param base identifies the initial state; never 0
@@ -41,7 +41,7 @@ final class DirectorySeed {
    */
   record Beginning(
       MemberTable members,
-      ClusterId founding,
+      ClusterId clusterId,
       int incarnation,
       long base,
       long term,
@@ -91,7 +91,7 @@ final class DirectorySeed {
       }
       disk.seedTerm(beginning.term());
       disk.recordVersion(beginning.oldestReader());
-      disk.record(beginning.founding());
+      disk.record(beginning.clusterId());
       disk.recordBase(beginning.base());
       if (beginning.incarnation() != 0) {
         disk.recordIncarnation(beginning.incarnation());

@@ -82,12 +82,13 @@ public final class ForceNewCluster {
   }
 
   /** See {@code RaftRecovery.foundAnew}. */
-  public static Remains foundAnew(RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
-    return foundAnew(config, left, assumedLost, Long.MAX_VALUE).orElseThrow();
+  public static Remains forceNewCluster(
+      RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
+    return forceNewCluster(config, left, assumedLost, Long.MAX_VALUE).orElseThrow();
   }
 
   /** Like the above, but does nothing if the log in {@code left} goes beyond {@code indexMax}. */
-  static Optional<Remains> foundAnew(
+  static Optional<Remains> forceNewCluster(
       RaftStoreConfig config, Path left, Set<MemberId> assumedLost, long indexMax) {
     Path target = config.dataDirectory();
     boolean isInPlace =
@@ -99,13 +100,13 @@ public final class ForceNewCluster {
           if (last.remains.lastIndex() > indexMax) {
             return Optional.empty();
           }
-          List<String> findings = last.askOthers(config, assumedLost);
+          List<String> findings = last.queryOthers(config, assumedLost);
           if (isInPlace) {
             Path next = last.copy.resolveSibling("next");
-            last.found(config, next);
+            last.bootstrap(config, next);
             last.source.replaceWith(next);
           } else {
-            last.found(config, target);
+            last.bootstrap(config, target);
           }
           return Optional.of(withFindings(last.remains, findings));
         });
@@ -149,7 +150,7 @@ public final class ForceNewCluster {
         "dataDirectory", directory.toString(), "must be empty, but " + finding + "; move it aside");
   }
 
-  private List<String> askOthers(RaftStoreConfig config, Set<MemberId> assumedLost) {
+  private List<String> queryOthers(RaftStoreConfig config, Set<MemberId> assumedLost) {
     if (!config.clusterName().equals(owner.cluster())) {
       throw new InvalidConfigException(
           "clusterName",
@@ -245,7 +246,7 @@ public final class ForceNewCluster {
       return new Remains(
           owner.cluster(),
           owner.member(),
-          member.founding(),
+          member.clusterId(),
           members,
           new Term(last.term()),
           last.index(),
@@ -256,9 +257,9 @@ public final class ForceNewCluster {
   /**
    * Seeds {@code directory} with the data, as a cluster whose only voter is that of {@code config}.
    */
-  private void found(RaftStoreConfig config, Path directory) {
+  private void bootstrap(RaftStoreConfig config, Path directory) {
     int incarnation = Incarnation.newNumber(RANDOM);
-    ClusterId founding = new ClusterId(ClusterId.ofNewCluster(RANDOM).id(), true);
+    ClusterId clusterId = new ClusterId(ClusterId.ofNewCluster(RANDOM).id(), true);
     List<MemberEntry> members = new ArrayList<>();
     members.add(new MemberEntry(config.self(), config.selfAddress(), true, incarnation, false));
     remains.members().stream()
@@ -266,7 +267,7 @@ public final class ForceNewCluster {
         .map(ForceNewCluster::expected)
         .forEach(members::add);
     MemberTable table =
-        new MemberTable(members, Set.of(), Optional.empty(), List.of(), founding.id());
+        new MemberTable(members, Set.of(), Optional.empty(), List.of(), clusterId.id());
     long base = RANDOM.nextLong() | 1;
     long firstTerm = Math.max(DirectorySeed.termByClock(), remains.lastTerm().value() + 1);
     Long unused =
@@ -276,7 +277,7 @@ public final class ForceNewCluster {
             (state, index, term) -> load(state, index, term, firstTerm),
             loaded ->
                 new DirectorySeed.Beginning(
-                    table, founding, incarnation, base, firstTerm, table.version()));
+                    table, clusterId, incarnation, base, firstTerm, table.version()));
   }
 
   /** The other members are readmitted as soon as they start with an empty directory. */

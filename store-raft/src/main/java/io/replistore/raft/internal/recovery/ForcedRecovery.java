@@ -33,7 +33,8 @@ public final class ForcedRecovery {
     try {
       Optional<Remains> recovered =
           mayBeAt(config, point)
-              ? ForceNewCluster.foundAnew(config, config.dataDirectory(), Set.of(), point.index())
+              ? ForceNewCluster.forceNewCluster(
+                  config, config.dataDirectory(), Set.of(), point.index())
               : Optional.empty();
       if (recovered.isPresent()) {
         log.warn(
@@ -60,7 +61,7 @@ public final class ForcedRecovery {
       return point.member().equals(config.self().name())
           && DirectoryDisk.ownerOf(config.dataDirectory())
               .filter(owner -> owner.member().equals(config.self()))
-              .filter(owner -> ClusterId.text(owner.founding()).equals(point.founding()))
+              .filter(owner -> ClusterId.text(owner.clusterId()).equals(point.clusterId()))
               .filter(owner -> owner.index() <= point.index())
               .isPresent();
     } catch (IOException e) {

@@ -96,16 +96,16 @@ final class SurvivorCheck {
             config.selfAddress(),
             config.bindHost(),
             config.bindPort());
-    AddressBook book =
+    AddressBook holder =
         name ->
             Optional.ofNullable(addresses.get(MemberId.of(name)))
                 .map(address -> new RemoteMember(address, name));
     try (SystemTicker ticker = new SystemTicker("replistore-recovery");
-        Peers peers = Peers.open(network, local, book, new Refusing(), ticker)) {
+        Peers peers = Peers.open(network, local, holder, new Rejecting(), ticker)) {
       PeerIdentities others = new PeerIdentities(members, new ClusterIdGuard(disk), ticker);
       RpcCalls calls = new RpcCalls(members, others, Runnable::run, Runnable::run);
       calls.connect(peers);
-      List<CompletableFuture<Finding>> asked =
+      List<CompletableFuture<Finding>> requested =
           left.members().stream()
               .filter(member -> !member.id().equals(left.member()))
               .map(
@@ -117,21 +117,22 @@ final class SurvivorCheck {
                               RpcCodec.encodeMember(left.member()),
                               TIMEOUT)
                           .handle(
-                              (answer, error) ->
-                                  answer != null
-                                      ? ofResponse(member, answer, others)
+                              (response, error) ->
+                                  response != null
+                                      ? ofResponse(member, response, others)
                                       : ofFailure(member, error, peers)))
               .toList();
-      List<Finding> findings = asked.stream().map(CompletableFuture::join).toList();
-      others.strangers().ifPresent(SurvivorCheck::rejectBesideStranger);
+      List<Finding> findings = requested.stream().map(CompletableFuture::join).toList();
+      others.foreignPeers().ifPresent(SurvivorCheck::rejectBesideOutsider);
       check(findings);
       return Stream.concat(findings.stream().map(Finding::toString), Stream.of(whatMayBeMissing()))
           .toList();
     }
   }
 
-  private static Finding ofResponse(Member member, RpcCodec.Answer answer, PeerIdentities others) {
-    if (!(answer instanceof RpcCodec.Answer.Done done)) {
+  private static Finding ofResponse(
+      Member member, RpcCodec.Response response, PeerIdentities others) {
+    if (!(response instanceof RpcCodec.Response.Done done)) {
       return new Finding(member, State.UNKNOWN, 0, "is running, but did not report its state");
     }
     if (!others.mayHaveData(member.id())) {
@@ -161,7 +162,7 @@ final class SurvivorCheck {
         : new Finding(member, State.UNKNOWN, 0, "did not respond" + reason);
   }
 
-  private static void rejectBesideStranger(String reason) {
+  private static void rejectBesideOutsider(String reason) {
     throw new MajorityAliveException(
         Set.of(), reason + ": join that cluster with an empty directory, or stop it first");
   }
@@ -225,7 +226,7 @@ final class SurvivorCheck {
   }
 
   /** Rejects all requests, because this is not a running member. */
-  private static final class Refusing implements RequestHandler {
+  private static final class Rejecting implements RequestHandler {
     @Override
     public Executor executorOf(int type, byte[] body) {
       return Runnable::run;
@@ -238,7 +239,7 @@ final class SurvivorCheck {
 
     @Override
     public void handle(int type, byte[] body, Reply reply) {
-      reply.refuse("this member is being recovered into a new cluster");
+      reply.reject("this member is being recovered into a new cluster");
     }
   }
 }

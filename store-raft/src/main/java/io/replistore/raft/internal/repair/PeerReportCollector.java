@@ -38,16 +38,16 @@ public final class PeerReportCollector {
 
   /** Asks all other voters. Never fails. */
   public CompletableFuture<PeerReports> survey() {
-    List<MemberId> asked = voters().stream().filter(id -> !id.equals(members.self())).toList();
+    List<MemberId> requested = voters().stream().filter(id -> !id.equals(members.self())).toList();
     List<CompletableFuture<Optional<ClusterHealth>>> views =
-        asked.stream().map(this::leadersView).toList();
+        requested.stream().map(this::leadersView).toList();
     return CompletableFuture.allOf(views.toArray(CompletableFuture<?>[]::new))
         .thenApply(
             done ->
                 new PeerReports(
                     others.own(),
                     isLearner(),
-                    asked.stream().flatMap(id -> others.header(id).stream()).toList(),
+                    requested.stream().flatMap(id -> others.header(id).stream()).toList(),
                     views.stream().flatMap(view -> view.join().stream()).findFirst()));
   }
 
@@ -63,13 +63,14 @@ public final class PeerReportCollector {
         .thenCompose(report -> call(id, RpcCodec.Kind.HEALTH, HealthCodec.relayRequest()))
         .thenApply(
             response ->
-                response instanceof RpcCodec.Answer.Done done
+                response instanceof RpcCodec.Response.Done done
                     ? Optional.of(HealthCodec.decodeHealth(done.payload().bytes()))
                     : Optional.<ClusterHealth>empty())
         .exceptionally(error -> Optional.empty());
   }
 
-  private CompletableFuture<RpcCodec.Answer> call(MemberId id, RpcCodec.Kind kind, byte[] request) {
+  private CompletableFuture<RpcCodec.Response> call(
+      MemberId id, RpcCodec.Kind kind, byte[] request) {
     try {
       return context.calls().call(id, kind, request, TIMEOUT);
     } catch (IllegalArgumentException removedMeanwhile) {

@@ -21,7 +21,7 @@ public record PeerReports(
 
   /** Whether the responding members know a committed cluster ID. */
   boolean hasClusterId() {
-    return voters.stream().anyMatch(voter -> voter.founding().isCertain());
+    return voters.stream().anyMatch(voter -> voter.clusterId().isCertain());
   }
 
   /**
@@ -32,10 +32,10 @@ public record PeerReports(
     return isLearner
         && leadersView.isEmpty()
         && voters.stream().anyMatch(this::isSuccessor)
-        && voters.stream().allMatch(voter -> own.isStrangerTo(voter) || !voter.hasEntries());
+        && voters.stream().allMatch(voter -> own.isOtherClusterThan(voter) || !voter.hasEntries());
   }
 
   private boolean isSuccessor(MessageHeader voter) {
-    return own.isStrangerTo(voter) && voter.founding().isCertain() && voter.base() != 0;
+    return own.isOtherClusterThan(voter) && voter.clusterId().isCertain() && voter.base() != 0;
   }
 }

@@ -49,7 +49,7 @@ final class RepairPolicy {
    * @param stoppedFor how long this member had been stopped when it began the survey
    * @param yieldedFor how long the decision has been {@link Action#YIELD}
    */
-  record Situation(
+  record Observation(
       MemberId self,
       boolean isReplaced,
       PeerReports survey,
@@ -74,7 +74,7 @@ final class RepairPolicy {
     return voters.stream().filter(id -> !id.equals(self)).count() > voters.size() / 2;
   }
 
-  static Decision decide(Situation now) {
+  static Decision decide(Observation now) {
     if (now.survey().isSuperseded()) {
       return new Decision(Action.REPAIR, "the cluster was restored or recovered");
     }
@@ -117,13 +117,13 @@ final class RepairPolicy {
   }
 
   /** Judged by a report that is too recent to be this member's own from before it stopped. */
-  private static boolean isRunning(MemberHealth member, Situation now) {
+  private static boolean isRunning(MemberHealth member, Observation now) {
     Duration ageMax = now.stoppedFor().minus(REPORT_DELAY_MAX);
     return !hasFailed(member)
         && member.lastContact().filter(age -> age.compareTo(ageMax) <= 0).isPresent();
   }
 
-  private static boolean isIntact(MemberHealth member, ClusterHealth cluster, Situation now) {
+  private static boolean isIntact(MemberHealth member, ClusterHealth cluster, Observation now) {
     return member.condition() == Condition.HEALTHY
         && !isCorrupt(member)
         && member.report().filter(report -> report.term().equals(cluster.term())).isPresent()
@@ -134,7 +134,7 @@ final class RepairPolicy {
     return member.report().filter(report -> report.alarms().contains(Alarm.CORRUPT)).isPresent();
   }
 
-  private static boolean goesFirst(MemberHealth member, Situation now) {
+  private static boolean goesFirst(MemberHealth member, Observation now) {
     MemberId id = member.member().id();
     if (id.equals(now.self()) || !isCorrupt(member)) {
       return false;

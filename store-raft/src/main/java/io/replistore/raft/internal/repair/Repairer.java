@@ -12,7 +12,7 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.repair.RepairPolicy.Action;
 import io.replistore.raft.internal.repair.RepairPolicy.Decision;
-import io.replistore.raft.internal.repair.RepairPolicy.Situation;
+import io.replistore.raft.internal.repair.RepairPolicy.Observation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -193,7 +193,8 @@ public final class Repairer implements AutoCloseable {
       }
       Decision decision =
           RepairPolicy.decide(
-              new Situation(config.self(), isReplaced, survey.get(), stoppedFor, since(yielding)));
+              new Observation(
+                  config.self(), isReplaced, survey.get(), stoppedFor, since(yielding)));
       if (!decision.reason().equals(logged)) {
         logged = decision.reason();
         log(decision);

@@ -25,9 +25,9 @@ final class HeartbeatResponses {
     return new InvokeCallback() {
       @Override
       public void complete(@Nullable Object answer, @Nullable Throwable failure) {
-        boolean isRefusal =
+        boolean isRejection =
             answer instanceof AppendEntriesResponse response && !response.getSuccess();
-        Lock turn = isRefusal ? lock.writeLock() : lock.readLock();
+        Lock turn = isRejection ? lock.writeLock() : lock.readLock();
         turn.lock();
         try {
           callback.complete(answer, failure);

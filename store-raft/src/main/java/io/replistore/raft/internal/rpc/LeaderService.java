@@ -40,11 +40,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderService {
   /** The size limit for a batch of responses; a single response may be larger. */
-  private static final long ANSWERS_BYTES_MAX = 1 << 20;
+  private static final long RESPONSES_BYTES_MAX = 1 << 20;
 
   private static final byte[] TOO_LONG =
       RpcCodec.encode(
-          new RpcCodec.Answer.Failed(
+          new RpcCodec.Response.Failed(
               new IndeterminateException("the response is too large for its batch")));
 
   private final Members members;
@@ -80,7 +80,7 @@ public final class LeaderService {
      *
      * @param header the requester's header; null if it runs an older release
      */
-    ReportResponse report(MemberId asker, @Nullable MessageHeader header);
+    ReportResponse report(MemberId requester, @Nullable MessageHeader header);
 
     CompletableFuture<ClusterHealth> health();
 
@@ -95,7 +95,7 @@ public final class LeaderService {
      * @param isForAnybody whether the instance knows no leader, so that this member forwards the
      *     announcement
      */
-    CompletableFuture<Boolean> announce(MemberSettings wishes, boolean isForAnybody);
+    CompletableFuture<Boolean> announce(MemberSettings settings, boolean isForAnybody);
 
     CompletableFuture<Arrangement> arrangement();
 
@@ -121,14 +121,14 @@ public final class LeaderService {
   /**
    * Executes a request. The future always completes with a response, which may be an error.
    *
-   * @param asker the requester's header; null if it runs an older release
+   * @param requester the requester's header; null if it runs an older release
    */
-  CompletableFuture<byte[]> answer(byte[] request, @Nullable MessageHeader asker) {
-    return begin(request, asker)
-        .handle((outcome, error) -> RpcCodec.encode(answer(outcome, error)));
+  CompletableFuture<byte[]> response(byte[] request, @Nullable MessageHeader requester) {
+    return begin(request, requester)
+        .handle((outcome, error) -> RpcCodec.encode(response(outcome, error)));
   }
 
-  private CompletableFuture<byte[]> begin(byte[] request, @Nullable MessageHeader asker) {
+  private CompletableFuture<byte[]> begin(byte[] request, @Nullable MessageHeader requester) {
     try {
       RpcCodec.Question question = RpcCodec.decodeQuestion(request);
       boolean isForUs =
@@ -136,7 +136,7 @@ public final class LeaderService {
               && (question.target().equals(members.self())
                   || question.kind() == RpcCodec.Kind.ANNOUNCE);
       return isForUs
-          ? dispatch(question, asker)
+          ? dispatch(question, requester)
           : CompletableFuture.failedFuture(
               new UnavailableException("another member listens on this address"));
     } catch (CorruptionException e) {
@@ -152,10 +152,10 @@ public final class LeaderService {
   }
 
   private CompletableFuture<byte[]> dispatch(
-      RpcCodec.Question question, @Nullable MessageHeader asker) {
+      RpcCodec.Question question, @Nullable MessageHeader requester) {
     byte[] payload = question.payload().bytes();
     Duration timeout = Duration.ofMillis(Math.max(1, question.timeoutMillis()));
-    boolean isExtended = asker != null && asker.readsExtendedHealth();
+    boolean isExtended = requester != null && requester.readsExtendedHealth();
     return switch (question.kind()) {
       case PROPOSE -> {
         requireOrdinary(payload);
@@ -187,7 +187,7 @@ public final class LeaderService {
           throw new UnavailableException("the probe has reached its own sender");
         }
         yield CompletableFuture.completedFuture(
-            HealthCodec.encode(handlers.report(sender, asker), isExtended));
+            HealthCodec.encode(handlers.report(sender, requester), isExtended));
       }
       case ADDRESS -> CompletableFuture.completedFuture(addressOf(RpcCodec.decodeMember(payload)));
       case HEALTH ->
@@ -196,7 +196,7 @@ public final class LeaderService {
       case ANNOUNCE ->
           handlers
               .announce(
-                  AutopilotCodec.decodeWishes(payload), !question.target().equals(members.self()))
+                  AutopilotCodec.decodeSettings(payload), !question.target().equals(members.self()))
               .thenApply(AutopilotCodec::encode);
       case ARRANGEMENT -> handlers.arrangement().thenApply(AutopilotCodec::encode);
       case ATTRIBUTES ->
@@ -210,7 +210,7 @@ public final class LeaderService {
       case MOVED -> {
         Map.Entry<MemberId, String> there = RpcCodec.decodeAddress(payload);
         if (members.mayContain(there.getKey()) && !there.getKey().equals(members.self())) {
-          members.addresses().onTold(there.getKey(), there.getValue());
+          members.addresses().onAnnounced(there.getKey(), there.getValue());
         }
         yield CompletableFuture.completedFuture(new byte[0]);
       }
@@ -226,26 +226,26 @@ public final class LeaderService {
   }
 
   private CompletableFuture<byte[]> proposeAll(List<byte[]> commands, Duration timeout) {
-    List<CompletableFuture<byte[]>> answers =
+    List<CompletableFuture<byte[]>> responses =
         handlers.propose(commands, timeout).stream()
-            .map(outcome -> encoded(outcome).handle((o, e) -> RpcCodec.encode(answer(o, e))))
+            .map(outcome -> encoded(outcome).handle((o, e) -> RpcCodec.encode(response(o, e))))
             .toList();
-    return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-        .thenApply(done -> RpcCodec.encodeAll(bounded(answers)));
+    return CompletableFuture.allOf(responses.toArray(new CompletableFuture<?>[0]))
+        .thenApply(done -> RpcCodec.encodeAll(bounded(responses)));
   }
 
   /**
    * The responses that fit into one message. A command whose response does not fit is retried
    * alone, and the state machine then returns its original outcome.
    */
-  private static List<byte[]> bounded(List<CompletableFuture<byte[]>> answers) {
+  private static List<byte[]> bounded(List<CompletableFuture<byte[]>> responses) {
     List<byte[]> bounded = new ArrayList<>();
     long bytes = 0;
-    for (CompletableFuture<byte[]> future : answers) {
-      byte[] answer = future.join();
-      boolean fits = bytes == 0 || bytes + answer.length <= ANSWERS_BYTES_MAX;
-      bounded.add(fits ? answer : TOO_LONG);
-      bytes += fits ? answer.length : 0;
+    for (CompletableFuture<byte[]> future : responses) {
+      byte[] response = future.join();
+      boolean fits = bytes == 0 || bytes + response.length <= RESPONSES_BYTES_MAX;
+      bounded.add(fits ? response : TOO_LONG);
+      bytes += fits ? response.length : 0;
     }
     return bounded;
   }
@@ -270,15 +270,15 @@ public final class LeaderService {
     return outcome.thenApply(OutcomeCodec::encode);
   }
 
-  private static RpcCodec.Answer answer(byte @Nullable [] result, @Nullable Throwable error) {
+  private static RpcCodec.Response response(byte @Nullable [] result, @Nullable Throwable error) {
     if (result != null) {
-      return new RpcCodec.Answer.Done(new RpcCodec.Payload(result));
+      return new RpcCodec.Response.Done(new RpcCodec.Payload(result));
     }
     Throwable cause = error == null ? new IllegalStateException() : Futures.cause(error);
     if (cause instanceof NotLeaderSignal) {
-      return new RpcCodec.Answer.NotLeader();
+      return new RpcCodec.Response.NotLeader();
     }
-    return new RpcCodec.Answer.Failed(
+    return new RpcCodec.Response.Failed(
         cause instanceof StoreException e ? e : new IndeterminateException("the leader failed"));
   }
 }

@@ -55,12 +55,12 @@ final class MessageType {
 
   private final int code;
   private final Message request;
-  private final Message answer;
+  private final Message response;
 
-  private MessageType(int code, Message request, Message answer) {
+  private MessageType(int code, Message request, Message response) {
     this.code = code;
     this.request = request;
-    this.answer = answer;
+    this.response = response;
   }
 
   int code() {
@@ -80,19 +80,19 @@ final class MessageType {
     return request.getParserForType().parseFrom(body);
   }
 
-  /** Parses a response whose frame has the type {@code answerType}. */
-  Message parseAnswer(int answerType, byte[] body) throws InvalidProtocolBufferException {
-    if (answerType == ERROR) {
+  /** Parses a response whose frame has the type {@code responseType}. */
+  Message parseResponse(int responseType, byte[] body) throws InvalidProtocolBufferException {
+    if (responseType == ERROR) {
       return RpcRequests.ErrorResponse.parseFrom(body);
     }
-    if (answerType != code) {
+    if (responseType != code) {
       throw new InvalidProtocolBufferException("unexpected response type");
     }
-    return answer.getParserForType().parseFrom(body);
+    return response.getParserForType().parseFrom(body);
   }
 
   /** The frame type for {@code message}, a response to a request of this type. */
-  int answerTypeOf(Message message) {
+  int responseTypeOf(Message message) {
     return message instanceof RpcRequests.ErrorResponse ? ERROR : code;
   }
 }

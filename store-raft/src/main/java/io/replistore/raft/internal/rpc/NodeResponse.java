@@ -46,7 +46,7 @@ final class NodeResponse extends RpcRequestClosure {
     @Override
     public void sendResponse(Object response) {
       Message answer = (Message) response;
-      reply.answer(type.answerTypeOf(answer), answer.toByteArray());
+      reply.respond(type.responseTypeOf(answer), answer.toByteArray());
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class OfferedSnapshots {
       this.onBegun = onBegun;
     }
 
-    private void onAsked() {
+    private void onRequested() {
       moved.set(true);
       if (begun.compareAndSet(false, true)) {
         onBegun.run();
@@ -76,7 +76,7 @@ public final class OfferedSnapshots {
   synchronized boolean accepts(RpcRequests.GetFileRequest request) {
     Offer offer = offers.get(request.getReaderId());
     if (offer != null) {
-      offer.onAsked();
+      offer.onRequested();
     }
     return offer != null;
   }

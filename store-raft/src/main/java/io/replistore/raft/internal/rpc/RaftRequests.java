@@ -34,7 +34,7 @@ public final class RaftRequests implements RequestHandler {
   private final Members members;
   private final LeaderService leaderService;
   private final OfferedSnapshots snapshots;
-  private final ClusterIdGuard founding;
+  private final ClusterIdGuard clusterId;
   private final PeerIdentities others;
   private final Executors executors;
 
@@ -44,7 +44,7 @@ public final class RaftRequests implements RequestHandler {
   private volatile @Nullable RaftServerService node;
 
   /** Null if nothing may be handled on the network thread. */
-  private volatile @Nullable AtOnce atOnce;
+  private volatile @Nullable InlineHandler inline;
 
   /**
    * The executors that handle requests.
@@ -71,7 +71,7 @@ public final class RaftRequests implements RequestHandler {
     this.members = members;
     this.leaderService = leaderService;
     this.snapshots = snapshots;
-    this.founding = others.guard();
+    this.clusterId = others.guard();
     this.others = others;
     this.executors = executors;
   }
@@ -84,7 +84,7 @@ public final class RaftRequests implements RequestHandler {
 
   /** Handles non-blocking messages on the calling thread. */
   @FunctionalInterface
-  public interface AtOnce {
+  public interface InlineHandler {
     /** Runs {@code handling} for a message of {@code term}, or returns false if it would block. */
     boolean run(long term, Runnable handling);
   }
@@ -94,8 +94,8 @@ public final class RaftRequests implements RequestHandler {
    *
    * @param runner handles a message if the node can do so without blocking
    */
-  public void handleAtOnceBy(AtOnce runner) {
-    atOnce = runner;
+  public void setInlineHandler(InlineHandler runner) {
+    inline = runner;
   }
 
   /**
@@ -103,27 +103,27 @@ public final class RaftRequests implements RequestHandler {
    * excluded because they are written to disk.
    */
   @Override
-  public boolean handleAtOnce(int type, byte[] body, Reply reply) {
+  public boolean handleInline(int type, byte[] body, Reply reply) {
     RaftServerService running = node;
-    AtOnce runner = atOnce;
+    InlineHandler runner = inline;
     // A cluster ID that is not certain may have to be written to disk too.
     if (running == null
         || runner == null
         || members.isolation().isOn()
         || body.length > InlineAppend.BYTES_MAX
-        || !founding.own().isCertain()) {
+        || !clusterId.own().isCertain()) {
       return false;
     }
     if (type == MessageType.CALL_WITH_HEADER && RpcCodec.isQuick(body, MessageHeader.LENGTH)) {
-      answer(type, body, reply);
+      respond(type, body, reply);
       return true;
     }
     return (type == MessageType.APPEND || type == MessageType.READ_INDEX)
-        && handleAtOnce(runner, running, MessageType.of(type).orElseThrow(), body, reply);
+        && handleInline(runner, running, MessageType.of(type).orElseThrow(), body, reply);
   }
 
-  private boolean handleAtOnce(
-      AtOnce runner, RaftServerService running, MessageType type, byte[] body, Reply reply) {
+  private boolean handleInline(
+      InlineHandler runner, RaftServerService running, MessageType type, byte[] body, Reply reply) {
     try {
       Message request = type.parseRequest(body);
       return runner.run(termOf(request), () -> handleUnlessClosing(running, request, type, reply));
@@ -159,55 +159,55 @@ public final class RaftRequests implements RequestHandler {
   @Override
   public void handle(int type, byte[] body, Reply reply) {
     if (members.isolation().isOn()) {
-      reply.refuse(Isolation.rejection(members.self()));
+      reply.reject(Isolation.rejection(members.self()));
       return;
     }
     if (type == MessageType.LEADER_CALL || type == MessageType.CALL_WITH_HEADER) {
-      answer(type, body, reply);
+      respond(type, body, reply);
       return;
     }
     Optional<MessageType> known = MessageType.of(type);
     RaftServerService running = node;
     if (known.isEmpty() || running == null) {
-      reply.refuse(known.isEmpty() ? "unknown type " + type : "the member is starting or closing");
+      reply.reject(known.isEmpty() ? "unknown type " + type : "the member is starting or closing");
       return;
     }
     try {
       Message request = known.get().parseRequest(body);
       handleUnlessClosing(running, request, known.get(), reply);
     } catch (InvalidProtocolBufferException e) {
-      reply.refuse("cannot decode the request");
+      reply.reject("cannot decode the request");
     }
   }
 
   /** Responds to a request; a peer with a different cluster ID gets only this member's header. */
-  private void answer(int type, byte[] body, Reply reply) {
+  private void respond(int type, byte[] body, Reply reply) {
     if (type == MessageType.LEADER_CALL) {
-      if (founding.own().isCertain()) {
-        reply.refuse("the requesting member runs an older release than this cluster allows");
+      if (clusterId.own().isCertain()) {
+        reply.reject("the requesting member runs an older release than this cluster allows");
         return;
       }
       CompletableFuture<Void> unused =
-          leaderService.answer(body, null).thenAccept(answer -> reply.answer(type, answer));
+          leaderService.response(body, null).thenAccept(response -> reply.respond(type, response));
       return;
     }
-    MessageHeader asker;
+    MessageHeader requester;
     try {
-      asker = MessageHeader.of(body);
+      requester = MessageHeader.of(body);
     } catch (StoreException e) {
-      reply.refuse(String.valueOf(e.getMessage()));
+      reply.reject(String.valueOf(e.getMessage()));
       return;
     }
-    if (others.own().isStrangerTo(asker)) {
-      others.onStranger(asker);
-      reply.answer(type, others.own().before(new byte[0]));
+    if (others.own().isOtherClusterThan(requester)) {
+      others.onOutsider(requester);
+      reply.respond(type, others.own().before(new byte[0]));
       return;
     }
     CompletableFuture<Void> unused =
         leaderService
-            .answer(MessageHeader.rest(body), asker)
-            .thenAccept(answer -> reply.answer(type, others.own().before(answer)));
-    others.onRequest(asker);
+            .response(MessageHeader.rest(body), requester)
+            .thenAccept(response -> reply.respond(type, others.own().before(response)));
+    others.onRequest(requester);
   }
 
   private void handleUnlessClosing(
@@ -218,31 +218,31 @@ public final class RaftRequests implements RequestHandler {
       if (node == running) {
         throw e;
       }
-      reply.refuse("the member is closing"); // closing began while this request was handled
+      reply.reject("the member is closing"); // closing began while this request was handled
     }
   }
 
   private void handle(RaftServerService running, Message request, NodeResponse done, Reply reply) {
     if (!isForUs(request)) {
-      reply.refuse("another member listens on this address");
+      reply.reject("another member listens on this address");
       return;
     }
     if (request instanceof RpcRequests.RequestVoteRequest vote
         && vote.getLastLogIndex() == 0
         && !mayVoteForEmpty(vote)) {
-      reply.refuse("another member has the cluster's data");
+      reply.reject("another member has the cluster's data");
       return;
     }
-    founding
+    clusterId
         .admit(
             request,
             () -> {
-              Message answer = dispatch(running, request, done);
-              if (answer != null) {
-                done.sendResponse(answer);
+              Message response = dispatch(running, request, done);
+              if (response != null) {
+                done.sendResponse(response);
               }
             })
-        .ifPresent(reply::refuse);
+        .ifPresent(reply::reject);
   }
 
   private boolean mayVoteForEmpty(RpcRequests.RequestVoteRequest vote) {
@@ -298,11 +298,11 @@ public final class RaftRequests implements RequestHandler {
    * apart, before it was ready for the next snapshot.
    */
   private static Message readFile(RpcRequests.GetFileRequest request, RpcRequestClosure done) {
-    Message answer = FileService.getInstance().handleGetFile(bounded(request), done);
-    return answer instanceof RpcRequests.ErrorResponse error
+    Message response = FileService.getInstance().handleGetFile(bounded(request), done);
+    return response instanceof RpcRequests.ErrorResponse error
             && error.getErrorCode() == RaftError.ENOENT.getNumber()
         ? error.toBuilder().setErrorCode(RaftError.ECANCELED.getNumber()).build()
-        : answer;
+        : response;
   }
 
   private static RpcRequests.GetFileRequest bounded(RpcRequests.GetFileRequest request) {

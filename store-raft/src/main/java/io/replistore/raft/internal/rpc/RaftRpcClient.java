@@ -49,17 +49,17 @@ public final class RaftRpcClient implements RpcClient {
   private final PeerIdentities others;
   private final AdaptiveElectionTimeout electionTimeout;
   private final RttEstimator distance;
-  private final AtOnce atOnce;
-  private final HeartbeatResponses heartbeatAnswers = new HeartbeatResponses();
+  private final InlineHandler inline;
+  private final HeartbeatResponses heartbeatResponses = new HeartbeatResponses();
   private volatile TimingListener timings = new TimingListener() {};
   private volatile @Nullable HistoryGuard history;
   private volatile boolean closed;
 
   /** Decides which responses can be handled without blocking. */
   @FunctionalInterface
-  public interface AtOnce {
-    /** Whether {@code answer} may be handled on the network thread. */
-    boolean isQuick(MemberId from, Object request, Object answer);
+  public interface InlineHandler {
+    /** Whether {@code response} may be handled on the network thread. */
+    boolean isQuick(MemberId from, Object request, Object response);
   }
 
   /**
@@ -69,7 +69,7 @@ public final class RaftRpcClient implements RpcClient {
    * @param snapshots tracks the snapshots offered to other members
    * @param others provides this member's cluster ID and whether it may start an election
    * @param electionTimeout receives round-trip times
-   * @param atOnce decides which responses are handled on the network thread
+   * @param inline decides which responses are handled on the network thread
    */
   public RaftRpcClient(
       Peers peers,
@@ -77,18 +77,18 @@ public final class RaftRpcClient implements RpcClient {
       OfferedSnapshots snapshots,
       PeerIdentities others,
       AdaptiveElectionTimeout electionTimeout,
-      AtOnce atOnce) {
+      InlineHandler inline) {
     this.peers = peers;
     this.members = context.members();
     this.distance = context.timing().distance();
     this.snapshots = snapshots;
     this.others = others;
     this.electionTimeout = electionTimeout;
-    this.atOnce = atOnce;
+    this.inline = inline;
   }
 
   /** Sets the listener for round-trip times. */
-  public void tellTimes(TimingListener listener) {
+  public void reportTimes(TimingListener listener) {
     timings = listener;
   }
 
@@ -165,12 +165,12 @@ public final class RaftRpcClient implements RpcClient {
     }
     HistoryGuard guard = history;
     Message message = guard == null ? (Message) request : guard.withChecksum((Message) request);
-    byte[] body = ClusterIdTag.encode(message, others.foundingId());
+    byte[] body = ClusterIdTag.encode(message, others.clusterId());
     CallListener listener =
         new ResponseListener(
             type,
-            GuardedNode.isHeartbeat(request) ? heartbeatAnswers.to(callback) : callback,
-            answer -> heartbeatAnswers.isFree() && atOnce.isQuick(target, request, answer));
+            GuardedNode.isHeartbeat(request) ? heartbeatResponses.to(callback) : callback,
+            response -> heartbeatResponses.isFree() && inline.isQuick(target, request, response));
     Duration timeout =
         Duration.ofMillis(
             Math.max(1, timeoutMillis) + bytesToMove(request, body) / BYTES_PER_MILLI_MIN);
@@ -191,7 +191,7 @@ public final class RaftRpcClient implements RpcClient {
       if (request instanceof RpcRequests.InstallSnapshotRequest offer) {
         snapshots.onOver(offer);
       } else if (listener instanceof TimedListener timed) {
-        timed.tell(false);
+        timed.report(false);
       }
       throw new RemotingException(e.getMessage(), e);
     }
@@ -222,21 +222,21 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     @Override
-    public void onAnswer(int type, byte[] body) {
-      electionTimeout.onAnswer(sentAt);
-      distance.onAnswer(target, sentAt);
-      tell(true);
-      listener.onAnswer(type, body);
+    public void onResponse(int type, byte[] body) {
+      electionTimeout.onResponse(sentAt);
+      distance.onResponse(target, sentAt);
+      report(true);
+      listener.onResponse(type, body);
     }
 
     @Override
     public void onFailure(CallFailedException failure) {
-      tell(false);
+      report(false);
       listener.onFailure(failure);
     }
 
-    void tell(boolean answered) {
-      timings.onRoundTrip(target, answered, electionTimeout.now() - sentAt);
+    void report(boolean responded) {
+      timings.onRoundTrip(target, responded, electionTimeout.now() - sentAt);
     }
   }
 
@@ -253,28 +253,28 @@ public final class RaftRpcClient implements RpcClient {
     private final CallListener listener;
     private final RpcRequests.InstallSnapshotRequest request;
     private final OfferedSnapshots.Offer offer;
-    private final Duration patience;
+    private final Duration timeout;
 
     SnapshotListener(
         CallListener listener,
         RpcRequests.InstallSnapshotRequest request,
         OfferedSnapshots.Offer offer,
-        Duration patience) {
+        Duration timeout) {
       this.listener = listener;
       this.request = request;
       this.offer = offer;
-      this.patience = patience;
+      this.timeout = timeout;
     }
 
     @Override
-    public void onAnswer(int type, byte[] body) {
+    public void onResponse(int type, byte[] body) {
       snapshots.onOver(request);
-      listener.onAnswer(type, body);
+      listener.onResponse(type, body);
     }
 
     @Override
     public Duration moreTime() {
-      return offer.hasMoved() ? patience : Duration.ZERO;
+      return offer.hasMoved() ? timeout : Duration.ZERO;
     }
 
     @Override

@@ -32,34 +32,34 @@ final class ResponseListener implements CallListener {
   }
 
   @Override
-  public void onAnswer(int answerType, byte[] body) {
-    Message answer;
+  public void onResponse(int responseType, byte[] body) {
+    Message response;
     try {
-      answer = type.parseAnswer(answerType, body);
+      response = type.parseResponse(responseType, body);
     } catch (InvalidProtocolBufferException e) {
-      handOver(null, e);
+      transfer(null, e);
       return;
     }
-    if (isQuick.test(answer)) {
-      complete(answer, null);
+    if (isQuick.test(response)) {
+      complete(response, null);
     } else {
-      handOver(answer, null);
+      transfer(response, null);
     }
   }
 
   @Override
   public void onFailure(CallFailedException failure) {
     boolean isLate = failure.reason() == CallFailedException.Reason.TIMED_OUT;
-    handOver(null, isLate ? new InvokeTimeoutException(failure.getMessage(), failure) : failure);
+    transfer(null, isLate ? new InvokeTimeoutException(failure.getMessage(), failure) : failure);
   }
 
-  private void handOver(@Nullable Message answer, @Nullable Throwable failure) {
-    Tasks.executeOrRun(callback.executor(), () -> complete(answer, failure));
+  private void transfer(@Nullable Message response, @Nullable Throwable failure) {
+    Tasks.executeOrRun(callback.executor(), () -> complete(response, failure));
   }
 
-  private void complete(@Nullable Message answer, @Nullable Throwable failure) {
+  private void complete(@Nullable Message response, @Nullable Throwable failure) {
     try {
-      callback.complete(answer, failure);
+      callback.complete(response, failure);
     } catch (RuntimeException | Error e) {
       log.error("a callback of the Raft node failed", e);
     }

@@ -56,7 +56,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   @Override
-  public CompletableFuture<RpcCodec.Answer> call(
+  public CompletableFuture<RpcCodec.Response> call(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(question(target, kind, payload, timeout), timeout, null, false);
     // Reports are polled continuously and always try the header, which detects an upgrade.
@@ -65,7 +65,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   @Override
-  public CompletableFuture<RpcCodec.Answer> callAt(
+  public CompletableFuture<RpcCodec.Response> callAt(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(question(target, kind, payload, timeout), timeout, address, false);
     call.send(false);
@@ -73,7 +73,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   @Override
-  public CompletableFuture<RpcCodec.Answer> probe(
+  public CompletableFuture<RpcCodec.Response> probe(
       String address, MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(question(target, kind, payload, timeout), timeout, address, true);
     call.send(false);
@@ -89,8 +89,8 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     if (members.addresses().isAvoided(address)) {
       return CompletableFuture.failedFuture(new IOException(Isolation.rejection(members.self())));
     }
-    byte[] asker = RpcCodec.encodeMember(members.self());
-    byte[] body = RpcCodec.encode(question(target, RpcCodec.Kind.REPORT, asker, PROBE_TIMEOUT));
+    byte[] requester = RpcCodec.encodeMember(members.self());
+    byte[] body = RpcCodec.encode(question(target, RpcCodec.Kind.REPORT, requester, PROBE_TIMEOUT));
     Probe probe = new Probe();
     try {
       connected.callAt(
@@ -110,7 +110,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     final CompletableFuture<Optional<byte[]>> response = new CompletableFuture<>();
 
     @Override
-    public void onAnswer(int type, byte[] body) {
+    public void onResponse(int type, byte[] body) {
       Tasks.executeOrRun(executor, () -> response.complete(Optional.of(body)));
     }
 
@@ -155,7 +155,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
 
   /** A request that is waiting for its response. */
   private final class Call implements CallListener {
-    final CompletableFuture<RpcCodec.Answer> future = new CompletableFuture<>();
+    final CompletableFuture<RpcCodec.Response> future = new CompletableFuture<>();
     private final RpcCodec.Question question;
     private final Duration timeout;
     private final Executor listening;
@@ -204,19 +204,19 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     }
 
     @Override
-    public void onAnswer(int type, byte[] body) {
-      if (isReadAtOnce(body)) {
+    public void onResponse(int type, byte[] body) {
+      if (isReadInline(body)) {
         read(type, body);
       } else {
         Tasks.executeOrRun(listening, () -> read(type, body));
       }
     }
 
-    /** Whether {@code answer} is decoded on the network thread. */
-    private boolean isReadAtOnce(byte[] answer) {
+    /** Whether {@code response} is decoded on the network thread. */
+    private boolean isReadInline(byte[] response) {
       Peers connected = peers;
       return question.kind().isQuick()
-          && answer.length <= InlineAppend.BYTES_MAX
+          && response.length <= InlineAppend.BYTES_MAX
           && connected != null
           && connected.ownThread().isPresent()
           && others.guard().own().isCertain();
@@ -233,12 +233,12 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
         send(true);
         return;
       }
-      missAnswer();
+      onMissedResponse();
       future.completeExceptionally(failure.isUnsent() ? new NotSentException(failure) : failure);
     }
 
     /** Records that a member did not respond to a status request. */
-    private void missAnswer() {
+    private void onMissedResponse() {
       if (address == null
           && (question.kind() == RpcCodec.Kind.REPORT
               || others.runsOlderRelease(question.target()))) {
@@ -249,37 +249,38 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     private void read(int type, byte[] body) {
       try {
         if (type == MessageType.LEADER_CALL) {
-          future.complete(RpcCodec.decodeAnswer(body));
+          future.complete(RpcCodec.decodeResponse(body));
         } else if (type == MessageType.CALL_WITH_HEADER) {
           readClaimed(body);
         } else {
           throw new IOException("unexpected response type");
         }
       } catch (IOException | RuntimeException e) {
-        missAnswer();
-        future.completeExceptionally(new UnreadableAnswerException(e));
+        onMissedResponse();
+        future.completeExceptionally(new UnreadableResponseException(e));
       }
     }
 
     /** Whether the responder's identity is confirmed; any instance may be at an address. */
-    private boolean isReport(byte[] answer) {
+    private boolean isReport(byte[] response) {
       return question.kind() == RpcCodec.Kind.REPORT
-          && answer.length > 0
-          && RpcCodec.decodeAnswer(answer) instanceof RpcCodec.Answer.Done;
+          && response.length > 0
+          && RpcCodec.decodeResponse(response) instanceof RpcCodec.Response.Done;
     }
 
     private void readClaimed(byte[] body) {
-      byte[] answer = MessageHeader.rest(body);
-      Optional<String> refusal =
-          address == null || (!isProbe && isReport(answer))
+      byte[] response = MessageHeader.rest(body);
+      Optional<String> rejection =
+          address == null || (!isProbe && isReport(response))
               ? others.onHeader(question.target(), MessageHeader.of(body))
               : Optional.empty();
-      if (answer.length > 0) {
-        future.complete(RpcCodec.decodeAnswer(answer));
+      if (response.length > 0) {
+        future.complete(RpcCodec.decodeResponse(response));
       } else {
         // Members with different cluster IDs exchange only their headers.
         IOException reason =
-            new ClusterIdMismatchException(refusal.orElse("the member has a different cluster ID"));
+            new ClusterIdMismatchException(
+                rejection.orElse("the member has a different cluster ID"));
         future.completeExceptionally(new NotSentException(reason));
       }
     }

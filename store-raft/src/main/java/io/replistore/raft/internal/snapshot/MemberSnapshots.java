@@ -80,8 +80,8 @@ public final class MemberSnapshots {
   }
 
   /** Starts a snapshot if one is due. Any thread; does not wait for it. */
-  public void look() {
-    policy.look();
+  public void check() {
+    policy.check();
   }
 
   private boolean isLogNeeded() {

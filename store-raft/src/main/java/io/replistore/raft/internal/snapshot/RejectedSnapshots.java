@@ -28,7 +28,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
 
   private final Node node;
   private final SnapshotReads reads;
-  private final BooleanSupplier handOver;
+  private final BooleanSupplier transfer;
 
   /** Held by the one check that runs. */
   private final ReentrantLock checking = new ReentrantLock();
@@ -39,21 +39,21 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
 
   private boolean isDamaged;
 
-  RejectedSnapshots(Node node, SnapshotReads reads, BooleanSupplier handOver) {
+  RejectedSnapshots(Node node, SnapshotReads reads, BooleanSupplier transfer) {
     this.node = node;
     this.reads = reads;
-    this.handOver = handOver;
+    this.transfer = transfer;
   }
 
   /**
    * Starts listening to {@code started}.
    *
    * @param reads reads the files
-   * @param handOver starts a leadership transfer; returns whether it started
+   * @param transfer starts a leadership transfer; returns whether it started
    */
-  public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier handOver) {
+  public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier transfer) {
     Node node = started.node();
-    node.addReplicatorStateListener(new RejectedSnapshots(node, reads, handOver));
+    node.addReplicatorStateListener(new RejectedSnapshots(node, reads, transfer));
   }
 
   /** Called for all replication failures, which differ only in their text. */
@@ -85,7 +85,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
       read(snapshots.getSnapshotStorage().open());
     }
     if (isDamaged) {
-      boolean unused = handOver.getAsBoolean();
+      boolean unused = transfer.getAsBoolean();
     }
   }
 

@@ -56,7 +56,7 @@ final class SnapshotPolicy {
    * Starts a snapshot if one is due. Any thread, usually the apply thread, which must not start it
    * directly: jraft blocks until the apply thread's queue has space.
    */
-  void look() {
+  void check() {
     if (begins() && !Tasks.isTaken(executor, this::begin)) {
       // No thread is available. The next check finds the snapshot still due.
       onFinished();

@@ -27,9 +27,9 @@ public final class Frame {
     /** A request; the type identifies it, and the response repeats the ID. */
     REQUEST(0),
     /** A response; the type identifies the content of the body. */
-    ANSWER(1),
+    RESPONSE(1),
     /** The request was rejected unread; the body is the reason in UTF-8. */
-    REFUSAL(2),
+    REJECTION(2),
     /** Asks for a sign of life. */
     PING(3),
     /** A sign of life. */

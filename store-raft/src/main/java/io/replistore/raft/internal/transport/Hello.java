@@ -17,7 +17,7 @@ public record Hello(String cluster, String from, String to) {
   private static final String CLUSTER = "this is cluster: ";
 
   /** Releases that do not know the name query reject it as coming from another cluster. */
-  private static final Pattern ANSWER =
+  private static final Pattern RESPONSE =
       Pattern.compile("(?:" + CLUSTER + "|another cluster: , not )([A-Za-z0-9._-]+)");
 
   public static Hello of(LocalMember local, RemoteMember remote) {
@@ -28,27 +28,27 @@ public record Hello(String cluster, String from, String to) {
    * Whether the rejected peer was only probing an address for a member, or querying the cluster
    * name. That is routine while members are being discovered or have moved.
    */
-  public static boolean isSearch(String refusal) {
-    return refusal.startsWith(ANOTHER_MEMBER) || refusal.startsWith(CLUSTER);
+  public static boolean isSearch(String rejection) {
+    return rejection.startsWith(ANOTHER_MEMBER) || rejection.startsWith(CLUSTER);
   }
 
-  /** What the {@code refusal} that a caller has received reveals about the other member. */
-  public static ConnectFailure failureOf(String refusal) {
-    if (refusal.contains(ANOTHER_MEMBER)) {
+  /** What the {@code rejection} that a caller has received reveals about the other member. */
+  public static ConnectFailure failureOf(String rejection) {
+    if (rejection.contains(ANOTHER_MEMBER)) {
       return ConnectFailure.OTHER_MEMBER;
     }
-    return refusal.contains(ANOTHER_CLUSTER)
+    return rejection.contains(ANOTHER_CLUSTER)
         ? ConnectFailure.REJECTED
         : ConnectFailure.INCONCLUSIVE;
   }
 
   /** The cluster name, if the {@code reason} for which a connection closed contains it. */
   public static Optional<String> clusterIn(String reason) {
-    return ANSWER.matcher(reason).results().map(answer -> answer.group(1)).findFirst();
+    return RESPONSE.matcher(reason).results().map(response -> response.group(1)).findFirst();
   }
 
   /** Why {@code local} rejects the sender; empty if it accepts it. */
-  public Optional<String> refusedBy(LocalMember local) {
+  public Optional<String> rejectedBy(LocalMember local) {
     // Peers may already contact a member that is still querying the name; that is not an error.
     if (cluster.isEmpty() || local.cluster().isEmpty()) {
       return Optional.of(CLUSTER + local.cluster());

@@ -23,16 +23,16 @@ public final class AutopilotCodec {
 
   private AutopilotCodec() {}
 
-  public static byte[] encode(MemberSettings wishes) {
+  public static byte[] encode(MemberSettings settings) {
     return new HessianWriter(128)
         .putInt(FORMAT)
-        .putString(wishes.member().name())
-        .putString(wishes.address())
-        .putString(wishes.zone())
-        .putInt(wishes.voters())
-        .putDuration(wishes.patience())
-        .putBoolean(wishes.neverVotes())
-        .putBoolean(wishes.leaves())
+        .putString(settings.member().name())
+        .putString(settings.address())
+        .putString(settings.zone())
+        .putInt(settings.voters())
+        .putDuration(settings.patience())
+        .putBoolean(settings.neverVotes())
+        .putBoolean(settings.leaves())
         .toByteArray();
   }
 
@@ -41,10 +41,10 @@ public final class AutopilotCodec {
    *
    * @throws io.replistore.api.error.CorruptionException if the bytes are malformed
    */
-  public static MemberSettings decodeWishes(byte[] bytes) {
+  public static MemberSettings decodeSettings(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     in.expectVersion("announcement format", FORMAT);
-    MemberSettings wishes =
+    MemberSettings settings =
         new MemberSettings(
             MemberChangeCodec.readId(in),
             MemberChangeCodec.readAddress(in),
@@ -54,12 +54,12 @@ public final class AutopilotCodec {
             in.takeBoolean("neverVotes flag"),
             in.takeBoolean("leave flag"));
     in.expectEnd("wishes");
-    if (wishes.zone().length() > MemberSettings.ZONE_CHARS_MAX
-        || wishes.voters() < 0
-        || wishes.voters() > MemberSettings.VOTERS_MAX) {
+    if (settings.zone().length() > MemberSettings.ZONE_CHARS_MAX
+        || settings.voters() < 0
+        || settings.voters() > MemberSettings.VOTERS_MAX) {
       throw HessianReader.malformed("wishes");
     }
-    return wishes;
+    return settings;
   }
 
   /** Encodes the leader's response to an announcement: whether the instance is a member. */

@@ -149,7 +149,7 @@ public final class CommandCodec {
   private static void writeMemberChange(HessianWriter out, Command command) {
     if (command instanceof Command.BeginMemberChange begin) {
       boolean isFormat3 =
-          begin.change() instanceof MemberChange.Found found
+          begin.change() instanceof MemberChange.Bootstrap found
               && found.version() == ClusterVersion.V0_3;
       out.putInt(isFormat3 ? BOOTSTRAP_FORMAT_3 : BEGIN_MEMBER_CHANGE).putLong(begin.number());
       MemberChangeCodec.write(out, begin.change());
@@ -252,8 +252,9 @@ public final class CommandCodec {
   }
 
   private static MemberChange readBootstrapFormat3(HessianReader in) {
-    if (MemberChangeCodec.read(in) instanceof MemberChange.Found found && found.founding() != 0) {
-      return new MemberChange.Found(found.members(), found.founding(), ClusterVersion.V0_3);
+    if (MemberChangeCodec.read(in) instanceof MemberChange.Bootstrap found
+        && found.clusterId() != 0) {
+      return new MemberChange.Bootstrap(found.members(), found.clusterId(), ClusterVersion.V0_3);
     }
     throw HessianReader.malformed("bootstrap");
   }

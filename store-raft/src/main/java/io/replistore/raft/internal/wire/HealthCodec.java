@@ -60,9 +60,9 @@ public final class HealthCodec {
   public static byte[] encode(ReportResponse response, boolean isExtended) {
     HessianWriter out = new HessianWriter(128).putInt(isExtended ? EXTENDED : FORMAT);
     writeReport(out, response.report(), isExtended);
-    out.putBoolean(response.isAskerRemoved());
+    out.putBoolean(response.isRequesterRemoved());
     if (isExtended) {
-      out.putBoolean(response.isAskerReplaced());
+      out.putBoolean(response.isRequesterReplaced());
       out.putString(response.state().map(MemberState::name).orElse(""));
     }
     return out.toByteArray();

@@ -13,14 +13,14 @@ import java.util.TreeMap;
 /** Encodes membership changes for commands and messages. */
 public final class MemberChangeCodec {
   private static final int FORMAT = 1;
-  private static final int FOUND = 1;
+  private static final int BOOTSTRAP = 1;
   private static final int ADD_LEARNER = 2;
   private static final int PROMOTE = 3;
   private static final int REMOVE = 4;
   private static final int MOVE = 5;
 
   /** A bootstrap with a cluster ID. */
-  private static final int FOUND_AS = 6;
+  private static final int BOOTSTRAP_WITH_ID = 6;
 
   private static final int RELOCATE = 7;
   private static final int DEMOTE = 8;
@@ -53,7 +53,7 @@ public final class MemberChangeCodec {
     in.expectVersion("change format", FORMAT);
     Request request = new Request(in.takeLong("number"), read(in));
     in.expectEnd("change");
-    if (request.change() instanceof MemberChange.Found
+    if (request.change() instanceof MemberChange.Bootstrap
         || request.change() instanceof MemberChange.Relocate
         || request.change() instanceof MemberChange.Renew) {
       // These cannot be requested; only the leader initiates them.
@@ -63,12 +63,12 @@ public final class MemberChangeCodec {
   }
 
   static void write(HessianWriter out, MemberChange change) {
-    if (change instanceof MemberChange.Found found) {
+    if (change instanceof MemberChange.Bootstrap found) {
       // Older releases know only the first form.
-      if (found.founding() == 0) {
-        out.putInt(FOUND);
+      if (found.clusterId() == 0) {
+        out.putInt(BOOTSTRAP);
       } else {
-        out.putInt(FOUND_AS).putLong(found.founding());
+        out.putInt(BOOTSTRAP_WITH_ID).putLong(found.clusterId());
       }
       out.putInt(found.members().size());
       for (MemberEntry member : found.members()) {
@@ -110,8 +110,8 @@ public final class MemberChangeCodec {
 
   static MemberChange read(HessianReader in) {
     return switch (in.takeInt("member change")) {
-      case FOUND -> readFound(in, 0);
-      case FOUND_AS -> readFound(in, readFounding(in));
+      case BOOTSTRAP -> readBootstrap(in, 0);
+      case BOOTSTRAP_WITH_ID -> readBootstrap(in, readClusterId(in));
       case ADD_LEARNER -> new MemberChange.AddLearner(readId(in), readAddress(in));
       case ADD_INCARNATION ->
           new MemberChange.AddLearner(readId(in), readAddress(in), readIncarnation(in));
@@ -127,12 +127,12 @@ public final class MemberChangeCodec {
     };
   }
 
-  private static long readFounding(HessianReader in) {
-    long founding = in.takeLong("founding");
-    if (founding == 0) {
+  private static long readClusterId(HessianReader in) {
+    long clusterId = in.takeLong("founding");
+    if (clusterId == 0) {
       throw HessianReader.malformed("founding");
     }
-    return founding;
+    return clusterId;
   }
 
   private static int readIncarnation(HessianReader in) {
@@ -143,7 +143,7 @@ public final class MemberChangeCodec {
     return incarnation;
   }
 
-  private static MemberChange.Found readFound(HessianReader in, long founding) {
+  private static MemberChange.Bootstrap readBootstrap(HessianReader in, long clusterId) {
     int count = in.takeCount("members");
     List<MemberEntry> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -152,7 +152,7 @@ public final class MemberChangeCodec {
     if (members.isEmpty()) {
       throw HessianReader.malformed("members");
     }
-    return new MemberChange.Found(members, founding);
+    return new MemberChange.Bootstrap(members, clusterId);
   }
 
   private static MemberChange.Relocate readRelocate(HessianReader in) {

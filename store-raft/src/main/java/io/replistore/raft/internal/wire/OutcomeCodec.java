@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutcomeCodec {
   private static final int FORMAT = 1;
 
-  private static final int REFUSED = 0;
+  private static final int REJECTED = 0;
   private static final int PUT = 1;
   private static final int DELETE = 2;
   private static final int RANGE = 3;
@@ -37,7 +37,7 @@ public final class OutcomeCodec {
   private static final int LEASE_REVOKED = 7;
   private static final int LEASE_STATUS = 8;
   private static final int ACKNOWLEDGED = 9;
-  private static final int ANSWER_LOST = 10;
+  private static final int RESPONSE_LOST = 10;
   private static final int FORGOTTEN = 11;
 
   private OutcomeCodec() {}
@@ -47,10 +47,10 @@ public final class OutcomeCodec {
     out.putInt(FORMAT);
     if (outcome instanceof Outcome.Done done) {
       writeResult(out, done.result(), 1);
-    } else if (outcome instanceof Outcome.Refused refused) {
-      ErrorCodec.write(out.putInt(REFUSED), refused.reason());
-    } else if (outcome instanceof Outcome.AnswerLost lost) {
-      writeHeader(out.putInt(ANSWER_LOST), lost.header());
+    } else if (outcome instanceof Outcome.Rejected rejected) {
+      ErrorCodec.write(out.putInt(REJECTED), rejected.reason());
+    } else if (outcome instanceof Outcome.ResponseLost lost) {
+      writeHeader(out.putInt(RESPONSE_LOST), lost.header());
     } else if (outcome instanceof Outcome.Forgotten forgotten) {
       out.putInt(FORGOTTEN).putLong(forgotten.index());
     } else {
@@ -72,8 +72,8 @@ public final class OutcomeCodec {
     try {
       outcome =
           switch (kind) {
-            case REFUSED -> new Outcome.Refused(ErrorCodec.read(in));
-            case ANSWER_LOST -> new Outcome.AnswerLost(readHeader(in));
+            case REJECTED -> new Outcome.Rejected(ErrorCodec.read(in));
+            case RESPONSE_LOST -> new Outcome.ResponseLost(readHeader(in));
             case FORGOTTEN -> new Outcome.Forgotten(readCount(in));
             default -> new Outcome.Done(readResult(in, kind, 1));
           };

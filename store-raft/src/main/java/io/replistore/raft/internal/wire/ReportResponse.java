@@ -8,23 +8,23 @@ import java.util.Optional;
  * A member's response to a status request.
  *
  * @param report its status
- * @param isAskerRemoved whether it knows that the requester's incarnation has left the cluster
- * @param isAskerReplaced whether, in addition, the requester's name is still a member, with a newer
- *     incarnation; older releases do not report this
+ * @param isRequesterRemoved whether it knows that the requester's incarnation has left the cluster
+ * @param isRequesterReplaced whether, in addition, the requester's name is still a member, with a
+ *     newer incarnation; older releases do not report this
  * @param state its state; empty if its release reports none, or one that this release lacks
  */
 public record ReportResponse(
     MemberReport report,
-    boolean isAskerRemoved,
-    boolean isAskerReplaced,
+    boolean isRequesterRemoved,
+    boolean isRequesterReplaced,
     Optional<MemberState> state) {
   /** A response without a state. */
-  public ReportResponse(MemberReport report, boolean isAskerRemoved) {
-    this(report, isAskerRemoved, false, Optional.empty());
+  public ReportResponse(MemberReport report, boolean isRequesterRemoved) {
+    this(report, isRequesterRemoved, false, Optional.empty());
   }
 
   /** This response with the responder's state. */
   public ReportResponse with(MemberState own) {
-    return new ReportResponse(report, isAskerRemoved, isAskerReplaced, Optional.of(own));
+    return new ReportResponse(report, isRequesterRemoved, isRequesterReplaced, Optional.of(own));
   }
 }

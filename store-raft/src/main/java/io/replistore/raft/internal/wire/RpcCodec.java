@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class RpcCodec {
   private static final int FORMAT = 1;
 
-  private static final int ANSWER = 1;
+  private static final int RESPONSE = 1;
   private static final int NOT_LEADER = 2;
   private static final int FAILED = 3;
 
@@ -138,15 +138,15 @@ public final class RpcCodec {
   }
 
   /** A response. */
-  public sealed interface Answer {
+  public sealed interface Response {
     /** The request succeeded, with the result in {@code payload}. */
-    record Done(Payload payload) implements Answer {}
+    record Done(Payload payload) implements Response {}
 
     /** The target is not the leader; nothing was done. */
-    record NotLeader() implements Answer {}
+    record NotLeader() implements Response {}
 
     /** It failed, and {@code reason} is to be thrown. */
-    record Failed(StoreException reason) implements Answer {}
+    record Failed(StoreException reason) implements Response {}
   }
 
   public static byte[] encode(Question question) {
@@ -200,17 +200,17 @@ public final class RpcCodec {
     }
   }
 
-  public static byte[] encode(Answer answer) {
+  public static byte[] encode(Response response) {
     HessianWriter out = new HessianWriter(256);
     out.putInt(FORMAT);
-    if (answer instanceof Answer.Done done) {
-      out.putInt(ANSWER).putBytes(done.payload().bytes());
-    } else if (answer instanceof Answer.NotLeader) {
+    if (response instanceof Response.Done done) {
+      out.putInt(RESPONSE).putBytes(done.payload().bytes());
+    } else if (response instanceof Response.NotLeader) {
       out.putInt(NOT_LEADER);
-    } else if (answer instanceof Answer.Failed failed) {
+    } else if (response instanceof Response.Failed failed) {
       ErrorCodec.write(out.putInt(FAILED), failed.reason());
     } else {
-      throw new AssertionError(answer);
+      throw new AssertionError(response);
     }
     return out.toByteArray();
   }
@@ -220,18 +220,18 @@ public final class RpcCodec {
    *
    * @throws CorruptionException if the bytes are malformed
    */
-  public static Answer decodeAnswer(byte[] bytes) {
+  public static Response decodeResponse(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     in.expectVersion("response format", FORMAT);
-    Answer answer =
+    Response response =
         switch (in.takeInt("answer")) {
-          case ANSWER -> new Answer.Done(new Payload(in.takeArray("payload")));
-          case NOT_LEADER -> new Answer.NotLeader();
-          case FAILED -> new Answer.Failed(ErrorCodec.readChecked(in));
+          case RESPONSE -> new Response.Done(new Payload(in.takeArray("payload")));
+          case NOT_LEADER -> new Response.NotLeader();
+          case FAILED -> new Response.Failed(ErrorCodec.readChecked(in));
           default -> throw HessianReader.malformed("answer");
         };
     in.expectEnd("answer");
-    return answer;
+    return response;
   }
 
   /** Encodes a batch of commands or responses. */
@@ -267,12 +267,12 @@ public final class RpcCodec {
    *
    * @throws CorruptionException if the bytes are malformed or the count differs
    */
-  public static List<Answer> decodeAnswers(byte[] bytes, int count) {
+  public static List<Response> decodeResponses(byte[] bytes, int count) {
     List<byte[]> all = decodeAll(bytes);
     if (all.size() != count) {
       throw HessianReader.malformed("number of responses");
     }
-    return all.stream().map(RpcCodec::decodeAnswer).toList();
+    return all.stream().map(RpcCodec::decodeResponse).toList();
   }
 
   public static byte[] encodeAttributes(Map<String, String> attributes) {

@@ -175,22 +175,22 @@ class RaftStateMachineTest {
   }
 
   private final class Listener implements RaftPort.EntryListener {
-    final List<String> heard = new ArrayList<>();
+    final List<String> received = new ArrayList<>();
 
     @Override
     public void onApplied(List<Outcome> outcomes) {
       outcomes.forEach(
-          outcome -> heard.add("applied " + ((Outcome.Done) outcome).result().revision()));
+          outcome -> received.add("applied " + ((Outcome.Done) outcome).result().revision()));
     }
 
     @Override
     public void onNotProposed(StoreException failure) {
-      heard.add("not proposed");
+      received.add("not proposed");
     }
 
     @Override
     public void onUnknown(String reason) {
-      heard.add("unknown");
+      received.add("unknown");
     }
 
     Closure closure(byte[] entry) {
@@ -199,7 +199,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onApply_entries_areOneBatchAndProposersHearTheirOutcomes() {
+  void onApply_entries_areOneBatchAndProposersReceiveTheirOutcomes() {
     Listener first = new Listener();
     Listener second = new Listener();
     List<byte[]> entries = commands(3);
@@ -214,13 +214,13 @@ class RaftStateMachineTest {
     assertThat(machine.batches.get(0))
         .extracting(LogEntry::awaited)
         .containsExactly(true, true, false);
-    assertThat(first.heard).containsExactly("applied 5");
-    assertThat(second.heard).containsExactly("applied 6");
+    assertThat(first.received).containsExactly("applied 5");
+    assertThat(second.received).containsExactly("applied 6");
   }
 
   /** Its caller would otherwise be told that a change was made which is in no log. */
   @Test
-  void onApply_nodeHasLostAProposal_tellsNobodyTheOutcomeOfAnother() {
+  void onApply_nodeHasLostAProposal_reportsNobodyTheOutcomeOfAnother() {
     Listener lost = new Listener();
     Listener next = new Listener();
     List<byte[]> entries = commands(3);
@@ -231,8 +231,8 @@ class RaftStateMachineTest {
     assertThat(failures).hasSize(1);
     assertThat(iterator.rolledBack).isEqualTo(1);
     assertThat(machine.batches).isEmpty();
-    assertThat(lost.heard).isEmpty();
-    assertThat(next.heard).isEmpty();
+    assertThat(lost.received).isEmpty();
+    assertThat(next.received).isEmpty();
   }
 
   @Test
@@ -248,7 +248,7 @@ class RaftStateMachineTest {
     assertThat(machine.batches.get(0))
         .extracting(LogEntry::awaited)
         .containsExactly(true, true, false, false, false);
-    assertThat(listener.heard).containsExactly("applied 1", "applied 2");
+    assertThat(listener.received).containsExactly("applied 1", "applied 2");
   }
 
   private static byte[] withOrigin(long sequence) {
@@ -325,7 +325,7 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void onError_forWantOfMemory_saysSo() {
+  void onError_forWantOfMemory_reportsIt() {
     RaftException error =
         new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "Fail to append log entries");
     error.initCause(new OutOfMemoryError("Java heap space"));
@@ -350,20 +350,20 @@ class RaftStateMachineTest {
   }
 
   @Test
-  void closure_statusOfTheRaftImplementation_saysWhetherTheLogMayHoldIt() {
-    assertThat(heardAfter(1008, "Is not leader.")).isEqualTo("not proposed");
-    assertThat(heardAfter(1008, "expected_term=1 doesn't match current_term=2"))
+  void closure_statusOfTheRaftImplementation_reportsWhetherTheLogMayHoldIt() {
+    assertThat(receivedAfter(1008, "Is not leader.")).isEqualTo("not proposed");
+    assertThat(receivedAfter(1008, "expected_term=1 doesn't match current_term=2"))
         .isEqualTo("not proposed");
-    assertThat(heardAfter(1009, "Is transferring leadership.")).isEqualTo("not proposed");
-    assertThat(heardAfter(1009, "Node x log manager is busy.")).isEqualTo("not proposed");
-    assertThat(heardAfter(1008, "Leader stepped down")).isEqualTo("unknown");
-    assertThat(heardAfter(1004, "whatever")).isEqualTo("unknown");
-    assertThat(heardAfter(10002, "StateMachine meet critical error")).isEqualTo("unknown");
+    assertThat(receivedAfter(1009, "Is transferring leadership.")).isEqualTo("not proposed");
+    assertThat(receivedAfter(1009, "Node x log manager is busy.")).isEqualTo("not proposed");
+    assertThat(receivedAfter(1008, "Leader stepped down")).isEqualTo("unknown");
+    assertThat(receivedAfter(1004, "whatever")).isEqualTo("unknown");
+    assertThat(receivedAfter(10002, "StateMachine meet critical error")).isEqualTo("unknown");
   }
 
-  private String heardAfter(int code, String text) {
+  private String receivedAfter(int code, String text) {
     Listener listener = new Listener();
     listener.closure(new byte[0]).run(new Status(code, text));
-    return listener.heard.get(0);
+    return listener.received.get(0);
   }
 }

@@ -3,10 +3,10 @@ package io.replistore.raft.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Action;
+import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Observation;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Peers;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Seed;
-import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Situation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,8 +83,8 @@ class BootstrapPolicyTest {
           """)
   void decide(ArgumentsAccessor row) {
     boolean isPending = row.getString(3).equals("pending");
-    Situation situation =
-        new Situation(
+    Observation observation =
+        new Observation(
             row.get(0, Rule.class),
             row.get(1, Seed.class),
             new Peers(
@@ -96,6 +96,6 @@ class BootstrapPolicyTest {
             LISTENING,
             row.getString(6).equals("request"));
 
-    assertThat(BootstrapPolicy.decide(situation).action()).isEqualTo(row.get(7, Action.class));
+    assertThat(BootstrapPolicy.decide(observation).action()).isEqualTo(row.get(7, Action.class));
   }
 }

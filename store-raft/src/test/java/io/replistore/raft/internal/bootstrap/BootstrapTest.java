@@ -22,7 +22,7 @@ class BootstrapTest {
   private static final int SILENCES = 3;
 
   private static final MessageHeader NEW = new MessageHeader(new ClusterId(5, false), false, 0, 0);
-  private static final MessageHeader FOUNDED =
+  private static final MessageHeader BOOTSTRAPPED =
       new MessageHeader(new ClusterId(5, true), true, 1, 0);
   private static final MessageHeader BACK =
       new MessageHeader(new ClusterId(0, false), false, 77, 0);
@@ -65,7 +65,7 @@ class BootstrapTest {
   }
 
   @Test
-  void onHeader_allAreNew_founds() {
+  void onHeader_allAreNew_bootstraps() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onHeader(B, NEW);
     assertThat(decisions).isEmpty();
@@ -90,7 +90,7 @@ class BootstrapTest {
     Bootstrap bootstrap = majorityWithoutC();
     bootstrap.onRequest(Duration.ofMinutes(1));
     ticker.advance(Duration.ofSeconds(9));
-    bootstrap.onHeader(C, FOUNDED);
+    bootstrap.onHeader(C, BOOTSTRAPPED);
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
@@ -146,7 +146,7 @@ class BootstrapTest {
 
   @Test
   void onHeader_aClusterExists_isAnotherIncarnation() {
-    for (MessageHeader known : List.of(FOUNDED, BACK)) {
+    for (MessageHeader known : List.of(BOOTSTRAPPED, BACK)) {
       decisions.clear();
       Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
       bootstrap.onHeader(B, known);
@@ -176,7 +176,7 @@ class BootstrapTest {
   void onHeader_othersHaveAnotherBackupOrNone_waits() {
     Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 8);
     bootstrap.onHeader(B, NEW);
-    bootstrap.onHeader(C, FOUNDED);
+    bootstrap.onHeader(C, BOOTSTRAPPED);
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("different backup", "[b, c]");
 

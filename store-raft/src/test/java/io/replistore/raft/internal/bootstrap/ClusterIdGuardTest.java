@@ -57,10 +57,10 @@ class ClusterIdGuardTest {
     return guard;
   }
 
-  private boolean admits(ClusterIdGuard guard, Message request, long founding) {
+  private boolean admits(ClusterIdGuard guard, Message request, long clusterId) {
     int before = handled;
     try {
-      byte[] bytes = ClusterIdTag.encode(request, founding);
+      byte[] bytes = ClusterIdTag.encode(request, clusterId);
       Message received = request.getParserForType().parseFrom(bytes);
       assertThat(guard.admit(received, () -> handled++).isEmpty()).isEqualTo(handled > before);
     } catch (InvalidProtocolBufferException e) {
@@ -99,7 +99,7 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void certain_hearsItsOwnFoundingOnly_alsoWhenOpenedAgain() {
+  void certain_receivesItsOwnBootstrapOnly_alsoWhenOpenedAgain() {
     open(true).onCommitted(NEW);
 
     ClusterIdGuard guard = open(true);
@@ -113,7 +113,7 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void empty_takesTheFoundingOfWhoSendsEntries_beforeTheyAreStored() {
+  void empty_takesTheBootstrapOfWhoSendsEntries_beforeTheyAreStored() {
     ClusterIdGuard guard = open(true);
     long offered = guard.own().id();
     assertThat(ClusterId.isOfNewCluster(offered)).isTrue();
@@ -134,11 +134,11 @@ class ClusterIdGuardTest {
   }
 
   private void assertStored(long id) {
-    assertThat(disk.founding()).isEqualTo(new ClusterId(id, false));
+    assertThat(disk.clusterId()).isEqualTo(new ClusterId(id, false));
   }
 
   @Test
-  void entriesOfAFirstLeaderThatWasLost_giveWay_butAreNeverTakenForEqual() {
+  void entriesOfAFirstLeaderThatWasLost_yieldToOthers_butAreNeverTakenForEqual() {
     ClusterIdGuard guard = open(true);
     long lost = guard.own().id();
     terms.addAll(List.of(1L, 1L));
@@ -184,17 +184,17 @@ class ClusterIdGuardTest {
   }
 
   @Test
-  void isStranger_dependsOnDataThatCannotBelongTogether() {
-    MessageHeader founded = new MessageHeader(new ClusterId(NEW, true), true, 1, 0);
+  void isOutsider_dependsOnDataThatCannotBelongTogether() {
+    MessageHeader bootstrapped = new MessageHeader(new ClusterId(NEW, true), true, 1, 0);
     MessageHeader upgraded = new MessageHeader(new ClusterId(UPGRADED, true), true, 1, 0);
     MessageHeader older = new MessageHeader(ClusterId.NONE, true, 1, 0);
     MessageHeader empty = new MessageHeader(new ClusterId(OTHER, false), false, 1, 0);
 
-    assertThat(founded.isStrangerTo(upgraded)).isTrue();
-    assertThat(founded.isStrangerTo(older)).isTrue();
-    assertThat(older.isStrangerTo(founded)).isTrue();
-    assertThat(founded.isStrangerTo(founded)).isFalse();
-    assertThat(founded.isStrangerTo(empty)).isFalse();
-    assertThat(upgraded.isStrangerTo(older)).isFalse();
+    assertThat(bootstrapped.isOtherClusterThan(upgraded)).isTrue();
+    assertThat(bootstrapped.isOtherClusterThan(older)).isTrue();
+    assertThat(older.isOtherClusterThan(bootstrapped)).isTrue();
+    assertThat(bootstrapped.isOtherClusterThan(bootstrapped)).isFalse();
+    assertThat(bootstrapped.isOtherClusterThan(empty)).isFalse();
+    assertThat(upgraded.isOtherClusterThan(older)).isFalse();
   }
 }

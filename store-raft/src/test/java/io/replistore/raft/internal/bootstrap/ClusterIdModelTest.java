@@ -34,7 +34,7 @@ class ClusterIdModelTest {
   private static final class Node {
     final MemberId id;
     int incarnation;
-    long founding;
+    long clusterId;
     boolean certain;
     int entries;
     int lastTerm;
@@ -49,7 +49,7 @@ class ClusterIdModelTest {
       return id
           + (up ? "" : " down")
           + (started ? " as " + Math.min(incarnation, 2) : "")
-          + (entries > 0 ? " with " + entries + " of " + founding + (certain ? "!" : "") : "");
+          + (entries > 0 ? " with " + entries + " of " + clusterId + (certain ? "!" : "") : "");
     }
 
     Node(MemberId id) {
@@ -57,7 +57,7 @@ class ClusterIdModelTest {
     }
 
     MessageHeader header() {
-      return new MessageHeader(new ClusterId(founding, certain), entries > 0, incarnation, 0);
+      return new MessageHeader(new ClusterId(clusterId, certain), entries > 0, incarnation, 0);
     }
 
     void start() {
@@ -78,7 +78,7 @@ class ClusterIdModelTest {
               });
     }
 
-    void hear(Node other) {
+    void receive(Node other) {
       othersWithData.put(other, other.entries > 0);
       if (!started) {
         bootstrap.onHeader(other.id, other.header());
@@ -102,7 +102,7 @@ class ClusterIdModelTest {
     void loseDisk() {
       crash();
       incarnation = 0;
-      founding = 0;
+      clusterId = 0;
       certain = false;
       entries = 0;
       lastTerm = 0;
@@ -119,14 +119,14 @@ class ClusterIdModelTest {
           && (candidate.lastTerm > lastTerm
               || (candidate.lastTerm == lastTerm && candidate.entries >= entries))
           && !(candidate.entries == 0 && mustLeaveIt)
-          && (founding == 0 || !certain || founding == candidate.founding);
+          && (clusterId == 0 || !certain || clusterId == candidate.clusterId);
     }
   }
 
   private final List<Node> nodes = new ArrayList<>();
-  private final Set<Long> founded = new HashSet<>();
+  private final Set<Long> bootstrapped = new HashSet<>();
   private final List<String> steps = new ArrayList<>();
-  private long foundings;
+  private long clusterIds;
   private int term;
 
   private void elect(Node candidate, Random random) {
@@ -134,15 +134,15 @@ class ClusterIdModelTest {
     if (!voters.contains(candidate) || voters.size() < 2) {
       return;
     }
-    if (candidate.founding == 0) {
-      candidate.founding = ++foundings;
+    if (candidate.clusterId == 0) {
+      candidate.clusterId = ++clusterIds;
     }
     candidate.entries++;
     candidate.lastTerm = ++term;
     List<Node> holders = new ArrayList<>(List.of(candidate));
     for (Node voter : voters) {
       if (voter != candidate && random.nextInt(3) > 0) {
-        voter.founding = candidate.founding;
+        voter.clusterId = candidate.clusterId;
         voter.entries = candidate.entries;
         voter.lastTerm = candidate.lastTerm;
         holders.add(voter);
@@ -151,8 +151,8 @@ class ClusterIdModelTest {
     if (holders.size() >= 2) {
       candidate.certain = true;
       holders.forEach(holder -> holder.certain |= random.nextBoolean());
-      founded.add(candidate.founding);
-      assertNoOtherData(candidate.founding);
+      bootstrapped.add(candidate.clusterId);
+      assertNoOtherData(candidate.clusterId);
     }
   }
 
@@ -161,7 +161,9 @@ class ClusterIdModelTest {
         .as("disks with the data of another cluster, after %s", steps)
         .noneMatch(
             node ->
-                node.entries > 0 && node.founding != present && founded.contains(node.founding));
+                node.entries > 0
+                    && node.clusterId != present
+                    && bootstrapped.contains(node.clusterId));
   }
 
   private void step(Random random) {
@@ -172,9 +174,9 @@ class ClusterIdModelTest {
     if (!one.up) {
       one.start();
     } else if (what < 12 && other.up) {
-      other.hear(one);
+      other.receive(one);
       if (random.nextInt(5) > 0) {
-        one.hear(other);
+        one.receive(other);
       }
     } else if (what < 14 && !other.up) {
       one.miss(other);
@@ -188,20 +190,20 @@ class ClusterIdModelTest {
   }
 
   @Test
-  void founding_anyOrderOfEvents_neverBesideTheDataOfAnother() {
+  void bootstrap_anyOrderOfEvents_neverBesideTheDataOfAnother() {
     int worldsWithOne = 0;
     int worldsWithMore = 0;
     for (int seed = 0; seed < WORLDS; seed++) {
       Random random = new Random(seed);
       nodes.clear();
-      founded.clear();
+      bootstrapped.clear();
       steps.clear();
       NAMES.forEach(name -> nodes.add(new Node(name)));
       for (int i = 0; i < STEPS; i++) {
         step(random);
       }
-      worldsWithOne += founded.isEmpty() ? 0 : 1;
-      worldsWithMore += founded.size() > 1 ? 1 : 0;
+      worldsWithOne += bootstrapped.isEmpty() ? 0 : 1;
+      worldsWithMore += bootstrapped.size() > 1 ? 1 : 0;
     }
     assertThat(worldsWithOne).as("clusters are founded at all").isGreaterThan(WORLDS / 2);
     assertThat(worldsWithMore).as("when all disks are lost, anew").isPositive();

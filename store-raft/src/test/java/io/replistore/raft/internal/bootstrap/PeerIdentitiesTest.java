@@ -37,7 +37,7 @@ class PeerIdentitiesTest {
   private final MemberTable table =
       MemberTable.EMPTY.begin(
           1,
-          new MemberChange.Found(
+          new MemberChange.Bootstrap(
               List.of(
                   new MemberEntry(A, "h:1", true),
                   new MemberEntry(B, "h:2", true),
@@ -58,7 +58,7 @@ class PeerIdentitiesTest {
 
   /** It could not read the command that brings the id, and would stop. */
   @Test
-  void idFor_memberOfAnOlderReleaseAsks_waitsForItsUpgrade() {
+  void idFor_memberOfAnOlderReleaseQueries_waitsForItsUpgrade() {
     others.onHeader(B, UPGRADED);
     others.onOlderRelease(C);
 
@@ -71,7 +71,7 @@ class PeerIdentitiesTest {
 
   /** Meanwhile a member may have gone back to the older release, which only its leader knows. */
   @Test
-  void idFor_answersFromBeforeItLed_asksAgain() {
+  void idFor_respondsFromBeforeItLed_queriesAgain() {
     others.onHeader(B, UPGRADED);
     others.onHeader(C, UPGRADED);
     ticker.advance(Duration.ofMillis(1));

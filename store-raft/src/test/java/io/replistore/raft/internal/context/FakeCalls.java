@@ -19,15 +19,16 @@ public final class FakeCalls implements LeaderCalls {
       RpcCodec.Kind kind,
       byte[] payload,
       Duration timeout,
-      CompletableFuture<RpcCodec.Answer> answer) {
+      CompletableFuture<RpcCodec.Response> response) {
 
     public void done(Outcome outcome) {
-      answer.complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(OutcomeCodec.encode(outcome))));
+      response.complete(
+          new RpcCodec.Response.Done(new RpcCodec.Payload(OutcomeCodec.encode(outcome))));
     }
 
-    public void doneAll(RpcCodec.Answer... answers) {
-      byte[] all = RpcCodec.encodeAll(Stream.of(answers).map(RpcCodec::encode).toList());
-      answer.complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(all)));
+    public void doneAll(RpcCodec.Response... responses) {
+      byte[] all = RpcCodec.encodeAll(Stream.of(responses).map(RpcCodec::encode).toList());
+      response.complete(new RpcCodec.Response.Done(new RpcCodec.Payload(all)));
     }
   }
 
@@ -40,11 +41,11 @@ public final class FakeCalls implements LeaderCalls {
   }
 
   @Override
-  public CompletableFuture<RpcCodec.Answer> call(
+  public CompletableFuture<RpcCodec.Response> call(
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(target, kind, payload, timeout, new CompletableFuture<>());
     calls.add(call);
-    return call.answer();
+    return call.response();
   }
 
   public Call last() {

@@ -39,14 +39,14 @@ public final class FakePort implements RaftPort {
   }
 
   /** Those that were told what is committed. */
-  public final List<MemberId> told = new ArrayList<>();
+  public final List<MemberId> reported = new ArrayList<>();
 
   /** Those that have not acknowledged the newest entry. */
   public final List<MemberId> behind = new ArrayList<>();
 
   @Override
   public List<MemberId> announceCommit(List<MemberId> others) {
-    told.addAll(others);
+    reported.addAll(others);
     return others.stream().filter(behind::contains).toList();
   }
 

@@ -36,7 +36,7 @@ class LeaderTrackerTest {
 
   /** Whoever hears of a change and asks at once must not wait for the next one. */
   @Test
-  void changeFrom_whileListenersAreTold_knowsTheNewView() {
+  void changeFrom_whileListenersAreNotified_knowsTheNewView() {
     View before = leadership.view();
     List<Boolean> known = new ArrayList<>();
     Runnable unused =

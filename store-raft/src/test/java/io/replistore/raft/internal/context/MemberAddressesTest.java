@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class MemberAddressesTest {
   private static final MemberId A = MemberId.of("a");
-  private static final MemberId STRANGER = MemberId.of("z");
+  private static final MemberId OUTSIDER = MemberId.of("z");
 
   private String table = "table:1";
   private final MemberAddresses addresses =
@@ -20,13 +20,13 @@ class MemberAddressesTest {
 
   @Test
   void next_noMember_isNone() {
-    assertThat(addresses.next(STRANGER)).isEmpty();
+    assertThat(addresses.next(OUTSIDER)).isEmpty();
   }
 
   @Test
   void next_addressIsAvoided_isNeverTried_howeverItIsLearned() {
     addresses.avoid("table:1"::equals);
-    addresses.onTold(A, "table:1");
+    addresses.onAnnounced(A, "table:1");
     addresses.onDiscovered(List.of("table:1"));
 
     assertThat(addresses.next(A)).contains("config:1");
@@ -44,13 +44,13 @@ class MemberAddressesTest {
   }
 
   @Test
-  void next_memberHasSaidWhereItIs_triesThereFirst() {
+  void next_memberHasReportedWhereItIs_triesThereFirst() {
     addresses.onMissed(A);
-    addresses.onTold(A, "new:1");
+    addresses.onAnnounced(A, "new:1");
     assertThat(addresses.next(A)).contains("new:1");
 
     addresses.onMissed(A);
-    addresses.onTold(A, "new:1");
+    addresses.onAnnounced(A, "new:1");
     assertThat(addresses.next(A))
         .as("it says so again, though nobody is there")
         .contains("table:1");
@@ -65,9 +65,9 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_onlyThoseThatAnswerSomewhereElse() {
+  void moved_onlyThoseThatResponseSomewhereElse() {
     assertThat(addresses.moved(List.of(A))).isEmpty();
-    addresses.onTold(A, "new:1");
+    addresses.onAnnounced(A, "new:1");
     assertThat(addresses.moved(List.of(A))).as("only heard of").isEmpty();
     addresses.onReached(A, "new:1");
     assertThat(addresses.moved(List.of(A))).containsExactly(Map.entry(A, "new:1"));
@@ -78,7 +78,7 @@ class MemberAddressesTest {
   }
 
   @Test
-  void moved_tableSaysWhereTheMemberIsGoingToBe_isBelieved() {
+  void moved_tableReportsWhereTheMemberIsGoingToBe_isBelieved() {
     addresses.onReached(A, "table:1");
 
     table = "next:1";
@@ -88,8 +88,8 @@ class MemberAddressesTest {
 
   /** For the leader, which may not have heard of it. */
   @Test
-  void rumours_memberHasSaidWhereItIs_isPassedOnUntilTheTableHasChanged() {
-    addresses.onTold(A, "new:1");
+  void rumours_memberHasReportedWhereItIs_isPassedOnUntilTheTableHasChanged() {
+    addresses.onAnnounced(A, "new:1");
     assertThat(addresses.rumours(List.of(A))).containsExactly(Map.entry(A, "new:1"));
     table = "newer:1";
     assertThat(addresses.rumours(List.of(A))).isEmpty();
@@ -127,12 +127,12 @@ class MemberAddressesTest {
 
   @Test
   void moved_toWhereTheTableHasASilentMember_thatOneIsNowhere() {
-    addresses.onReached(STRANGER, "table:1");
-    assertThat(addresses.moved(List.of(A, STRANGER)))
+    addresses.onReached(OUTSIDER, "table:1");
+    assertThat(addresses.moved(List.of(A, OUTSIDER)))
         .as("perhaps both answer")
-        .containsExactly(Map.entry(STRANGER, "table:1"));
+        .containsExactly(Map.entry(OUTSIDER, "table:1"));
     addresses.onMissed(A);
-    assertThat(addresses.moved(List.of(A, STRANGER)))
-        .containsExactly(Map.entry(A, "a.invalid.:1"), Map.entry(STRANGER, "table:1"));
+    assertThat(addresses.moved(List.of(A, OUTSIDER)))
+        .containsExactly(Map.entry(A, "a.invalid.:1"), Map.entry(OUTSIDER, "table:1"));
   }
 }

@@ -15,19 +15,19 @@ class RetriesTest {
   private final AtomicInteger runs = new AtomicInteger();
 
   @Test
-  void begin_failsOrThrows_isToldOnce() {
+  void begin_failsOrThrows_isNotifiedOnce() {
     Error error = new InternalError("for a moment");
-    List<Throwable> told = new ArrayList<>();
+    List<Throwable> reported = new ArrayList<>();
 
     Retries.begin(
-        () -> CompletableFuture.failedFuture(error), (done, failure) -> told.add(failure));
+        () -> CompletableFuture.failedFuture(error), (done, failure) -> reported.add(failure));
     Retries.begin(
         () -> {
           throw error;
         },
-        (done, failure) -> told.add(failure));
+        (done, failure) -> reported.add(failure));
 
-    assertThat(told).containsExactly(error, error);
+    assertThat(reported).containsExactly(error, error);
   }
 
   @Test

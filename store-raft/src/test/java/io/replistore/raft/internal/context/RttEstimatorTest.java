@@ -14,32 +14,32 @@ class RttEstimatorTest {
   private final ManualTicker ticker = new ManualTicker();
   private final RttEstimator distance = new RttEstimator(ticker, MemberClock.FAR);
 
-  private void answer(MemberId from, Duration after) {
+  private void respond(MemberId from, Duration after) {
     long sentAt = ticker.nanos();
     ticker.advance(after);
-    distance.onAnswer(from, sentAt);
+    distance.onResponse(from, sentAt);
   }
 
   /** What was answered in it counts from now on. */
   private void endWindow() {
     ticker.advance(RttEstimator.WINDOW);
-    distance.onAnswer(B, ticker.nanos());
+    distance.onResponse(B, ticker.nanos());
   }
 
   @Test
   void isFar_aMemberThatIsBusyButNotAlways_isNear() {
-    answer(B, Duration.ofMillis(20));
-    answer(B, Duration.ofNanos(200_000));
-    answer(B, Duration.ofMillis(20));
+    respond(B, Duration.ofMillis(20));
+    respond(B, Duration.ofNanos(200_000));
+    respond(B, Duration.ofMillis(20));
     endWindow();
 
     assertThat(distance.isFar()).isFalse();
   }
 
   @Test
-  void isFar_oneOfThemIsElsewhere_untilItAnswersSoonerOrNotAtAll() {
-    answer(B, Duration.ofNanos(200_000));
-    answer(C, Duration.ofMillis(1));
+  void isFar_oneOfThemIsElsewhere_untilItRespondsSoonerOrNotAtAll() {
+    respond(B, Duration.ofNanos(200_000));
+    respond(C, Duration.ofMillis(1));
     assertThat(distance.isFar()).isFalse();
     endWindow();
     assertThat(distance.isFar()).isTrue();

@@ -107,7 +107,7 @@ class DamagedDirectoryTest {
     MemoryDisk standIn = new MemoryDisk(otherDisk);
 
     directory.identify(standIn);
-    assertThat(standIn.founding()).isEqualTo(new ClusterId(11, true));
+    assertThat(standIn.clusterId()).isEqualTo(new ClusterId(11, true));
     assertThat(standIn.incarnation()).isEqualTo(Incarnation.FIRST);
 
     Files.writeString(root.resolve("IDENTITY"), "garbage");

@@ -84,7 +84,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void record_founding_makesTheDirectoryOneOfFormat2() throws IOException {
+  void record_bootstrap_makesTheDirectoryOneOfFormat2() throws IOException {
     try (DataDirectory directory = open()) {
       directory.record(new ClusterId(0x7c0e, false));
       assertThat(Files.readString(root().resolve("IDENTITY")))
@@ -97,7 +97,7 @@ class DataDirectoryTest {
                 "format=2\ncluster=orders\nmember=node-a\nterm=0\nindex=0\n"
                     + "founding=0000000000007c0e\n"));
     try (DataDirectory directory = open()) {
-      assertThat(directory.identity().founding()).isEqualTo(new ClusterId(0x7c0e, true));
+      assertThat(directory.identity().clusterId()).isEqualTo(new ClusterId(0x7c0e, true));
     }
   }
 
@@ -133,7 +133,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_heldByThisProcess_isRefusedAndStaysHeld() {
+  void open_heldByThisProcess_isRejectedAndStaysHeld() {
     try (DataDirectory first = open()) {
       assertThatThrownBy(this::open).isInstanceOf(DataDirectoryInUseException.class);
       assertThatThrownBy(this::open).isInstanceOf(DataDirectoryInUseException.class);
@@ -143,7 +143,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_heldByAnotherProcess_isRefused() throws Exception {
+  void open_heldByAnotherProcess_isRejected() throws Exception {
     open().close();
     Process other = holder();
     try {
@@ -157,7 +157,7 @@ class DataDirectoryTest {
 
   /** A process loses its lock when it closes the file, whichever application of it does so. */
   @Test
-  void open_refusedToAnotherClassLoader_staysHeldAgainstOtherProcesses() throws Exception {
+  void open_rejectedToAnotherClassLoader_staysHeldAgainstOtherProcesses() throws Exception {
     try (DataDirectory held = open();
         URLClassLoader application = anotherApplication()) {
       Method main = application.loadClass(Holder.class.getName()).getMethod("main", String[].class);
@@ -208,7 +208,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_ofAnotherClusterOrMember_isRefusedAndLetsGo() {
+  void open_ofAnotherClusterOrMember_isRejectedAndLetsGo() {
     try (DataDirectory directory = open()) {
       directory.record(1, 0);
     }
@@ -253,7 +253,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_ofANewerRelease_isRefused() throws IOException {
+  void open_ofANewerRelease_isRejected() throws IOException {
     Files.createDirectories(root());
     Files.writeString(root().resolve("IDENTITY"), "format=4\nsomething else\n");
 
@@ -284,7 +284,7 @@ class DataDirectoryTest {
         "format=1\ncluster=orders\nmember=node-a\nterm=1\nindex=2\n",
         "format=1\ncluster=orders\nmember=node-a\nterm=1\nindex=2\nchecksum=crc32c:00000000:57\n"
       })
-  void open_identityIsGarbage_isRefused(String content) throws IOException {
+  void open_identityIsGarbage_isRejected(String content) throws IOException {
     Files.createDirectories(root());
     Files.writeString(root().resolve("IDENTITY"), content);
 
@@ -294,7 +294,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_identityIsNoText_isRefused() throws IOException {
+  void open_identityIsNoText_isRejected() throws IOException {
     Files.createDirectories(root());
     Files.write(root().resolve("IDENTITY"), new byte[] {(byte) 0xff, (byte) 0xfe, 0});
 
@@ -305,7 +305,7 @@ class DataDirectoryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"log", "meta", "snapshot", "state"})
-  void open_dataWithoutIdentity_isRefused(String part) throws IOException {
+  void open_dataWithoutIdentity_isRejected(String part) throws IOException {
     Files.createDirectories(root().resolve(part));
 
     assertThatThrownBy(this::open)
@@ -314,7 +314,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void open_cannotBeCreated_isRefused() throws IOException {
+  void open_cannotBeCreated_isRejected() throws IOException {
     Files.writeString(temp.resolve("data"), "a file");
 
     assertThatThrownBy(this::open)

@@ -152,7 +152,7 @@ class ReportingLogStorageTest {
 
   /** What comes after it in the next file was acknowledged, so this was as well. */
   @Test
-  void init_earlierFileIsCutShort_isRefused() throws IOException {
+  void init_earlierFileIsCutShort_isRejected() throws IOException {
     Path crashed = crashed();
     cut(filesOf(crashed, ".log").get(0), 10);
 
@@ -160,7 +160,7 @@ class ReportingLogStorageTest {
   }
 
   @Test
-  void init_earlierFileIsMissing_isRefused() throws IOException {
+  void init_earlierFileIsMissing_isRejected() throws IOException {
     Path crashed = crashed();
     Files.delete(filesOf(crashed, ".log").get(0));
 
@@ -242,7 +242,7 @@ class ReportingLogStorageTest {
 
   /** The Raft implementation only knows that it did not work. */
   @Test
-  void truncatePrefix_cannotBeWritten_tellsWhy() {
+  void truncatePrefix_cannotBeWritten_reportsWhy() {
     LogOptions.register();
     List<StoreException> failures = new ArrayList<>();
     ReportingLogStorage storage =

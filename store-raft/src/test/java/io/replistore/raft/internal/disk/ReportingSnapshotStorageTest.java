@@ -55,7 +55,7 @@ class ReportingSnapshotStorageTest {
   }
 
   @Test
-  void create_forASnapshotOfAnotherMember_refusesFilesThatHaveChanged() throws IOException {
+  void create_forASnapshotOfAnotherMember_rejectsFilesThatHaveChanged() throws IOException {
     LocalSnapshotWriter writer = receiveDamaged();
 
     assertThatThrownBy(writer::sync)
@@ -67,7 +67,7 @@ class ReportingSnapshotStorageTest {
 
   /** As when the disk is full: then the leader's snapshot is not to blame. */
   @Test
-  void create_forASnapshotThatTheDiskCutsOff_tellsWhatTheDiskSays() throws IOException {
+  void create_forASnapshotThatTheDiskCutsOff_reportsWhatTheDiskReports() throws IOException {
     LocalSnapshotWriter writer = receiveDamaged();
     Files.createDirectory(root.resolve("snapshots/probe")); // so no file can be written there
 
@@ -150,7 +150,7 @@ class ReportingSnapshotStorageTest {
             null,
             (method, args) -> {
               if (method.getName().equals("getFile")) {
-                answer(table, args[3]);
+                respond(table, args[3]);
                 return null;
               }
               return true;
@@ -163,15 +163,15 @@ class ReportingSnapshotStorageTest {
   }
 
   @SuppressWarnings("unchecked")
-  private static void answer(ByteString file, Object asker) {
-    RpcResponseClosure<GetFileResponse> done = (RpcResponseClosure<GetFileResponse>) asker;
+  private static void respond(ByteString file, Object requester) {
+    RpcResponseClosure<GetFileResponse> done = (RpcResponseClosure<GetFileResponse>) requester;
     done.setResponse(
         GetFileResponse.newBuilder().setEof(true).setReadSize(file.size()).setData(file).build());
     done.run(Status.OK());
   }
 
   @Test
-  void create_directoryCannotBeWritten_tellsWhatTheDiskSays() throws IOException {
+  void create_directoryCannotBeWritten_reportsWhatTheDiskReports() throws IOException {
     Path snapshots = Files.createDirectory(root.resolve("snapshots"));
     NodeOptions options = new NodeOptions();
     options.setSnapshotUri(snapshots.toString());

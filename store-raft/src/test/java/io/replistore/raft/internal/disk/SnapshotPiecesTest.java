@@ -27,10 +27,10 @@ class SnapshotPiecesTest {
     Files.write(directory.resolve(FILE), content);
   }
 
-  private void assertPiece(int offset, int length, int answer) throws Exception {
+  private void assertPiece(int offset, int length, int response) throws Exception {
     ByteBufferCollector piece = ByteBufferCollector.allocate();
     assertThat(new LocalDirReader(directory.toString()).readFile(piece, FILE, offset, 1000))
-        .isEqualTo(answer);
+        .isEqualTo(response);
     ByteBuffer read = piece.getBuffer();
     assertThat(read.flip()).isEqualTo(ByteBuffer.wrap(content, offset, length));
     // Made once: each time that it grew, all of it was copied.
@@ -38,7 +38,7 @@ class SnapshotPiecesTest {
   }
 
   @Test
-  void readFile_saysWhichPieceIsTheLast() throws Exception {
+  void readFile_reportsWhichPieceIsTheLast() throws Exception {
     assertPiece(0, 1000, 1000);
     assertPiece(1499, 1000, 1000);
     assertPiece(1500, 1000, FileReader.EOF);

@@ -79,7 +79,7 @@ class VoteFileTest {
   }
 
   @Test
-  void setTermAndVotedFor_ofAVoteThatIsAskedFor_writesOnce() throws IOException {
+  void setTermAndVotedFor_ofAVoteThatIsRequested_writesOnce() throws IOException {
     VoteFile votes = open();
     assertThat(votes.setTermAndVotedFor(7, PeerId.emptyPeer())).isTrue();
     Object identity = written(root.resolve("IDENTITY"));
@@ -127,7 +127,7 @@ class VoteFileTest {
   }
 
   @Test
-  void init_ofANewerRelease_saysSo() throws IOException {
+  void init_ofANewerRelease_reportsIt() throws IOException {
     Files.createDirectories(directory.metaDirectory());
     Files.writeString(file(), "format=2\nsomething else\n");
 
@@ -135,7 +135,7 @@ class VoteFileTest {
   }
 
   @Test
-  void init_anyBitIsFlipped_isRefused() throws IOException {
+  void init_anyBitIsFlipped_isRejected() throws IOException {
     assertThat(open().setTermAndVotedFor(7, PEER)).isTrue();
     byte[] written = Files.readAllBytes(file());
     for (int bit = 0; bit < written.length * Byte.SIZE; bit++) {
@@ -161,7 +161,7 @@ class VoteFileTest {
   }
 
   @Test
-  void setVotedFor_termWasNotWritten_isNoVoteEitherWhenTheDiskIsWell() throws IOException {
+  void setVotedFor_termWasNotWritten_isNoVoteEitherWhenTheDiskIsHealthy() throws IOException {
     VoteFile votes = open();
     assertThat(votes.setTermAndVotedFor(3, PeerId.emptyPeer())).isTrue();
     Path away = Files.move(directory.metaDirectory(), root.resolve("away"));

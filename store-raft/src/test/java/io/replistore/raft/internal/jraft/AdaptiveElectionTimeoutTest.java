@@ -15,11 +15,11 @@ class AdaptiveElectionTimeoutTest {
   private final ManualTicker ticker = new ManualTicker();
   private final AdaptiveElectionTimeout timeout = new AdaptiveElectionTimeout(ticker, ELECTION);
 
-  private void answersTake(Duration time, int count) {
+  private void responsesTake(Duration time, int count) {
     for (int i = 0; i < count; i++) {
       long sentAt = timeout.now();
       ticker.advance(time);
-      timeout.onAnswer(sentAt);
+      timeout.onResponse(sentAt);
     }
   }
 
@@ -32,15 +32,15 @@ class AdaptiveElectionTimeoutTest {
 
   @Test
   void timeout_membersAreQuick_isTheConfiguredOne() {
-    answersTake(Duration.ofMillis(5), 1_000);
+    responsesTake(Duration.ofMillis(5), 1_000);
     heartbeatsComeEvery(HEARTBEAT.plusMillis(5), 1_000);
 
     assertThat(timeout.timeout()).isEqualTo(ELECTION);
   }
 
   @Test
-  void timeout_answersTakeLong_isFiveTimesAsLongAtLeast() {
-    answersTake(Duration.ofMillis(250), 100);
+  void timeout_respondsTakeLong_isFiveTimesAsLongAtLeast() {
+    responsesTake(Duration.ofMillis(250), 100);
 
     assertThat(timeout.timeout()).isEqualTo(Duration.ofMillis(1_600));
   }
@@ -65,11 +65,11 @@ class AdaptiveElectionTimeoutTest {
   }
 
   @Test
-  void timeout_manyAnswersAfterOneDelay_countsThemOnce() {
+  void timeout_manyResponsesAfterOneDelay_countsThemOnce() {
     long sentAt = timeout.now();
     ticker.advance(Duration.ofSeconds(1));
     for (int i = 0; i < 100; i++) {
-      timeout.onAnswer(sentAt);
+      timeout.onResponse(sentAt);
     }
 
     assertThat(timeout.timeout()).isEqualTo(ELECTION);
@@ -77,8 +77,8 @@ class AdaptiveElectionTimeoutTest {
 
   @Test
   void timeout_onePauseOfASecond_staysBelowASecond() {
-    answersTake(Duration.ofMillis(1), 100);
-    answersTake(Duration.ofSeconds(1), 1);
+    responsesTake(Duration.ofMillis(1), 100);
+    responsesTake(Duration.ofSeconds(1), 1);
 
     assertThat(timeout.timeout()).isLessThan(Duration.ofSeconds(1));
   }
@@ -98,7 +98,7 @@ class AdaptiveElectionTimeoutTest {
     ticker.advance(Duration.ofSeconds(20));
     for (int i = 0; i < 10; i++) {
       ticker.advance(HEARTBEAT.multipliedBy(3));
-      timeout.onAnswer(sentAt + i * HEARTBEAT.toNanos());
+      timeout.onResponse(sentAt + i * HEARTBEAT.toNanos());
     }
 
     assertThat(timeout.timeout()).isEqualTo(ELECTION);
@@ -115,7 +115,7 @@ class AdaptiveElectionTimeoutTest {
 
   @Test
   void timeout_membersHang_hasALimit() {
-    answersTake(Duration.ofMinutes(1), 10);
+    responsesTake(Duration.ofMinutes(1), 10);
 
     assertThat(timeout.timeout()).isEqualTo(ELECTION.multipliedBy(8));
   }
@@ -124,12 +124,12 @@ class AdaptiveElectionTimeoutTest {
   void timeout_membersAreQuickAgain_isHalvedAfterEachCalmTime() {
     List<Duration> changes = new ArrayList<>();
     timeout.whenChanged(() -> changes.add(timeout.timeout()));
-    answersTake(Duration.ofMillis(250), 100);
+    responsesTake(Duration.ofMillis(250), 100);
     changes.clear();
 
-    answersTake(Duration.ofMillis(2), 2_000);
+    responsesTake(Duration.ofMillis(2), 2_000);
     assertThat(changes).isEmpty();
-    answersTake(Duration.ofMillis(2), 30_000);
+    responsesTake(Duration.ofMillis(2), 30_000);
 
     assertThat(changes).containsExactly(ELECTION.multipliedBy(2), ELECTION);
   }

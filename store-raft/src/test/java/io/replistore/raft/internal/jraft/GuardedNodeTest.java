@@ -34,7 +34,7 @@ class GuardedNodeTest {
 
   /** One member that hears nothing would otherwise depose it, though all others follow it. */
   @Test
-  void handlePreVoteRequest_leads_refuses() throws ReflectiveOperationException {
+  void handlePreVoteRequest_leads_rejects() throws ReflectiveOperationException {
     GuardedNode leader = node();
     Field state = NodeImpl.class.getDeclaredField("state");
     state.setAccessible(true);

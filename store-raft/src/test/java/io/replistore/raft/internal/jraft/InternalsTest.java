@@ -20,7 +20,7 @@ class InternalsTest {
   }
 
   @Test
-  void read_fieldThatIsNotThere_saysWhatToDo() {
+  void read_fieldThatIsNotThere_reportsWhatToDo() {
     assertThatThrownBy(() -> Internals.read(new ThreadId(this, (id, data, error) -> {}), "gone"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("no readable field gone in ThreadId")

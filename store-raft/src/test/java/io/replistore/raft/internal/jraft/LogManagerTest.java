@@ -130,7 +130,7 @@ class LogManagerTest {
 
   /** By a leader, for a member that is far behind. */
   @Test
-  void getEntry_isCutOffMeanwhile_isNoDamage() {
+  void getEntry_isPartitionedMeanwhile_isNoDamage() {
     for (long index = 1; index <= 4; index++) {
       assertThat(append(index).join().isOk()).isTrue();
     }

@@ -13,26 +13,26 @@ import org.junit.jupiter.api.Test;
 /** A node that was never started has no queue for tasks, as one that has ended. */
 class NodeInboxTest {
   private final NodeInbox inbox = new NodeInbox(GuardedNodeTest.node());
-  private final List<Status> told = new ArrayList<>();
-  private final Task task = new Task(ByteBuffer.allocate(1), told::add);
+  private final List<Status> reported = new ArrayList<>();
+  private final Task task = new Task(ByteBuffer.allocate(1), reported::add);
 
   @Test
-  void add_nodeHasEnded_saysSo() {
+  void add_nodeHasEnded_reportsIt() {
     inbox.close();
     inbox.add(task);
 
-    assertThat(told).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
+    assertThat(reported).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
   }
 
   @Test
-  void add_nodeEndsBeforeTheNetworkComesToIt_saysSo() {
+  void add_nodeEndsBeforeTheNetworkComesToIt_reportsIt() {
     List<Runnable> network = new ArrayList<>();
-    inbox.appendAtOnceBy(network::add);
+    inbox.setInlineAppend(network::add);
     inbox.add(task);
 
     inbox.close();
     network.forEach(Runnable::run);
 
-    assertThat(told).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
+    assertThat(reported).extracting(Status::getRaftError).containsExactly(RaftError.ENODESHUTDOWN);
   }
 }

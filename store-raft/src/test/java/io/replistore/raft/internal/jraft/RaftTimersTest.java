@@ -18,20 +18,20 @@ class RaftTimersTest {
   /** The clock of the timers, and when they have last looked at it. */
   private final AtomicLong nanos = new AtomicLong();
 
-  private final AtomicLong lookedAt = new AtomicLong();
+  private final AtomicLong checkedAt = new AtomicLong();
 
-  private long look() {
-    lookedAt.set(System.nanoTime());
+  private long check() {
+    checkedAt.set(System.nanoTime());
     return nanos.getAndAdd(TimeUnit.SECONDS.toNanos(1));
   }
 
   @Test
-  void newTimeout_runsLate_waitsOnceMoreSoThatOthersAreHeard() {
-    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), this::look)) {
+  void newTimeout_runsLate_waitsOnceMoreSoThatOthersAreReceived() {
+    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), this::check)) {
       CompletableFuture<Long> ranAt = new CompletableFuture<>();
       timers.newTimeout(timeout -> ranAt.complete(System.nanoTime()), 20, TimeUnit.MILLISECONDS);
 
-      long waited = ranAt.join() - lookedAt.get();
+      long waited = ranAt.join() - checkedAt.get();
 
       assertThat(waited).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(10));
     }

@@ -25,7 +25,7 @@ class ReadIndexTest {
 
   /** Whoever waits for the answer would otherwise wait for ever, and all later reads with it. */
   @Test
-  void read_askingFails_theListenerIsTold() throws ReflectiveOperationException {
+  void read_queryingFails_theListenerIsNotified() throws ReflectiveOperationException {
     GuardedNode broken = GuardedNodeTest.node();
     Field state = NodeImpl.class.getDeclaredField("state");
     state.setAccessible(true);
@@ -37,10 +37,10 @@ class ReadIndexTest {
             idle(LogManager.class),
             idle(ReplicatorGroup.class));
     ReadIndex reads = new ReadIndex(broken, parts, Runnable::run, Runnable::run);
-    List<Boolean> told = new ArrayList<>();
+    List<Boolean> reported = new ArrayList<>();
 
-    assertThatThrownBy(() -> reads.read(told::add)).isInstanceOf(NullPointerException.class);
+    assertThatThrownBy(() -> reads.read(reported::add)).isInstanceOf(NullPointerException.class);
 
-    assertThat(told).containsExactly(false);
+    assertThat(reported).containsExactly(false);
   }
 }

@@ -33,7 +33,7 @@ class VoteGuardTest {
   }
 
   @Test
-  void vote_justStarted_isRefused() {
+  void vote_justStarted_isRejected() {
     ticker.advance(ELECTION.minus(MOMENT));
     assertThat(votes()).isFalse();
 
@@ -42,9 +42,9 @@ class VoteGuardTest {
   }
 
   @Test
-  void vote_afterALeaderWasConfirmed_isRefusedForAnElectionTimeout() {
+  void vote_afterALeaderWasConfirmed_isRejectedForAnElectionTimeout() {
     ticker.advance(ELECTION);
-    assertThat(guard.confirm(3, () -> "answer", answer -> true)).isEqualTo("answer");
+    assertThat(guard.confirm(3, () -> "answer", response -> true)).isEqualTo("answer");
     ticker.advance(ELECTION.minus(MOMENT));
     assertThat(votes()).isFalse();
 
@@ -54,7 +54,7 @@ class VoteGuardTest {
 
   @Test
   void vote_formerLeaderIsConfirmedLate_promiseToThePresentOneLasts() {
-    guard.confirm(3, () -> guard.confirm(4, () -> "present", answer -> true), answer -> true);
+    guard.confirm(3, () -> guard.confirm(4, () -> "present", response -> true), response -> true);
     guard.release(3);
     assertThat(votes()).isFalse();
   }
@@ -62,16 +62,16 @@ class VoteGuardTest {
   @Test
   void vote_leaderReleasesItsTerm_isGiven() {
     ticker.advance(ELECTION);
-    guard.confirm(3, () -> "answer", answer -> true);
+    guard.confirm(3, () -> "answer", response -> true);
     guard.release(2);
     assertThat(votes()).isFalse();
 
     guard.release(3);
     assertThat(votes()).isTrue();
-    guard.confirm(3, () -> "answer", answer -> true);
+    guard.confirm(3, () -> "answer", response -> true);
     assertThat(votes()).as("a leader without a lease").isTrue();
 
-    guard.confirm(4, () -> "answer", answer -> true);
+    guard.confirm(4, () -> "answer", response -> true);
     assertThat(votes()).isFalse();
   }
 
@@ -82,9 +82,9 @@ class VoteGuardTest {
   }
 
   @Test
-  void vote_afterALeaderWasRefused_isGiven() {
+  void vote_afterALeaderWasRejected_isGiven() {
     ticker.advance(ELECTION);
-    guard.confirm(3, () -> "answer", answer -> false);
+    guard.confirm(3, () -> "answer", response -> false);
 
     assertThat(votes()).isTrue();
   }
@@ -147,10 +147,10 @@ class VoteGuardTest {
             .setLastLogTerm(4)
             .build();
 
-    Message refusal = node.handleRequestVoteRequest(request);
-    assertThat(refusal).isInstanceOf(RequestVoteResponse.class);
-    assertThat(((RequestVoteResponse) refusal).getGranted()).isFalse();
-    assertThat(((RequestVoteResponse) refusal).getTerm()).isLessThan(5);
+    Message rejection = node.handleRequestVoteRequest(request);
+    assertThat(rejection).isInstanceOf(RequestVoteResponse.class);
+    assertThat(((RequestVoteResponse) rejection).getGranted()).isFalse();
+    assertThat(((RequestVoteResponse) rejection).getTerm()).isLessThan(5);
 
     // Later the node is asked, which has not been started and says so.
     ticker.advance(ELECTION);

@@ -35,7 +35,7 @@ class KeepAliveBatcherTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final LeaseId ONE = LeaseId.of(1);
   private static final LeaseId TWO = LeaseId.of(2);
-  private static final Outcome RETRY = new Outcome.Refused(new UnavailableException("not yet"));
+  private static final Outcome RETRY = new Outcome.Rejected(new UnavailableException("not yet"));
 
   private final FakeContext context =
       new FakeContext(new Members("c", SELF, Map.of(SELF, "h:1", LEADER, "h:2", NEXT, "h:3")));
@@ -80,7 +80,7 @@ class KeepAliveBatcherTest {
 
   private void respond(Outcome... outcomes) {
     byte[] payload = KeepAliveCodec.encodeOutcomes(List.of(outcomes));
-    calls.last().answer().complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(payload)));
+    calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(payload)));
   }
 
   private static Throwable failureOf(CompletableFuture<?> future) {
@@ -110,10 +110,10 @@ class KeepAliveBatcherTest {
   void batch_eachLeaseGetsItsOwnOutcome() {
     List<CompletableFuture<Outcome>> both = sendBatch(TIMEOUT, TIMEOUT);
 
-    respond(renewed(ONE), new Outcome.Refused(new LeaseNotFoundException(TWO)));
+    respond(renewed(ONE), new Outcome.Rejected(new LeaseNotFoundException(TWO)));
 
     assertThat(both.get(0)).isCompletedWithValue(renewed(ONE));
-    assertThat(((Outcome.Refused) both.get(1).join()).reason())
+    assertThat(((Outcome.Rejected) both.get(1).join()).reason())
         .isInstanceOf(LeaseNotFoundException.class);
   }
 
@@ -157,7 +157,7 @@ class KeepAliveBatcherTest {
     sendBatch(TIMEOUT, TIMEOUT);
     UnavailableException unknown =
         new UnavailableException("the leader could not read the request");
-    calls.last().answer().complete(new RpcCodec.Answer.Failed(unknown));
+    calls.last().response().complete(new RpcCodec.Response.Failed(unknown));
     assertThat(sentSingly).containsExactly(ONE, TWO);
 
     sendBatch(TIMEOUT, TIMEOUT);

@@ -45,7 +45,7 @@ class LeaderLeaseTest {
     return barrier.await(TIMEOUT);
   }
 
-  private void answerLastRound(boolean success) {
+  private void respondLastRound(boolean success) {
     port.rounds.get(port.rounds.size() - 1).onRead(success);
   }
 
@@ -53,12 +53,12 @@ class LeaderLeaseTest {
   private void leadWithALease(long term) {
     lead(term);
     CompletableFuture<Void> first = read();
-    answerLastRound(true);
+    respondLastRound(true);
     assertThat(first).isCompleted();
   }
 
   @Test
-  void read_leaseHeld_isAnsweredWithoutARound() {
+  void read_leaseHeld_getsAResponseWithoutARound() {
     leadWithALease(1);
 
     assertThat(read()).isCompleted();
@@ -66,7 +66,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void keepAlive_leaseHeld_isAnsweredWithoutARound() {
+  void keepAlive_leaseHeld_getsAResponseWithoutARound() {
     Lease renewed =
         new Lease(
             new Header(MemberId.of("a"), Revision.of(1), new Term(1)), LeaseId.of(7), TIMEOUT);
@@ -90,7 +90,7 @@ class LeaderLeaseTest {
 
     lead(1);
     assertThat(leases.keepAlive(renewed.id(), TIMEOUT)).isNotDone();
-    answerLastRound(true);
+    respondLastRound(true);
     assertThat(leases.keepAlive(renewed.id(), TIMEOUT)).isCompletedWithValue(renewed);
     assertThat(port.rounds).hasSize(1);
   }
@@ -119,14 +119,14 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void read_halfOfTheLeaseIsOver_beginsARoundAndIsAnswered() {
+  void read_halfOfTheLeaseIsOver_beginsARoundAndGetsAResponse() {
     leadWithALease(1);
     ticker.advance(LEASE.dividedBy(2).plus(MOMENT));
 
     assertThat(read()).isCompleted();
     assertThat(read()).isCompleted();
     assertThat(port.rounds).as("one for both").hasSize(2);
-    answerLastRound(true);
+    respondLastRound(true);
 
     ticker.advance(LEASE.minus(MOMENT));
     assertThat(read()).isCompleted();
@@ -136,7 +136,7 @@ class LeaderLeaseTest {
   void read_roundFails_isNoLease() {
     lead(1);
     CompletableFuture<Void> first = read();
-    answerLastRound(false);
+    respondLastRound(false);
 
     assertThat(first).isNotDone();
     assertThat(read()).isNotDone();
@@ -202,7 +202,7 @@ class LeaderLeaseTest {
 
     assertThat(lease.covers()).isFalse();
     CompletableFuture<Void> next = read();
-    answerLastRound(true);
+    respondLastRound(true);
     assertThat(next).isCompleted();
     assertThat(lease.covers()).as("the target may stand for election at any time").isFalse();
 

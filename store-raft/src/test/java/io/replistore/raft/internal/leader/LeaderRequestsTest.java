@@ -41,8 +41,8 @@ class LeaderRequestsTest {
   private final LeaderRequests requests = new LeaderRequests(context.get());
   private final AtomicInteger here = new AtomicInteger();
 
-  private CompletableFuture<Outcome> ask() {
-    return requests.ask(
+  private CompletableFuture<Outcome> query() {
+    return requests.query(
         new LeaderRequests.Request(
             RpcCodec.Kind.TRANSFER_LEADERSHIP,
             () -> new byte[0],
@@ -54,14 +54,14 @@ class LeaderRequestsTest {
   }
 
   private void notYet() {
-    calls.last().answer().complete(new RpcCodec.Answer.NotLeader());
+    calls.last().response().complete(new RpcCodec.Response.NotLeader());
     ticker.advance(LONG_ENOUGH);
   }
 
   @Test
-  void ask_leaderIsNotReadyYet_isAskedAgainUntilItIs() {
+  void query_leaderIsNotReadyYet_isRequestedAgainUntilItIs() {
     leadership.follow(OTHER, 1);
-    CompletableFuture<Outcome> future = ask();
+    CompletableFuture<Outcome> future = query();
     notYet();
     notYet();
     assertThat(calls.calls).hasSize(3);
@@ -72,13 +72,13 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void ask_leaderDoesNotKnowTheOutcome_isAskedAgain() {
+  void query_leaderDoesNotKnowTheOutcome_isRequestedAgain() {
     leadership.follow(OTHER, 1);
-    CompletableFuture<Outcome> future = ask();
+    CompletableFuture<Outcome> future = query();
     calls
         .last()
-        .answer()
-        .complete(new RpcCodec.Answer.Failed(new IndeterminateException("the leader failed")));
+        .response()
+        .complete(new RpcCodec.Response.Failed(new IndeterminateException("the leader failed")));
     ticker.advance(LONG_ENOUGH);
     calls.last().done(OUTCOME);
 
@@ -87,9 +87,9 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void ask_becomesLeaderMeanwhile_doesItHere() {
+  void query_becomesLeaderMeanwhile_doesItHere() {
     leadership.follow(OTHER, 1);
-    CompletableFuture<Outcome> future = ask();
+    CompletableFuture<Outcome> future = query();
     leadership.lead(2);
     notYet();
 
@@ -98,9 +98,9 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void ask_askedLeaderIsPausedAndAnotherOneLeads_isAskedInstead() {
+  void query_requestedLeaderIsPausedAndAnotherOneLeads_isRequestedInstead() {
     leadership.follow(OTHER, 1);
-    CompletableFuture<Outcome> future = ask();
+    CompletableFuture<Outcome> future = query();
     leadership.follow(THIRD, 2);
     ticker.advance(LONG_ENOUGH);
 
@@ -112,21 +112,22 @@ class LeaderRequestsTest {
   @Test
   void close_requestsWaitOrCome_failWithTheCause() {
     StoreClosedException cause = new StoreClosedException();
-    CompletableFuture<Outcome> waiting = ask();
+    CompletableFuture<Outcome> waiting = query();
     requests.close(cause);
 
     assertThat(waiting).failsWithin(Duration.ZERO).withThrowableThat().withCause(cause);
-    assertThat(ask()).failsWithin(Duration.ZERO).withThrowableThat().withCause(cause);
+    assertThat(query()).failsWithin(Duration.ZERO).withThrowableThat().withCause(cause);
   }
 
   @Test
-  void ask_requestIsWrong_failsAtOnce() {
+  void query_requestIsWrong_failsAtOnce() {
     leadership.follow(OTHER, 1);
-    CompletableFuture<Outcome> future = ask();
+    CompletableFuture<Outcome> future = query();
     calls
         .last()
-        .answer()
-        .complete(new RpcCodec.Answer.Failed(new InvalidConfigException("target", "x", "is none")));
+        .response()
+        .complete(
+            new RpcCodec.Response.Failed(new InvalidConfigException("target", "x", "is none")));
 
     assertThat(future)
         .failsWithin(Duration.ZERO)
@@ -136,8 +137,8 @@ class LeaderRequestsTest {
   }
 
   @Test
-  void ask_nobodyAnswersInTime_saysWhetherThereIsALeader() {
-    CompletableFuture<Outcome> without = ask();
+  void query_nobodyRespondsInTime_reportsWhetherThereIsALeader() {
+    CompletableFuture<Outcome> without = query();
     ticker.advance(TIMEOUT.plus(LONG_ENOUGH));
     assertThat(without)
         .failsWithin(Duration.ZERO)
@@ -145,7 +146,7 @@ class LeaderRequestsTest {
         .withCauseInstanceOf(NoLeaderException.class);
 
     leadership.follow(OTHER, 1);
-    CompletableFuture<Outcome> with = ask();
+    CompletableFuture<Outcome> with = query();
     ticker.advance(TIMEOUT.plus(LONG_ENOUGH));
     assertThat(with)
         .failsWithin(Duration.ZERO)

@@ -59,15 +59,15 @@ class LeaseLeaderTest {
       new LeaseLeader(
           leadership, clock, reads, confirmations, new LeaderRequests(context.get()), reading::add);
 
-  private void passPatience() {
-    ticker.advance(LeaseLeader.PATIENCE.plus(Deadlines.GRACE));
+  private void passTimeout() {
+    ticker.advance(LeaseLeader.TIMEOUT.plus(Deadlines.GRACE));
   }
 
   @Test
-  void keepAlive_muchIsToBeApplied_isAnsweredWhenTheLeaderIsConfirmed() {
+  void keepAlive_muchIsToBeApplied_getsAResponseWhenTheLeaderIsConfirmed() {
     leadership.lead(1);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
-    passPatience();
+    passTimeout();
     assertThat(renewal).as("another member may lead").isNotDone();
 
     port.confirmations.get(0).onRead(true);
@@ -76,7 +76,7 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void keepAlive_tooManyReadsWait_isNotRefused() {
+  void keepAlive_tooManyReadsWait_isNotRejected() {
     leadership.lead(1);
     CompletableFuture<Void> unused = reads.await(TIMEOUT);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
@@ -87,27 +87,27 @@ class LeaseLeaderTest {
   }
 
   @Test
-  void keepAlive_theGrantIsNotAppliedYet_doesNotSayThatThereIsNone() {
+  void keepAlive_theGrantIsNotAppliedYet_doesNotReportThatThereIsNone() {
     leadership.lead(1);
     clock.knowsIt = false;
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
-    passPatience();
+    passTimeout();
     port.confirmations.get(0).onRead(true);
     assertThat(renewal).isNotDone();
 
     clock.knowsIt = true;
-    passPatience();
-    passPatience();
+    passTimeout();
+    passTimeout();
     List.copyOf(port.confirmations).forEach(round -> round.onRead(true));
 
     assertThat(renewal).isCompletedWithValue(LEASE);
   }
 
   @Test
-  void keepAlive_anotherLeadsMeanwhile_isNotAnsweredByTheOldClock() {
+  void keepAlive_anotherLeadsMeanwhile_getsNoResponseByTheOldClock() {
     leadership.lead(1);
     CompletableFuture<Lease> renewal = leases.keepAlive(LEASE.id(), TIMEOUT);
-    passPatience();
+    passTimeout();
     leadership.lead(3);
 
     port.confirmations.get(0).onRead(true);
@@ -123,7 +123,7 @@ class LeaseLeaderTest {
         leases.renewAll(List.of(EXPIRING, LEASE.id()), TIMEOUT);
     assertThat(clock.renewals).as("before a quorum has confirmed the leader").isZero();
     port.rounds.get(0).onRead(true);
-    passPatience();
+    passTimeout();
 
     assertThat(batch).isCompleted();
     assertThat(batch.join().get(0)).matches(LeaseLeaderTest::isRetried);
@@ -135,7 +135,7 @@ class LeaseLeaderTest {
     leadership.lead(1);
     clock.knowsIt = false;
     CompletableFuture<List<Outcome>> batch = leases.renewAll(List.of(LEASE.id()), TIMEOUT);
-    passPatience();
+    passTimeout();
     port.confirmations.get(0).onRead(true);
 
     assertThat(batch).isCompletedWithValueMatching(outcomes -> isRetried(outcomes.get(0)));
@@ -145,7 +145,7 @@ class LeaseLeaderTest {
   void renewAll_anotherLeadsMeanwhile_renewsNothing() {
     leadership.lead(1);
     CompletableFuture<List<Outcome>> batch = leases.renewAll(List.of(LEASE.id()), TIMEOUT);
-    passPatience();
+    passTimeout();
     leadership.lead(3);
     List.copyOf(port.confirmations).forEach(round -> round.onRead(true));
 
@@ -154,12 +154,12 @@ class LeaseLeaderTest {
   }
 
   private static boolean isRetried(Outcome outcome) {
-    return outcome instanceof Outcome.Refused refused
-        && LeaderRequests.isRetryable(refused.reason());
+    return outcome instanceof Outcome.Rejected rejected
+        && LeaderRequests.isRetryable(rejected.reason());
   }
 
   @Test
-  void timeToLive_quorumHasAnswered_readsTheLeaseOnAnotherThread() {
+  void timeToLive_quorumHasResponded_readsTheLeaseOnAnotherThread() {
     leadership.lead(1);
     CompletableFuture<LeaseStatus> status = leases.timeToLive(LEASE.id(), TIMEOUT);
 

@@ -26,7 +26,7 @@ class LeadershipListenersTest {
 
   private final LeaderTracker leadership = new LeaderTracker(A);
   private final Queue<Runnable> tasks = new ArrayDeque<>();
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> received = new ArrayList<>();
 
   private ClusterView view(Executor events) {
     Members members = new Members("c", A, Map.of(A, "127.0.0.1:1", B, "127.0.0.1:2"));
@@ -45,7 +45,7 @@ class LeadershipListenersTest {
 
   private Subscription listen(ClusterView view) {
     return view.addListener(
-        (leader, term) -> heard.add(leader.map(MemberId::name).orElse("none") + "@" + term));
+        (leader, term) -> received.add(leader.map(MemberId::name).orElse("none") + "@" + term));
   }
 
   private void runTasks() {
@@ -55,17 +55,17 @@ class LeadershipListenersTest {
   }
 
   @Test
-  void addListener_thenChanges_tellsHowThingsStandAndEachChange() {
+  void addListener_thenChanges_reportsHowThingsStandAndEachChange() {
     leadership.follow(B, 1);
     listen(view(Runnable::run));
     leadership.follow(null, 2);
     leadership.lead(3);
 
-    assertThat(heard).containsExactly("b@1", "none@2", "a@3");
+    assertThat(received).containsExactly("b@1", "none@2", "a@3");
   }
 
   @Test
-  void changesBeforeTheListenersTurn_areToldOnceAndNeverBackwards() {
+  void changesBeforeTheListenersTurn_areNotifiedOnceAndNeverBackwards() {
     listen(view(tasks::add));
     leadership.follow(B, 1);
     leadership.follow(null, 2);
@@ -73,7 +73,7 @@ class LeadershipListenersTest {
     leadership.lead(3);
     runTasks();
 
-    assertThat(heard).containsExactly("none@2", "a@3");
+    assertThat(received).containsExactly("none@2", "a@3");
   }
 
   @Test
@@ -85,16 +85,16 @@ class LeadershipListenersTest {
 
     assertThat(tasks).hasSize(1);
     runTasks();
-    assertThat(heard).containsExactly("b@999");
+    assertThat(received).containsExactly("b@999");
   }
 
   @Test
-  void changeThatListenersAreNotTold_isNoCall() {
+  void changeThatListenersAreNotNotified_isNoCall() {
     leadership.follow(A, 1);
     listen(view(Runnable::run));
     leadership.lead(1);
 
-    assertThat(heard).containsExactly("a@1");
+    assertThat(received).containsExactly("a@1");
   }
 
   @Test
@@ -106,7 +106,7 @@ class LeadershipListenersTest {
     view.close();
     runTasks();
 
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
@@ -117,6 +117,6 @@ class LeadershipListenersTest {
               throw new RejectedExecutionException();
             }));
 
-    assertThat(heard).isEmpty();
+    assertThat(received).isEmpty();
   }
 }

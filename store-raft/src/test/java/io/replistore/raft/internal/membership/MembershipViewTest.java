@@ -36,7 +36,7 @@ class MembershipViewTest {
   private final LeaderTracker leadership = new LeaderTracker(A);
 
   /** What b was told: whether a leaves. */
-  private final List<Boolean> wishes = new ArrayList<>();
+  private final List<Boolean> settings = new ArrayList<>();
 
   private final MemberContext context =
       new MemberContext(
@@ -50,14 +50,14 @@ class MembershipViewTest {
           leadership,
           MemberClock.of(new ManualTicker(), Runnable::run),
           (target, kind, payload, timeout) ->
-              CompletableFuture.completedFuture(answer(kind, payload)));
+              CompletableFuture.completedFuture(response(kind, payload)));
 
   /** Set when the store of a has stopped. */
-  private StoreException refusal;
+  private StoreException rejection;
 
-  private boolean stopsWhenItAsks;
+  private boolean stopsWhenItQueries;
   private final MemberChangeRequests requests =
-      new MemberChangeRequests(context, null, () -> refusal);
+      new MemberChangeRequests(context, null, () -> rejection);
 
   private final MembershipView membership =
       new MembershipView(
@@ -67,16 +67,16 @@ class MembershipViewTest {
           new AutopilotView(context, null, new SettingsReporter(context, () -> true)));
 
   /** To b, a is a member until somebody asks to forget it. */
-  private RpcCodec.Answer answer(RpcCodec.Kind kind, byte[] payload) {
+  private RpcCodec.Response response(RpcCodec.Kind kind, byte[] payload) {
     if (kind != RpcCodec.Kind.ANNOUNCE) {
-      if (stopsWhenItAsks) {
-        refusal = new StoreClosedException();
-        requests.close(refusal);
+      if (stopsWhenItQueries) {
+        rejection = new StoreClosedException();
+        requests.close(rejection);
       }
-      return new RpcCodec.Answer.Failed(new MemberNotFoundException(A));
+      return new RpcCodec.Response.Failed(new MemberNotFoundException(A));
     }
-    wishes.add(AutopilotCodec.decodeWishes(payload).leaves());
-    return new RpcCodec.Answer.Done(new RpcCodec.Payload(AutopilotCodec.encode(true)));
+    settings.add(AutopilotCodec.decodeSettings(payload).leaves());
+    return new RpcCodec.Response.Done(new RpcCodec.Payload(AutopilotCodec.encode(true)));
   }
 
   @BeforeEach
@@ -85,31 +85,31 @@ class MembershipViewTest {
   }
 
   @Test
-  void leave_isInterrupted_staysAndSaysThatItMayBeGone() {
+  void leave_isInterrupted_staysAndReportsThatItMayBeGone() {
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> membership.leave(Duration.ofMinutes(1)))
         .isInstanceOf(IndeterminateException.class);
 
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(wishes).containsExactly(true, false);
+    assertThat(settings).containsExactly(true, false);
   }
 
   @Test
   void leave_leaderLetsItGoAtTheLastMoment_isDone() {
     membership.leave(Duration.ZERO);
 
-    assertThat(wishes).as("it does not ask to come back").containsExactly(true);
+    assertThat(settings).as("it does not ask to come back").containsExactly(true);
   }
 
   /** It would otherwise ask until the timeout, and never tell the next leader what it wishes. */
   @Test
   void leave_outcomeIsUnknownAndTheStoreStops_endsAndStays() {
-    stopsWhenItAsks = true;
+    stopsWhenItQueries = true;
 
     assertThatThrownBy(() -> membership.leave(Duration.ZERO))
         .isInstanceOf(IndeterminateException.class);
 
-    assertThat(wishes).endsWith(true, false);
+    assertThat(settings).endsWith(true, false);
   }
 }

@@ -29,7 +29,7 @@ class TransferLeadershipTest {
       new Outcome.Done(new Outcome.Acknowledged(new Header(OTHER, Revision.of(9), new Term(1))));
 
   private final LeaderTracker leadership = new LeaderTracker(SELF);
-  private final AtomicInteger asked = new AtomicInteger();
+  private final AtomicInteger requested = new AtomicInteger();
 
   /** The leader hands over when it is asked for the {@code successful}th time. */
   private ClusterView view(int successful, Duration requestTimeout) {
@@ -44,7 +44,7 @@ class TransferLeadershipTest {
         context,
         new FollowingNode(
             () -> {
-              if (asked.incrementAndGet() == successful) {
+              if (requested.incrementAndGet() == successful) {
                 leadership.lead(2);
               }
               return CompletableFuture.completedFuture(BEGUN);
@@ -56,11 +56,11 @@ class TransferLeadershipTest {
   }
 
   @Test
-  void transferLeadership_leaderGivesUpAndLeadsOn_isAskedAgain() {
+  void transferLeadership_leaderGivesUpAndLeadsOn_isRequestedAgain() {
     view(3, Duration.ofMinutes(1)).transferLeadership(SELF);
 
     assertThat(leadership.view().isLeading()).isTrue();
-    assertThat(asked).hasValue(3);
+    assertThat(requested).hasValue(3);
   }
 
   @Test
@@ -74,7 +74,7 @@ class TransferLeadershipTest {
   }
 
   @Test
-  void transferLeadership_withoutALeader_saysSo() {
+  void transferLeadership_withoutALeader_reportsIt() {
     ClusterView view = view(Integer.MAX_VALUE, Duration.ofMillis(20));
     leadership.follow(null, 2);
 

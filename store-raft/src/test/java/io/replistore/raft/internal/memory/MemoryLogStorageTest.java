@@ -63,7 +63,7 @@ class MemoryLogStorageTest {
   }
 
   @Test
-  void randomSteps_answersAsTheOneOnDisk() {
+  void randomSteps_respondsAsTheOneOnDisk() {
     long seed = new Random().nextLong();
     Random random = new Random(seed);
     LogStorage memory = synced();
@@ -109,7 +109,7 @@ class MemoryLogStorageTest {
   }
 
   @Test
-  void init_logWithConfigurations_tellsThem() {
+  void init_logWithConfigurations_reportsThem() {
     synced().appendEntries(List.of(data(1, 1), configuration(2), data(3, 1)));
     ConfigurationManager configurations = new ConfigurationManager();
 

@@ -7,23 +7,23 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class BatchLingerTest {
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger checks = new AtomicInteger();
   private final AtomicLong nanos = new AtomicLong();
   private final BatchLinger regrouping = new BatchLinger(nanos::get, () -> nanos.addAndGet(10_000));
 
   /** One more is there at each look. */
-  private void awaitReturning(int told) {
-    looks.set(0);
-    regrouping.await(told, looks::incrementAndGet);
+  private void awaitReturning(int reported) {
+    checks.set(0);
+    regrouping.await(reported, checks::incrementAndGet);
   }
 
-  private void awaitNobody(int told) {
-    looks.set(0);
-    regrouping.await(told, () -> 0 * looks.incrementAndGet());
+  private void awaitNobody(int reported) {
+    checks.set(0);
+    regrouping.await(reported, () -> 0 * checks.incrementAndGet());
   }
 
   @Test
-  void await_severalWereTold_lastsUntilAllAreBack() {
+  void await_severalWereNotified_lastsUntilAllAreBack() {
     awaitReturning(3);
     assertThat(nanos).hasValue(20_000);
   }
@@ -33,16 +33,16 @@ class BatchLingerTest {
     int rests = 0;
     for (int waits = 0; waits < 10; waits++) {
       awaitNobody(2);
-      assertThat(looks).hasPositiveValue();
+      assertThat(checks).hasPositiveValue();
       rests = Math.min(BatchLinger.RESTS_MAX, 2 * rests + 1);
       for (int i = 0; i < rests; i++) {
         awaitNobody(2);
-        assertThat(looks).hasValue(0);
+        assertThat(checks).hasValue(0);
       }
     }
 
     awaitReturning(2);
     awaitReturning(2);
-    assertThat(looks).as("after some have come back").hasPositiveValue();
+    assertThat(checks).as("after some have come back").hasPositiveValue();
   }
 }

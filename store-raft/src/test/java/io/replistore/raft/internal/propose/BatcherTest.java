@@ -24,15 +24,15 @@ class BatcherTest {
 
   private final List<List<Integer>> carried = new ArrayList<>();
   private final ArrayDeque<Runnable> onTheirWay = new ArrayDeque<>();
-  private Batcher.Room room = Batcher.Room.ONE_BATCH;
+  private Batcher.PipelineDepth space = Batcher.PipelineDepth.ONE_BATCH;
   private long nanos;
   private final Batcher<One> batcher =
       new Batcher<>(
-          () -> room,
+          () -> space,
           Runnable::run,
-          (batch, trip) -> {
+          (batch, inFlight) -> {
             carried.add(batch.stream().map(One::number).toList());
-            onTheirWay.add(trip::end);
+            onTheirWay.add(inFlight::end);
           },
           () -> nanos);
 
@@ -69,31 +69,31 @@ class BatcherTest {
   }
 
   @Test
-  void add_thereIsRoomForSeveral_aFewDoNotWaitAndTheNextGoTogether() {
-    room = Batcher.Room.SEVERAL;
-    for (int i = 1; i <= room.items + 2; i++) {
+  void add_thereIsSpaceForSeveral_aFewDoNotWaitAndTheNextGoTogether() {
+    space = Batcher.PipelineDepth.SEVERAL;
+    for (int i = 1; i <= space.items + 2; i++) {
       add(i, 1, "a");
     }
-    assertThat(carried).hasSize(room.items);
+    assertThat(carried).hasSize(space.items);
 
-    while (onTheirWay.size() >= room.batches) {
+    while (onTheirWay.size() >= space.batches) {
       onTheirWay.remove().run();
     }
-    assertThat(carried).last().isEqualTo(List.of(room.items + 1, room.items + 2));
+    assertThat(carried).last().isEqualTo(List.of(space.items + 1, space.items + 2));
   }
 
   @Test
   void end_ofABatchForCallers_takesThemAlongWithThoseWhoWait() {
     ArrayDeque<One> comeBack = new ArrayDeque<>(List.of(new One(3, 1, "a"), new One(4, 1, "a")));
     List<Batcher<One>> patient = new ArrayList<>();
-    List<Batcher.Trip> trips = new ArrayList<>();
+    List<Batcher.InFlightBatch> trips = new ArrayList<>();
     patient.add(
         new Batcher<>(
-            () -> Batcher.Room.ONE_BATCH,
+            () -> Batcher.PipelineDepth.ONE_BATCH,
             Runnable::run,
-            (batch, trip) -> {
+            (batch, inFlight) -> {
               carried.add(batch.stream().map(One::number).toList());
-              trips.add(trip);
+              trips.add(inFlight);
             },
             () -> nanos,
             new BatchLinger(() -> 0, () -> patient.get(0).add(comeBack.remove()))));
@@ -154,9 +154,9 @@ class BatcherTest {
     List<Integer> others = new ArrayList<>();
     Batcher<One> failing =
         new Batcher<>(
-            () -> Batcher.Room.ONE_BATCH,
+            () -> Batcher.PipelineDepth.ONE_BATCH,
             Runnable::run,
-            (batch, trip) -> {
+            (batch, inFlight) -> {
               if (batch.get(0).kind().equals("bad")) {
                 throw new IllegalStateException("on purpose");
               }
@@ -172,10 +172,10 @@ class BatcherTest {
 
   /** An error has kept somebody from telling it. */
   @Test
-  void add_nobodyTellsTheEndOfABatch_theNextDoesNotWaitForEver() {
+  void add_nobodyReportsTheEndOfABatch_theNextDoesNotWaitForEver() {
     fillTheWay();
     add(1, 1, "a");
-    nanos = Batcher.PATIENCE.toNanos();
+    nanos = Batcher.TIMEOUT.toNanos();
     add(2, 1, "a");
     assertThat(carried).isEmpty();
 
@@ -194,16 +194,16 @@ class BatcherTest {
     List<Batcher<One>> starved = new ArrayList<>();
     starved.add(
         new Batcher<>(
-            () -> Batcher.Room.ONE_BATCH,
+            () -> Batcher.PipelineDepth.ONE_BATCH,
             task -> {
               throw new OutOfMemoryError("unable to create native thread");
             },
-            (batch, trip) -> {
+            (batch, inFlight) -> {
               batches.add(batch.get(0).number());
               if (batch.get(0).number() == 1) {
                 starved.get(0).add(new One(2, 1, "meanwhile"));
               }
-              trip.end();
+              inFlight.end();
             },
             () -> nanos));
 
@@ -215,22 +215,22 @@ class BatcherTest {
   @Test
   void add_executorHasEndedAndManyWait_doNotFillTheStack() {
     int[] carriedOn = {0};
-    Batcher<One> refused =
+    Batcher<One> rejected =
         new Batcher<>(
-            () -> Batcher.Room.ONE_BATCH,
+            () -> Batcher.PipelineDepth.ONE_BATCH,
             task -> {
               throw new RejectedExecutionException();
             },
-            (batch, trip) -> {
+            (batch, inFlight) -> {
               carriedOn[0]++;
-              trip.end();
+              inFlight.end();
             },
             () -> nanos);
 
-    refused.addTogether(
+    rejected.addTogether(
         () -> {
           for (int i = 0; i < 100_000; i++) {
-            refused.add(new One(i, 1, i % 2 == 0 ? "a" : "b"));
+            rejected.add(new One(i, 1, i % 2 == 0 ? "a" : "b"));
           }
         });
 
@@ -248,9 +248,9 @@ class BatcherTest {
     try {
       Batcher<One> shared =
           new Batcher<>(
-              () -> Batcher.Room.ONE_BATCH,
+              () -> Batcher.PipelineDepth.ONE_BATCH,
               pool,
-              (batch, trip) -> {
+              (batch, inFlight) -> {
                 for (One one : batch) {
                   int thread = Integer.parseInt(one.kind());
                   if (one.number() != ++last[thread]) {
@@ -258,7 +258,7 @@ class BatcherTest {
                   }
                   left.countDown();
                 }
-                Tasks.executeOrRun(pool, trip::end);
+                Tasks.executeOrRun(pool, inFlight::end);
               },
               () -> nanos);
       for (int t = 0; t < threads; t++) {

@@ -20,12 +20,12 @@ class LogQueueTest {
   private final FakePort port = new FakePort();
   private final LogQueue log =
       new LogQueue(port, MemberClock.of(new ManualTicker(), Runnable::run), Runnable::run);
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   /** Notes what it is told, and then has no memory if it is the {@code bad} one. */
-  private record Noting(String name, List<String> told) implements LogQueue.Listener {
+  private record Noting(String name, List<String> reported) implements LogQueue.Listener {
     private void note() {
-      told.add(name);
+      reported.add(name);
       if (name.equals("bad")) {
         throw new OutOfMemoryError("of the test");
       }
@@ -56,13 +56,13 @@ class LogQueueTest {
     log.addTogether(
         () -> {
           for (String name : names) {
-            log.add(COMMAND, 1, new Noting(name, told));
+            log.add(COMMAND, 1, new Noting(name, reported));
           }
         });
   }
 
   @Test
-  void onApplied_oneListenerFails_theOthersAreToldAndTheNextEntryIsProposed() {
+  void onApplied_oneListenerFails_theOthersAreNotifiedAndTheNextEntryIsProposed() {
     add("bad", "good");
     add("next");
     assertThat(port.proposals).hasSize(1);
@@ -71,17 +71,17 @@ class LogQueueTest {
             () -> port.lastProposal().applied(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME))
         .doesNotThrowAnyException();
 
-    assertThat(told).containsExactly("bad", "good");
+    assertThat(reported).containsExactly("bad", "good");
     assertThat(port.proposals).hasSize(2);
   }
 
   @Test
-  void onAppliedAtOnce_singleCommandAndNoneWaits_isToldAndLeavesTheWayFree() {
+  void onAppliedAtOnce_singleCommandAndNoneWaits_isNotifiedAndLeavesTheWayFree() {
     add("only");
 
-    assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).isTrue();
+    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME)).isTrue();
 
-    assertThat(told).containsExactly("only");
+    assertThat(reported).containsExactly("only");
     add("next");
     assertThat(port.proposals).hasSize(2);
   }
@@ -90,24 +90,24 @@ class LogQueueTest {
   void onAppliedAtOnce_thereIsMoreToDo_leavesItToAnotherThread() {
     add("first");
     add("second", "third");
-    assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).as("others wait").isFalse();
-    assertThat(told).isEmpty();
+    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME)).as("others wait").isFalse();
+    assertThat(reported).isEmpty();
 
     port.lastProposal().applied(ProposerFixture.OUTCOME);
-    assertThat(isToldAtOnce(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME)).isFalse();
-    assertThat(told).containsExactly("first");
+    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME, ProposerFixture.OUTCOME)).isFalse();
+    assertThat(reported).containsExactly("first");
   }
 
   @Test
   void onAppliedAtOnce_noCallerOfThisMember_leavesItToAnotherThread() {
     add("forwarded");
 
-    assertThat(isToldAtOnce(ProposerFixture.OUTCOME)).isFalse();
-    assertThat(told).isEmpty();
+    assertThat(isNotifiedAtOnce(ProposerFixture.OUTCOME)).isFalse();
+    assertThat(reported).isEmpty();
   }
 
-  private boolean isToldAtOnce(Outcome... outcomes) {
-    return port.lastProposal().listener().onAppliedAtOnce(List.of(outcomes));
+  private boolean isNotifiedAtOnce(Outcome... outcomes) {
+    return port.lastProposal().listener().onAppliedInline(List.of(outcomes));
   }
 
   /** Raft tells of all entries in one loop when the leader gives up. */
@@ -118,6 +118,6 @@ class LogQueueTest {
     assertThatCode(() -> port.lastProposal().listener().onUnknown("leadership was lost"))
         .doesNotThrowAnyException();
 
-    assertThat(told).containsExactly("bad", "good");
+    assertThat(reported).containsExactly("bad", "good");
   }
 }

@@ -50,14 +50,14 @@ class RaftProposerBatchTest {
 
     assertThat(port.proposals).hasSize(2);
     assertThat(CommandCodec.decodeEntry(port.lastProposal().command())).hasSize(2);
-    Outcome refused = new Outcome.Refused(new NoSpaceException(2, 1));
-    port.lastProposal().applied(OUTCOME, refused);
+    Outcome rejected = new Outcome.Rejected(new NoSpaceException(2, 1));
+    port.lastProposal().applied(OUTCOME, rejected);
     assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
-    assertThat(futures.get(1)).isCompletedWithValue(refused);
+    assertThat(futures.get(1)).isCompletedWithValue(rejected);
   }
 
   @Test
-  void propose_callersComeBackWhenTheyAreTold_allOfThemShareTheNextEntry() {
+  void propose_callersComeBackWhenTheyAreNotified_allOfThemShareTheNextEntry() {
     leadership.lead(3);
     RaftProposer busy = fixture.newProposer(100);
     propose(busy);
@@ -75,7 +75,7 @@ class RaftProposerBatchTest {
   }
 
   @Test
-  void propose_asABusyFollower_theNextAreOneMessageAndEachHasItsAnswer() {
+  void propose_asABusyFollower_theNextAreOneMessageAndEachHasItsResponse() {
     leadership.follow(OTHER, 3);
     List<CompletableFuture<Outcome>> futures = proposeOneAnd(4);
     assertThat(calls.calls).hasSize(1);
@@ -87,10 +87,10 @@ class RaftProposerBatchTest {
     calls
         .last()
         .doneAll(
-            new RpcCodec.Answer.Done(new RpcCodec.Payload(OutcomeCodec.encode(OUTCOME))),
-            new RpcCodec.Answer.Failed(new NoSpaceException(2, 1)),
-            new RpcCodec.Answer.Failed(new IndeterminateException("too long")),
-            new RpcCodec.Answer.NotLeader());
+            new RpcCodec.Response.Done(new RpcCodec.Payload(OutcomeCodec.encode(OUTCOME))),
+            new RpcCodec.Response.Failed(new NoSpaceException(2, 1)),
+            new RpcCodec.Response.Failed(new IndeterminateException("too long")),
+            new RpcCodec.Response.NotLeader());
 
     assertThat(futures.get(0)).isCompletedWithValue(OUTCOME);
     assertThat(Failure.of(futures.get(1))).isInstanceOf(NoSpaceException.class);
@@ -103,7 +103,7 @@ class RaftProposerBatchTest {
   }
 
   @Test
-  void propose_theFormerLeaderDoesNotAnswer_nobodyWaitsForIt() {
+  void propose_theFormerLeaderDoesNotRespond_nobodyWaitsForIt() {
     leadership.follow(OTHER, 3);
     RaftProposer busy = fixture.newProposer(100);
     assertThat(busy.propose(COMMAND, TIMEOUT)).isNotDone();
@@ -120,7 +120,7 @@ class RaftProposerBatchTest {
     leadership.follow(OTHER, 3);
     List<CompletableFuture<Outcome>> futures = proposeOneAnd(2);
     calls.last().done(OUTCOME);
-    calls.last().answer().completeExceptionally(new IOException("closed"));
+    calls.last().response().completeExceptionally(new IOException("closed"));
 
     ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
     assertThat(Failure.of(futures.get(0))).isInstanceOf(IndeterminateException.class);

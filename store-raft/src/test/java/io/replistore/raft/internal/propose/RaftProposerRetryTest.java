@@ -69,7 +69,7 @@ class RaftProposerRetryTest {
   void propose_unknownUntilTheTimeIsOver_isIndeterminate() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    calls.last().answer().completeExceptionally(new IOException("closed"));
+    calls.last().response().completeExceptionally(new IOException("closed"));
     leadership.follow(null, 4);
     ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
 
@@ -81,7 +81,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_leaderThatWasAskedIsSilentAndAnotherLeads_asksThatOne() {
+  void propose_leaderThatWasRequestedIsSilentAndAnotherLeads_queriesThatOne() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     leadership.follow(null, 3);
@@ -109,26 +109,26 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_earlierAttemptSaysThatItCameToNothing_waitsForTheLaterOne() {
+  void propose_earlierAttemptReportsThatItCameToNothing_waitsForTheLaterOne() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     leadership.follow(THIRD, 4);
     ticker.advance(Duration.ofMillis(5));
 
-    calls.calls.get(0).answer().complete(new RpcCodec.Answer.NotLeader());
+    calls.calls.get(0).response().complete(new RpcCodec.Response.NotLeader());
     ticker.advance(Duration.ofSeconds(1));
     assertThat(calls.calls).hasSize(2);
     assertThat(future).isNotDone();
   }
 
   @Test
-  void propose_leaderDoesNotKnow_isAskedAgain() {
+  void propose_leaderDoesNotKnow_isRequestedAgain() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls
         .last()
-        .answer()
-        .complete(new RpcCodec.Answer.Failed(new IndeterminateException("stepped down")));
+        .response()
+        .complete(new RpcCodec.Response.Failed(new IndeterminateException("stepped down")));
     assertThat(future).isNotDone();
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
@@ -138,12 +138,12 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_refusedForTheMomentAfterAnUnknownOutcome_isNotSaidToBeNotApplied() {
+  void propose_rejectedForTheMomentAfterAnUnknownOutcome_isNotReportedToBeNotApplied() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    calls.last().answer().completeExceptionally(new IOException("closed"));
+    calls.last().response().completeExceptionally(new IOException("closed"));
     ticker.advance(Duration.ofMillis(5));
-    calls.last().answer().complete(new RpcCodec.Answer.Failed(new OverloadedException("x", 1)));
+    calls.last().response().complete(new RpcCodec.Response.Failed(new OverloadedException("x", 1)));
     assertThat(future).isNotDone();
 
     ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
@@ -151,7 +151,7 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_logIsBusyAfterAnUnknownOutcome_isNotSaidToBeNotApplied() {
+  void propose_logIsBusyAfterAnUnknownOutcome_isNotReportedToBeNotApplied() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = fixture.propose();
     port.lastProposal().listener().onUnknown("lost");
@@ -166,11 +166,11 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_answerCompacted_saysThatItWasAppliedAndWhere() {
+  void propose_responseCompacted_reportsThatItWasAppliedAndWhere() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     Header header = new Header(OTHER, Revision.of(9), new Term(1));
-    calls.last().done(new Outcome.AnswerLost(header));
+    calls.last().done(new Outcome.ResponseLost(header));
 
     assertThat(Failure.of(future))
         .isInstanceOfSatisfying(
@@ -196,7 +196,7 @@ class RaftProposerRetryTest {
   void propose_oneOfSeveralCopiesIsForgotten_isIndeterminate() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    calls.last().answer().completeExceptionally(new IOException("closed"));
+    calls.last().response().completeExceptionally(new IOException("closed"));
     ticker.advance(Duration.ofMillis(5));
     calls.last().done(new Outcome.Forgotten(70));
 
@@ -218,15 +218,15 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_memberAskedSaysItDoesNotLead_asksAgainAfterAWhile() {
+  void propose_memberRequestedReportsItDoesNotLead_queriesAgainAfterAWhile() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    calls.last().answer().complete(new RpcCodec.Answer.NotLeader());
+    calls.last().response().complete(new RpcCodec.Response.NotLeader());
     assertThat(calls.calls).hasSize(1);
 
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
-    calls.last().answer().complete(new RpcCodec.Answer.NotLeader());
+    calls.last().response().complete(new RpcCodec.Response.NotLeader());
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).as("the second pause is longer").hasSize(2);
     ticker.advance(Duration.ofMillis(5));
@@ -237,12 +237,12 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_questionDidNotLeave_asksAgain() {
+  void propose_questionDidNotLeave_queriesAgain() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls
         .last()
-        .answer()
+        .response()
         .completeExceptionally(new LeaderCalls.NotSentException(new IOException("refused")));
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
@@ -259,7 +259,7 @@ class RaftProposerRetryTest {
     for (int i = 0; i < 1_000 && !future.isDone(); i++) {
       calls
           .last()
-          .answer()
+          .response()
           .completeExceptionally(new LeaderCalls.NotSentException(new IOException("refused")));
       ticker.advance(Duration.ofMillis(10));
     }
@@ -271,10 +271,10 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_connectionLostAfterSending_asksAgainAfterAWhile() {
+  void propose_connectionLostAfterSending_queriesAgainAfterAWhile() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    calls.last().answer().completeExceptionally(new IOException("closed"));
+    calls.last().response().completeExceptionally(new IOException("closed"));
     assertThat(calls.calls).hasSize(1);
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
@@ -285,13 +285,13 @@ class RaftProposerRetryTest {
   }
 
   @Test
-  void propose_answerThatCannotBeRead_isIndeterminate() {
+  void propose_responseThatCannotBeRead_isIndeterminate() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
     calls
         .last()
-        .answer()
-        .complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(new byte[] {1, 2})));
+        .response()
+        .complete(new RpcCodec.Response.Done(new RpcCodec.Payload(new byte[] {1, 2})));
 
     assertThat(Failure.of(future)).isInstanceOf(IndeterminateException.class);
   }

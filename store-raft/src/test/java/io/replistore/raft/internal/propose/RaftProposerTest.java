@@ -63,7 +63,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_asFollower_asksTheLeaderWithWhatIsLeftOfTheTime() {
+  void propose_asFollower_queriesTheLeaderWithWhatIsLeftOfTheTime() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
 
@@ -76,7 +76,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_leaderIsAhead_answersWhenTheChangeCanBeReadHere() {
+  void propose_leaderIsAhead_respondsWhenTheChangeCanBeReadHere() {
     leadership.follow(OTHER, 3);
     Outcome ahead = ProposerFixture.outcomeAt(FakeContext.REVISION + 1);
     CompletableFuture<Outcome> future = fixture.propose();
@@ -99,7 +99,7 @@ class RaftProposerTest {
     calls.last().done(ProposerFixture.outcomeAt(FakeContext.REVISION + 1));
     assertThat(calls.calls).hasSize(1);
 
-    ticker.advance(ForwardQueue.UNTOLD_MAX);
+    ticker.advance(ForwardQueue.UNREPORTED_MAX);
     assertThat(calls.calls).hasSize(2);
   }
 
@@ -155,7 +155,7 @@ class RaftProposerTest {
 
   /** In the log it would stop every member, and again at each start. */
   @Test
-  void propose_whatCannotBeReadBack_isRefusedAndInNoLog() {
+  void propose_whatCannotBeReadBack_isRejectedAndInNoLog() {
     Command unreadable =
         new Command.BeginMemberChange(1, new MemberChange.AddLearner(OTHER, "no address"));
     leadership.lead(7);
@@ -185,10 +185,10 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_leaderRefuses_failsWithItsReason() {
+  void propose_leaderRejects_failsWithItsReason() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    calls.last().answer().complete(new RpcCodec.Answer.Failed(new NoSpaceException(2, 1)));
+    calls.last().response().complete(new RpcCodec.Response.Failed(new NoSpaceException(2, 1)));
 
     assertThat(Failure.of(future)).isInstanceOf(NoSpaceException.class);
   }
@@ -206,7 +206,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_tooManyBytesPending_largeOnesAreRefusedUntilOneIsDone_smallOnesNever() {
+  void propose_tooManyBytesPending_largeOnesAreRejectedUntilOneIsDone_smallOnesNever() {
     leadership.lead(3);
     RaftProposer small = fixture.newProposerOfBytes(5L * RaftProposer.SMALL);
     CompletableFuture<Outcome> larger = small.propose(put(6 * RaftProposer.SMALL), TIMEOUT);
@@ -229,7 +229,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void propose_tooManyPending_isRefusedUntilOneIsDone() {
+  void propose_tooManyPending_isRejectedUntilOneIsDone() {
     leadership.lead(3);
     fixture.proposeTwo();
     assertThat(Failure.of(fixture.propose())).isInstanceOf(OverloadedException.class);
@@ -253,7 +253,7 @@ class RaftProposerTest {
   }
 
   @Test
-  void close_becauseOfCorruption_refusesWhatComesWithIt() {
+  void close_becauseOfCorruption_rejectsWhatComesWithIt() {
     proposer.close(new CorruptionException("broken"));
 
     assertThat(Failure.of(fixture.propose())).isInstanceOf(CorruptionException.class);
@@ -268,14 +268,14 @@ class RaftProposerTest {
   }
 
   @Test
-  void proposeAsLeader_doesNotLead_saysSoAtOnce() {
+  void proposeAsLeader_doesNotLead_reportsItAtOnce() {
     leadership.follow(OTHER, 3);
 
     assertThat(Failure.of(proposeAsLeader())).isInstanceOf(NotLeaderSignal.class);
   }
 
   @Test
-  void proposeAsLeader_losesLeadershipBeforeTheLog_saysSo() {
+  void proposeAsLeader_losesLeadershipBeforeTheLog_reportsIt() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = proposeAsLeader();
     port.lastProposal().listener().onNotProposed(null);

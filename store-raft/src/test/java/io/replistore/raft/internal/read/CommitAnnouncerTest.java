@@ -37,7 +37,8 @@ class CommitAnnouncerTest {
             new MemberEntry(A, "a:1", true),
             new MemberEntry(FOLLOWER, "b:1", true),
             new MemberEntry(LEARNER, "c:1", false));
-    members.follow(new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(all))));
+    members.follow(
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(all))));
   }
 
   /** Lets the thread that tells callers go on. */
@@ -56,24 +57,24 @@ class CommitAnnouncerTest {
   void onApplied_nothingFollows_isAnnouncedAfterAWhile() {
     leadership.lead(1);
     proposeAndApply();
-    assertThat(port.told).isEmpty();
+    assertThat(port.reported).isEmpty();
 
     ticker.advance(CommitAnnouncer.FIRST);
-    assertThat(port.told).containsExactly(FOLLOWER, LEARNER);
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
   }
 
   @Test
-  void onApplied_oneHasNotAcknowledged_isToldAgainUntilItHas() {
+  void onApplied_oneHasNotAcknowledged_isNotifiedAgainUntilItHas() {
     leadership.lead(1);
     port.behind.add(LEARNER);
     proposeAndApply();
 
     ticker.advance(CommitAnnouncer.FIRST.plus(CommitAnnouncer.REPEAT_PAUSE));
-    assertThat(port.told).containsExactly(FOLLOWER, LEARNER, LEARNER);
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, LEARNER);
 
     port.behind.clear();
     ticker.advance(Duration.ofSeconds(1));
-    assertThat(port.told).containsExactly(FOLLOWER, LEARNER, LEARNER, LEARNER);
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, LEARNER, LEARNER);
   }
 
   @Test
@@ -83,7 +84,7 @@ class CommitAnnouncerTest {
     proposeAndApply();
 
     ticker.advance(Duration.ofSeconds(1));
-    assertThat(port.told).filteredOn(LEARNER::equals).hasSize(5);
+    assertThat(port.reported).filteredOn(LEARNER::equals).hasSize(5);
   }
 
   @Test
@@ -93,12 +94,12 @@ class CommitAnnouncerTest {
     announcer.announceSoon();
     announcer.announceSoon();
     complete();
-    assertThat(port.told).containsExactly(FOLLOWER, LEARNER);
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER);
 
     proposeAndApply();
     announcer.announceSoon();
     complete();
-    assertThat(port.told).containsExactly(FOLLOWER, LEARNER, FOLLOWER, LEARNER);
+    assertThat(port.reported).containsExactly(FOLLOWER, LEARNER, FOLLOWER, LEARNER);
   }
 
   @Test
@@ -109,17 +110,17 @@ class CommitAnnouncerTest {
     port.proposeSomething();
     complete();
 
-    assertThat(port.told).isEmpty();
+    assertThat(port.reported).isEmpty();
   }
 
   @Test
-  void announceSoon_leadsNoLonger_saysNothing() {
+  void announceSoon_leadsNoLonger_reportsNothing() {
     leadership.lead(1);
     proposeAndApply();
     leadership.stopLeading();
     announcer.announceSoon();
     complete();
 
-    assertThat(port.told).isEmpty();
+    assertThat(port.reported).isEmpty();
   }
 }

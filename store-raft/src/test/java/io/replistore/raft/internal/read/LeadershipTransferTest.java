@@ -34,7 +34,7 @@ class LeadershipTransferTest {
   }
 
   private void promise(long term) {
-    boolean unused = guard.confirm(term, () -> true, answer -> answer);
+    boolean unused = guard.confirm(term, () -> true, response -> response);
   }
 
   @Test

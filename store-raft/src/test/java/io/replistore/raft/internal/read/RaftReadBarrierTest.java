@@ -80,7 +80,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_withoutLeader_waitsForOneAndAsksNobodyBefore() {
+  void await_withoutLeader_waitsForOneAndQueriesNobodyBefore() {
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     ticker.advance(Duration.ofSeconds(1));
     assertThat(port.rounds).isEmpty();
@@ -113,7 +113,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_noAnswerInTime_fails() {
+  void await_noResponseInTime_fails() {
     leadership.lead(1);
     CompletableFuture<Void> read = barrier.await(TIMEOUT);
     ticker.advance(TIMEOUT.plus(WaitingReads.SWEEP));
@@ -272,7 +272,7 @@ class RaftReadBarrierTest {
   }
 
   @Test
-  void await_tooManyWait_isRefused() {
+  void await_tooManyWait_isRejected() {
     leadership.lead(1);
     for (int i = 0; i < 3; i++) {
       assertThat(barrier.await(TIMEOUT)).isNotDone();

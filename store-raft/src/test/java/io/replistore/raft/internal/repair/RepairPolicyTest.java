@@ -15,7 +15,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.repair.RepairPolicy.Action;
-import io.replistore.raft.internal.repair.RepairPolicy.Situation;
+import io.replistore.raft.internal.repair.RepairPolicy.Observation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ class RepairPolicyTest {
   }
 
   private static Action decide(PeerReports survey, Duration yielded) {
-    return RepairPolicy.decide(new Situation(SELF, false, survey, STOPPED_FOR, yielded)).action();
+    return RepairPolicy.decide(new Observation(SELF, false, survey, STOPPED_FOR, yielded)).action();
   }
 
   private static Action withoutLeader(boolean isLearner, MessageHeader... voters) {
@@ -124,8 +124,8 @@ class RepairPolicyTest {
   })
   void decide_replacedIncarnation_stopsIfItsSuccessorRunsOrWasRemoved(
       String members, int stoppedSeconds, Action expected) {
-    Situation now =
-        new Situation(
+    Observation now =
+        new Observation(
             SELF, true, survey(members, OURS), Duration.ofSeconds(stoppedSeconds), Duration.ZERO);
 
     assertThat(RepairPolicy.decide(now).action()).isEqualTo(expected);

@@ -12,30 +12,30 @@ import org.junit.jupiter.api.Test;
 
 /** What a member has answered to a heartbeat is not taken for the answer of another one. */
 class HeartbeatResponsesTest {
-  private static final AppendEntriesResponse REFUSAL = answer(false);
-  private static final AppendEntriesResponse CONFIRMATION = answer(true);
+  private static final AppendEntriesResponse REJECTION = response(false);
+  private static final AppendEntriesResponse CONFIRMATION = response(true);
 
-  private final HeartbeatResponses answers = new HeartbeatResponses();
+  private final HeartbeatResponses responses = new HeartbeatResponses();
   private final Round round = new Round();
-  private final Thread other = new Thread(() -> answers.to(round).complete(CONFIRMATION, null));
+  private final Thread other = new Thread(() -> responses.to(round).complete(CONFIRMATION, null));
 
-  private static AppendEntriesResponse answer(boolean success) {
+  private static AppendEntriesResponse response(boolean success) {
     return AppendEntriesResponse.newBuilder().setTerm(1).setSuccess(success).build();
   }
 
   /** Counts answers as the Raft implementation does: puts each into a field, then reads that. */
   private final class Round implements InvokeCallback {
     final List<Object> counted = new CopyOnWriteArrayList<>();
-    private volatile Object answer;
+    private volatile Object response;
 
     @Override
     public void complete(Object given, Throwable failure) {
-      answer = given;
-      if (given == REFUSAL) {
+      response = given;
+      if (given == REJECTION) {
         other.start();
         await().until(() -> other.getState() == Thread.State.WAITING || !other.isAlive());
       }
-      counted.add(answer);
+      counted.add(response);
     }
 
     @Override
@@ -45,10 +45,10 @@ class HeartbeatResponsesTest {
   }
 
   @Test
-  void complete_confirmationComesWhileARefusalIsHandled_countsBoth() throws Exception {
-    answers.to(round).complete(REFUSAL, null);
+  void complete_confirmationComesWhileARejectionIsHandled_countsBoth() throws Exception {
+    responses.to(round).complete(REJECTION, null);
 
     other.join();
-    assertThat(round.counted).containsExactly(REFUSAL, CONFIRMATION);
+    assertThat(round.counted).containsExactly(REJECTION, CONFIRMATION);
   }
 }

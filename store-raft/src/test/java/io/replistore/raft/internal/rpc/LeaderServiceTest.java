@@ -46,7 +46,7 @@ class LeaderServiceTest {
   private static final Outcome OUTCOME =
       new Outcome.Done(new Outcome.Acknowledged(new Header(SELF, Revision.of(3), new Term(1))));
 
-  private final List<String> asked = new ArrayList<>();
+  private final List<String> requested = new ArrayList<>();
   private CompletableFuture<Outcome> result = CompletableFuture.completedFuture(OUTCOME);
   private BiFunction<Command, Duration, CompletableFuture<Outcome>> propose =
       (command, timeout) -> note("propose " + command + " " + timeout);
@@ -86,7 +86,7 @@ class LeaderServiceTest {
             }
 
             @Override
-            public ReportResponse report(MemberId asker, @Nullable MessageHeader header) {
+            public ReportResponse report(MemberId requester, @Nullable MessageHeader header) {
               throw new UnavailableException("no report");
             }
 
@@ -97,7 +97,7 @@ class LeaderServiceTest {
 
             @Override
             public CompletableFuture<Boolean> announce(
-                MemberSettings wishes, boolean isForAnybody) {
+                MemberSettings settings, boolean isForAnybody) {
               return CompletableFuture.failedFuture(new NotLeaderSignal());
             }
 
@@ -123,16 +123,16 @@ class LeaderServiceTest {
           });
 
   private CompletableFuture<Outcome> note(String what) {
-    asked.add(what);
+    requested.add(what);
     return result;
   }
 
-  private RpcCodec.Answer ask(byte[] bytes) {
-    return RpcCodec.decodeAnswer(service.answer(bytes, null).join());
+  private RpcCodec.Response query(byte[] bytes) {
+    return RpcCodec.decodeResponse(service.response(bytes, null).join());
   }
 
-  private RpcCodec.Answer ask(RpcCodec.Kind kind, byte[] payload) {
-    return ask(question("test", "a", kind, payload));
+  private RpcCodec.Response query(RpcCodec.Kind kind, byte[] payload) {
+    return query(question("test", "a", kind, payload));
   }
 
   private static byte[] question(
@@ -147,38 +147,38 @@ class LeaderServiceTest {
         new CommandCodec.Proposed(new Command.Compact(revision), new RequestId(1, revision, 0)));
   }
 
-  private List<RpcCodec.Answer> askAll(byte[]... commands) {
-    RpcCodec.Answer.Done done =
-        (RpcCodec.Answer.Done)
-            ask(RpcCodec.Kind.PROPOSE_ALL, RpcCodec.encodeAll(List.of(commands)));
-    return RpcCodec.decodeAnswers(done.payload().bytes(), commands.length);
+  private List<RpcCodec.Response> queryAll(byte[]... commands) {
+    RpcCodec.Response.Done done =
+        (RpcCodec.Response.Done)
+            query(RpcCodec.Kind.PROPOSE_ALL, RpcCodec.encodeAll(List.of(commands)));
+    return RpcCodec.decodeResponses(done.payload().bytes(), commands.length);
   }
 
-  private static Throwable failureOf(RpcCodec.Answer answer) {
-    return ((RpcCodec.Answer.Failed) answer).reason();
+  private static Throwable failureOf(RpcCodec.Response response) {
+    return ((RpcCodec.Response.Failed) response).reason();
   }
 
   /** Otherwise a member whose old address still leads to it would take itself for its original. */
   @Test
-  void answer_ownProbe_isRejected() {
+  void response_ownProbe_isRejected() {
     byte[] sender = RpcCodec.encodeMember(members.isolation().prober());
 
-    assertThat(ask(RpcCodec.Kind.REPORT, sender))
+    assertThat(query(RpcCodec.Kind.REPORT, sender))
         .isInstanceOfSatisfying(
-            RpcCodec.Answer.Failed.class,
+            RpcCodec.Response.Failed.class,
             failed -> assertThat(failed.reason()).hasMessageContaining("its own sender"));
   }
 
   @Test
-  void handle_eachQuestion_isAskedAndAnswered() {
-    RpcCodec.Answer answer = ask(RpcCodec.Kind.PROPOSE, compact(4));
-    ask(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(10));
-    ask(RpcCodec.Kind.KEEP_ALIVE_ALL, KeepAliveCodec.encodeIds(List.of(LeaseId.of(13))));
-    ask(RpcCodec.Kind.TIME_TO_LIVE, RpcCodec.encodeLease(11));
-    ask(RpcCodec.Kind.TRANSFER_LEADERSHIP, RpcCodec.encodeMember(MemberId.of("b")));
-    ask(RpcCodec.Kind.RELEASE, RpcCodec.encodeTerm(12));
+  void handle_eachQuestion_isRequestedAndResponded() {
+    RpcCodec.Response response = query(RpcCodec.Kind.PROPOSE, compact(4));
+    query(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(10));
+    query(RpcCodec.Kind.KEEP_ALIVE_ALL, KeepAliveCodec.encodeIds(List.of(LeaseId.of(13))));
+    query(RpcCodec.Kind.TIME_TO_LIVE, RpcCodec.encodeLease(11));
+    query(RpcCodec.Kind.TRANSFER_LEADERSHIP, RpcCodec.encodeMember(MemberId.of("b")));
+    query(RpcCodec.Kind.RELEASE, RpcCodec.encodeTerm(12));
 
-    assertThat(asked)
+    assertThat(requested)
         .containsExactly(
             "propose Compact[revision=4] PT5S",
             "keepAlive a",
@@ -186,96 +186,97 @@ class LeaderServiceTest {
             "timeToLive b",
             "transfer b",
             "release 12");
-    byte[] payload = ((RpcCodec.Answer.Done) answer).payload().bytes();
+    byte[] payload = ((RpcCodec.Response.Done) response).payload().bytes();
     assertThat(OutcomeCodec.decode(payload)).isEqualTo(OUTCOME);
   }
 
   @Test
-  void handle_severalCommands_eachHasItsAnswer() {
+  void handle_severalCommands_eachHasItsResponse() {
     propose =
         (command, timeout) ->
             command.equals(new Command.Compact(2))
                 ? CompletableFuture.failedFuture(new OverloadedException("x", 1))
                 : note("propose " + command);
-    List<RpcCodec.Answer> answers = askAll(compact(1), compact(2), compact(3));
+    List<RpcCodec.Response> responses = queryAll(compact(1), compact(2), compact(3));
 
-    assertThat(asked).containsExactly("propose Compact[revision=1]", "propose Compact[revision=3]");
-    assertThat(failureOf(answers.get(1))).isInstanceOf(OverloadedException.class);
+    assertThat(requested)
+        .containsExactly("propose Compact[revision=1]", "propose Compact[revision=3]");
+    assertThat(failureOf(responses.get(1))).isInstanceOf(OverloadedException.class);
     for (int i = 0; i <= 2; i += 2) {
-      byte[] payload = ((RpcCodec.Answer.Done) answers.get(i)).payload().bytes();
+      byte[] payload = ((RpcCodec.Response.Done) responses.get(i)).payload().bytes();
       assertThat(OutcomeCodec.decode(payload)).isEqualTo(OUTCOME);
     }
   }
 
   @Test
-  void handle_answersTooLongForOneMessage_thoseThatDoNotFitAreNotKnown() {
+  void handle_respondsTooLongForOneMessage_thoseThatDoNotFitAreNotKnown() {
     Bytes half = Bytes.of(new byte[600 << 10]);
     KeyValue previous =
         new KeyValue(Bytes.utf8("k"), half, Revision.of(2), Revision.of(2), 1, LeaseId.NONE);
     Outcome outcome =
         new Outcome.Done(new PutResult(new Header(SELF, Revision.of(3), new Term(1)), previous));
     result = CompletableFuture.completedFuture(outcome);
-    List<RpcCodec.Answer> answers = askAll(compact(1), compact(2));
+    List<RpcCodec.Response> responses = queryAll(compact(1), compact(2));
 
-    assertThat(answers.get(0)).isInstanceOf(RpcCodec.Answer.Done.class);
-    assertThat(failureOf(answers.get(1))).isInstanceOf(IndeterminateException.class);
+    assertThat(responses.get(0)).isInstanceOf(RpcCodec.Response.Done.class);
+    assertThat(failureOf(responses.get(1))).isInstanceOf(IndeterminateException.class);
   }
 
   @Test
   void handle_oneOfSeveralCannotBeRead_noneIsProposed() {
     byte[] payload = RpcCodec.encodeAll(List.of(compact(1), new byte[] {1, 2, 3}));
 
-    assertThat(failureOf(ask(RpcCodec.Kind.PROPOSE_ALL, payload)))
+    assertThat(failureOf(query(RpcCodec.Kind.PROPOSE_ALL, payload)))
         .isInstanceOf(UnavailableException.class);
-    assertThat(asked).isEmpty();
+    assertThat(requested).isEmpty();
   }
 
   @Test
   void handle_commandWithoutOrigin_neverReachesTheLog() {
     byte[] command = CommandCodec.encode(new Command.Compact(4));
 
-    assertThat(failureOf(ask(RpcCodec.Kind.PROPOSE, command)))
+    assertThat(failureOf(query(RpcCodec.Kind.PROPOSE, command)))
         .isInstanceOf(UnavailableException.class);
-    assertThat(asked).isEmpty();
+    assertThat(requested).isEmpty();
   }
 
   @Test
-  void handle_doesNotLead_saysSo() {
+  void handle_doesNotLead_reportsIt() {
     result = CompletableFuture.failedFuture(new NotLeaderSignal());
 
-    assertThat(ask(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(1)))
-        .isEqualTo(new RpcCodec.Answer.NotLeader());
+    assertThat(query(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(1)))
+        .isEqualTo(new RpcCodec.Response.NotLeader());
   }
 
   @Test
-  void handle_failsInAnUnknownWay_isIndeterminateAndTellsNothingOfTheInside() {
+  void handle_failsInAnUnknownWay_isIndeterminateAndReportsNothingOfTheInside() {
     result = CompletableFuture.failedFuture(new IllegalStateException("secret"));
 
-    assertThat(failureOf(ask(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(1))))
+    assertThat(failureOf(query(RpcCodec.Kind.KEEP_ALIVE, RpcCodec.encodeLease(1))))
         .isInstanceOf(IndeterminateException.class)
         .hasMessageNotContaining("secret");
   }
 
   @Test
-  void handle_meantForSomebodyElse_isRefused() {
+  void handle_meantForSomebodyElse_isRejected() {
     byte[] payload = RpcCodec.encodeLease(1);
 
-    assertThat(failureOf(ask(question("other", "a", RpcCodec.Kind.KEEP_ALIVE, payload))))
+    assertThat(failureOf(query(question("other", "a", RpcCodec.Kind.KEEP_ALIVE, payload))))
         .isInstanceOf(UnavailableException.class);
-    assertThat(failureOf(ask(question("test", "b", RpcCodec.Kind.KEEP_ALIVE, payload))))
+    assertThat(failureOf(query(question("test", "b", RpcCodec.Kind.KEEP_ALIVE, payload))))
         .isInstanceOf(UnavailableException.class);
-    assertThat(asked).isEmpty();
+    assertThat(requested).isEmpty();
   }
 
   @Test
   void handle_commandThatCannotBeRead_neverReachesTheLog() {
-    assertThat(failureOf(ask(RpcCodec.Kind.PROPOSE, new byte[] {1, 2, 3})))
+    assertThat(failureOf(query(RpcCodec.Kind.PROPOSE, new byte[] {1, 2, 3})))
         .isInstanceOf(UnavailableException.class);
-    assertThat(asked).isEmpty();
+    assertThat(requested).isEmpty();
   }
 
   @Test
-  void handle_noise_isAlwaysAnswered() {
+  void handle_noise_isAlwaysResponded() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes =
@@ -285,7 +286,7 @@ class LeaderServiceTest {
               RpcCodec.Kind.PROPOSE,
               CommandCodec.encode(new RandomValues(i).proposed()));
       Mutations.mutate(bytes, random);
-      assertThat(ask(bytes)).isNotNull();
+      assertThat(query(bytes)).isNotNull();
     }
   }
 }

@@ -55,7 +55,7 @@ class OfferedSnapshotsTest {
   }
 
   @Test
-  void onOffered_tellsOnceWhenItIsFetched_andNotBefore() {
+  void onOffered_reportsOnceWhenItIsFetched_andNotBefore() {
     offer(1);
     offer(2);
     assertThat(begun).isEmpty();
@@ -67,7 +67,7 @@ class OfferedSnapshotsTest {
   }
 
   @Test
-  void accepts_anotherMemberIsGoneAndOfferedOneAgainAndAgain_goesOn() {
+  void accepts_anotherMemberIsGoneAndOfferedOneAgainAndAgain_continues() {
     offer(1);
     fetch(1);
 

@@ -66,7 +66,7 @@ class RaftRequestsTest {
   private final List<Message> handled = new ArrayList<>();
   private final Members members = new Members("test", SELF, Map.of(SELF, "127.0.0.1:7400"));
   private final OfferedSnapshots offers = new OfferedSnapshots();
-  private final ClusterIdGuard founding = new ClusterIdGuard(new MemoryDisk(Path.of("unused")));
+  private final ClusterIdGuard clusterId = new ClusterIdGuard(new MemoryDisk(Path.of("unused")));
   private final RaftRequests requests = newRequests();
 
   private RaftRequests newRequests() {
@@ -75,7 +75,7 @@ class RaftRequestsTest {
         members,
         new LeaderService(members, new Unable()),
         offers,
-        new PeerIdentities(members, founding, new ManualTicker()),
+        new PeerIdentities(members, clusterId, new ManualTicker()),
         new RaftRequests.Executors(
             Runnable::run, RaftRequestsTest::runOthers, RaftRequestsTest::runUrgent));
   }
@@ -94,13 +94,13 @@ class RaftRequestsTest {
     byte[] lastBody = new byte[0];
 
     @Override
-    public void answer(int type, byte[] body) {
+    public void respond(int type, byte[] body) {
       lastBody = body;
       replies.add("answer " + type);
     }
 
     @Override
-    public void refuse(String reason) {
+    public void reject(String reason) {
       replies.add("refused: " + reason);
     }
   }
@@ -203,7 +203,7 @@ class RaftRequestsTest {
     }
 
     @Override
-    public ReportResponse report(MemberId asker, @Nullable MessageHeader header) {
+    public ReportResponse report(MemberId requester, @Nullable MessageHeader header) {
       throw new AssertionError("nobody asks");
     }
 
@@ -213,7 +213,7 @@ class RaftRequestsTest {
     }
 
     @Override
-    public CompletableFuture<Boolean> announce(MemberSettings wishes, boolean isForAnybody) {
+    public CompletableFuture<Boolean> announce(MemberSettings settings, boolean isForAnybody) {
       return no();
     }
 
@@ -321,7 +321,7 @@ class RaftRequestsTest {
   }
 
   @Test
-  void handle_meantForUs_reachesTheNodeAndIsAnsweredOnce() {
+  void handle_meantForUs_reachesTheNodeAndGetsAResponseOnce() {
     requests.connect(new FakeNode());
 
     assertThat(all(PEER).stream().map(this::handle))
@@ -334,11 +334,11 @@ class RaftRequestsTest {
     assertThat(handled).isEqualTo(all(PEER));
   }
 
-  private List<String> handleAtOnce(Message message) {
+  private List<String> handleInline(Message message) {
     Replies replies = new Replies();
     int type = MessageType.ofRequest(message).orElseThrow().code();
     byte[] body = ClusterIdTag.encode(message, 7);
-    boolean isHandled = requests.handleAtOnce(type, body, replies);
+    boolean isHandled = requests.handleInline(type, body, replies);
     assertThat(isHandled).isEqualTo(!replies.replies.isEmpty());
     return replies.replies;
   }
@@ -346,61 +346,61 @@ class RaftRequestsTest {
   @Test
   void handleAtOnce_nodeIsFree_takesWhatIsNotWrittenDownFirst() {
     requests.connect(new FakeNode());
-    founding.onCommitted(7);
-    assertThat(all(PEER).stream().map(this::handleAtOnce)).containsOnly(List.of());
+    clusterId.onCommitted(7);
+    assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
 
     long term = append(PEER).getTerm();
-    requests.handleAtOnceBy(
-        (asked, handling) -> {
-          if (asked > term) {
+    requests.setInlineHandler(
+        (requested, handling) -> {
+          if (requested > term) {
             return false;
           }
           handling.run();
           return true;
         });
-    assertThat(all(PEER).stream().map(this::handleAtOnce))
+    assertThat(all(PEER).stream().map(this::handleInline))
         .containsExactly(List.of(), List.of("answer 2"), List.of(), List.of(), List.of("answer 0"));
-    assertThat(handleAtOnce(append(PEER).toBuilder().setTerm(term + 1).build())).isEmpty();
+    assertThat(handleInline(append(PEER).toBuilder().setTerm(term + 1).build())).isEmpty();
   }
 
   @Test
   void handleAtOnce_questions_takesShortChangesAndRenewalsOnly() {
     requests.connect(new FakeNode());
-    founding.onCommitted(7);
-    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, 1)).as("a shared thread").isFalse();
+    clusterId.onCommitted(7);
+    assertThat(getsAResponseAtOnce(RpcCodec.Kind.PROPOSE, 1)).as("a shared thread").isFalse();
 
-    requests.handleAtOnceBy((term, handling) -> false);
+    requests.setInlineHandler((term, handling) -> false);
 
-    assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> isAnsweredAtOnce(kind, 1)))
+    assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> getsAResponseAtOnce(kind, 1)))
         .containsExactlyInAnyOrder(
             RpcCodec.Kind.PROPOSE, RpcCodec.Kind.PROPOSE_ALL, RpcCodec.Kind.KEEP_ALIVE);
-    assertThat(isAnsweredAtOnce(RpcCodec.Kind.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
+    assertThat(getsAResponseAtOnce(RpcCodec.Kind.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
   }
 
-  private boolean isAnsweredAtOnce(RpcCodec.Kind kind, int payloadBytes) {
+  private boolean getsAResponseAtOnce(RpcCodec.Kind kind, int payloadBytes) {
     RpcCodec.Question question =
         new RpcCodec.Question("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
-    byte[] body = new MessageHeader(founding.own(), true, 1, 0).before(RpcCodec.encode(question));
+    byte[] body = new MessageHeader(clusterId.own(), true, 1, 0).before(RpcCodec.encode(question));
     Replies replies = new Replies();
-    boolean isHandled = requests.handleAtOnce(MessageType.CALL_WITH_HEADER, body, replies);
+    boolean isHandled = requests.handleInline(MessageType.CALL_WITH_HEADER, body, replies);
     assertThat(replies.replies).hasSize(isHandled ? 1 : 0);
     return isHandled;
   }
 
   @Test
-  void handleAtOnce_foundingIsNotCertain_takesNothing() {
+  void handleAtOnce_bootstrapIsNotCertain_takesNothing() {
     requests.connect(new FakeNode());
-    requests.handleAtOnceBy(
+    requests.setInlineHandler(
         (term, handling) -> {
           handling.run();
           return true;
         });
 
-    assertThat(all(PEER).stream().map(this::handleAtOnce)).containsOnly(List.of());
+    assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
   }
 
   @Test
-  void handle_meantForAnotherMemberOrCluster_isRefused() {
+  void handle_meantForAnotherMemberOrCluster_isRejected() {
     requests.connect(new FakeNode());
 
     assertThat(all(OTHER).stream().map(this::handle))
@@ -411,7 +411,7 @@ class RaftRequestsTest {
   }
 
   @Test
-  void handle_noNodeOrNoSuchType_isRefused() {
+  void handle_noNodeOrNoSuchType_isRejected() {
     assertThat(handle(vote("test", PEER)))
         .containsExactly("refused: the member is starting or closing");
     requests.connect(new FakeNode());
@@ -422,18 +422,18 @@ class RaftRequestsTest {
   }
 
   @Test
-  void handle_memberClosesMeanwhile_isRefused() {
+  void handle_memberClosesMeanwhile_isRejected() {
     requests.connect(new ClosingNode());
     assertThat(handle(append(PEER))).containsExactly("refused: the member is closing");
 
-    founding.onCommitted(7);
-    requests.handleAtOnceBy(
+    clusterId.onCommitted(7);
+    requests.setInlineHandler(
         (term, handling) -> {
           handling.run();
           return true;
         });
     requests.connect(new ClosingNode());
-    assertThat(handleAtOnce(append(PEER))).containsExactly("refused: the member is closing");
+    assertThat(handleInline(append(PEER))).containsExactly("refused: the member is closing");
   }
 
   @Test
@@ -465,7 +465,7 @@ class RaftRequestsTest {
   }
 
   @Test
-  void getFile_pathOutsideOfTheSnapshot_isRefused() throws Exception {
+  void getFile_pathOutsideOfTheSnapshot_isRejected() throws Exception {
     requests.connect(new FakeNode());
     Path snapshot = Files.createDirectory(directory.resolve("snapshot"));
     Files.writeString(directory.resolve("secret"), "secret");
@@ -490,7 +490,7 @@ class RaftRequestsTest {
   }
 
   @Test
-  void getFile_snapshotNoLongerOffered_isCancelledAndNotAskedForAgain() throws Exception {
+  void getFile_snapshotNoLongerOffered_isCancelledAndNotRequestedAgain() throws Exception {
     requests.connect(new FakeNode());
     long id = FileService.getInstance().addReader(new SnapshotFileReader("gone", null));
     offers.onOffered(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class RejectedSnapshotsTest {
   private static final PeerId PEER = new PeerId("b", 1);
-  private static final Status REFUSAL = new Status(RaftError.EINTERNAL, "Fail to copy snapshot");
+  private static final Status REJECTION = new Status(RaftError.EINTERNAL, "Fail to copy snapshot");
 
   private final NodeImpl node = new NodeImpl("refused", new PeerId("a", 1));
   private final AtomicInteger checks = new AtomicInteger();
@@ -36,10 +36,10 @@ class RejectedSnapshotsTest {
     Field snapshots = NodeImpl.class.getDeclaredField("snapshotExecutor");
     snapshots.setAccessible(true);
     Class<?>[] types = {SnapshotExecutor.class, SnapshotStorage.class};
-    snapshots.set(node, Proxy.newProxyInstance(getClass().getClassLoader(), types, this::answer));
+    snapshots.set(node, Proxy.newProxyInstance(getClass().getClassLoader(), types, this::response));
   }
 
-  private @Nullable Object answer(Object proxy, Method method, Object @Nullable [] arguments) {
+  private @Nullable Object response(Object proxy, Method method, Object @Nullable [] arguments) {
     if (method.getName().equals("getSnapshotStorage")) {
       return proxy;
     }
@@ -51,10 +51,10 @@ class RejectedSnapshotsTest {
   @Test
   void onError_aSnapshotIsBeingChecked_blocksNoOtherThread() {
     Queue<Runnable> tasks = new ArrayDeque<>();
-    RejectedSnapshots refused =
+    RejectedSnapshots rejected =
         new RejectedSnapshots(node, new SnapshotReads(tasks::add), () -> true);
-    refused.onError(PEER, REFUSAL);
-    refused.onError(PEER, REFUSAL);
+    rejected.onError(PEER, REJECTION);
+    rejected.onError(PEER, REJECTION);
 
     CompletableFuture<Void> first = OwnThread.run(tasks.remove()::run);
     await().until(() -> checks.get() == 1);
@@ -69,8 +69,8 @@ class RejectedSnapshotsTest {
   }
 
   @Test
-  void onError_threadsHaveTooMuchToDo_isLeftToTheNextRefusal() {
-    RejectedSnapshots refused =
+  void onError_threadsHaveTooMuchToDo_isLeftToTheNextRejection() {
+    RejectedSnapshots rejected =
         new RejectedSnapshots(
             node,
             new SnapshotReads(
@@ -80,7 +80,7 @@ class RejectedSnapshotsTest {
             () -> true);
     isRead.complete(null);
 
-    refused.onError(PEER, REFUSAL);
+    rejected.onError(PEER, REJECTION);
 
     assertThat(checks).hasValue(0);
   }

@@ -31,11 +31,11 @@ class SnapshotPolicyTest {
 
   private void apply(long entries, long bytes) {
     policy.count(entries, bytes);
-    policy.look();
+    policy.check();
   }
 
   @Test
-  void look_entriesOrBytes_beginsAfterWhatComesFirst() {
+  void check_entriesOrBytes_beginsAfterWhatComesFirst() {
     apply(ENTRIES - 1, BYTES - 1);
     assertThat(begun).isZero();
     apply(1, 0);
@@ -47,18 +47,18 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void look_whileOneIsMade_beginsTheNextAfterIt() {
+  void check_whileOneIsMade_beginsTheNextAfterIt() {
     apply(ENTRIES, 0);
     apply(ENTRIES, 0);
     assertThat(begun).isEqualTo(1);
 
     policy.onFinished();
-    policy.look();
+    policy.check();
     assertThat(begun).isEqualTo(2);
   }
 
   @Test
-  void look_oneCannotBegin_beginsTheNext() {
+  void check_oneCannotBegin_beginsTheNext() {
     policy.onDue(
         () -> {
           throw new IllegalStateException("for a moment");
@@ -71,29 +71,29 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void look_noThreadIsFree_beginsWithTheNextLook() {
+  void check_noThreadIsFree_beginsWithTheNextCheck() {
     isBusy = true;
     apply(ENTRIES, 0);
     assertThat(begun).isZero();
 
     isBusy = false;
-    policy.look();
+    policy.check();
     assertThat(begun).isEqualTo(1);
   }
 
   @Test
-  void look_anotherMemberNeedsTheLog_waitsUntilItDoesNot() {
+  void check_anotherMemberNeedsTheLog_waitsUntilItDoesNot() {
     logNeeded = true;
     apply(100 * ENTRIES, BYTES);
     assertThat(begun).isZero();
 
     logNeeded = false;
-    policy.look();
+    policy.check();
     assertThat(begun).isEqualTo(1);
   }
 
   @Test
-  void look_theLogIsTooLong_doesNotWait() {
+  void check_theLogIsTooLong_doesNotWait() {
     logNeeded = true;
     apply(1, SnapshotPolicy.HELD_BACK_MAX * BYTES - 1);
     assertThat(begun).isZero();

@@ -202,10 +202,10 @@ class SnapshotTransfersTest {
   }
 
   private Status save(Writer writer) {
-    List<Status> told = new ArrayList<>();
-    machine(5, new SnapshotCounts(0)).onSnapshotSave(writer, told::add);
-    assertThat(told).hasSize(1);
-    return told.get(0);
+    List<Status> reported = new ArrayList<>();
+    machine(5, new SnapshotCounts(0)).onSnapshotSave(writer, reported::add);
+    assertThat(reported).hasSize(1);
+    return reported.get(0);
   }
 
   @Test

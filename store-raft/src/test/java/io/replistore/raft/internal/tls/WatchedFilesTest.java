@@ -109,7 +109,7 @@ class WatchedFilesTest {
   }
 
   @Test
-  void get_neverUsable_saysWhy() throws IOException {
+  void get_neverUsable_reportsWhy() throws IOException {
     assertUnusable("No such file");
     putAll("member");
     put("renewed.key.pem", "key.pem");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class AutopilotCodecTest {
   private static final MemberId A = MemberId.of("a");
-  private static final MemberSettings WISHES =
+  private static final MemberSettings SETTINGS =
       new MemberSettings(A, "h:1", "east", 3, Duration.ofMinutes(15), true, false);
   private static final Arrangement ARRANGEMENT =
       new Arrangement(
@@ -32,7 +32,7 @@ class AutopilotCodecTest {
 
   @Test
   void decode_encoded_isTheSame() {
-    assertThat(AutopilotCodec.decodeWishes(AutopilotCodec.encode(WISHES))).isEqualTo(WISHES);
+    assertThat(AutopilotCodec.decodeSettings(AutopilotCodec.encode(SETTINGS))).isEqualTo(SETTINGS);
     assertThat(AutopilotCodec.decodeIsMember(AutopilotCodec.encode(true))).isTrue();
     assertThat(AutopilotCodec.decodeArrangement(AutopilotCodec.encode(ARRANGEMENT)))
         .isEqualTo(ARRANGEMENT);
@@ -52,10 +52,10 @@ class AutopilotCodecTest {
   /** Anybody who reaches the port can send this. */
   @Test
   void decode_cutOrImpossible_isCorruption() {
-    byte[] wishes = AutopilotCodec.encode(WISHES);
-    for (int length = 0; length < wishes.length; length++) {
-      byte[] cut = Arrays.copyOf(wishes, length);
-      assertThatThrownBy(() -> AutopilotCodec.decodeWishes(cut))
+    byte[] settings = AutopilotCodec.encode(SETTINGS);
+    for (int length = 0; length < settings.length; length++) {
+      byte[] cut = Arrays.copyOf(settings, length);
+      assertThatThrownBy(() -> AutopilotCodec.decodeSettings(cut))
           .as("length %d", length)
           .isInstanceOf(CorruptionException.class);
     }
@@ -64,7 +64,7 @@ class AutopilotCodecTest {
     MemberSettings longZone =
         new MemberSettings(A, "h:1", "z".repeat(65), 3, Duration.ZERO, false, false);
     for (MemberSettings wrong : List.of(many, elsewhere, longZone)) {
-      assertThatThrownBy(() -> AutopilotCodec.decodeWishes(AutopilotCodec.encode(wrong)))
+      assertThatThrownBy(() -> AutopilotCodec.decodeSettings(AutopilotCodec.encode(wrong)))
           .isInstanceOf(CorruptionException.class);
     }
   }

@@ -77,19 +77,19 @@ class CommandCodecTest {
   }
 
   @Test
-  void encode_founding_givesTheBytesOfTheFormat() {
+  void encode_bootstrap_givesTheBytesOfTheFormat() {
     List<MemberEntry> members = List.of(new MemberEntry(MemberId.of("a"), "h:1", true));
 
     // Older releases read the first form alone.
-    assertThat(hex(new Command.BeginMemberChange(7, new MemberChange.Found(members))))
+    assertThat(hex(new Command.BeginMemberChange(7, new MemberChange.Bootstrap(members))))
         .isEqualTo("9199e7" + "91" + "91016103683a3154" + "46");
-    assertThat(hex(new Command.BeginMemberChange(7, new MemberChange.Found(members, 5))))
+    assertThat(hex(new Command.BeginMemberChange(7, new MemberChange.Bootstrap(members, 5))))
         .isEqualTo("9199e7" + "96e5" + "91016103683a3154" + "46");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"9294e046", "919e94e046"})
-  void decodeEntry_ofANewerRelease_saysSo(String hex) {
+  void decodeEntry_ofANewerRelease_reportsIt(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessageContaining("newer release");
@@ -133,7 +133,7 @@ class CommandCodecTest {
         "919b9194e054e1e2e394e454e5e6e7",
         "919b919b9194e054e1e2e3",
       })
-  void decodeEntry_impossible_isRefused(String hex) {
+  void decodeEntry_impossible_isRejected(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
         .isInstanceOf(CorruptionException.class);
   }
@@ -150,7 +150,7 @@ class CommandCodecTest {
         "9194e00161",
         "9194e0e1",
       })
-  void decode_impossibleOrigin_isRefused(String hex) {
+  void decode_impossibleOrigin_isRejected(String hex) {
     assertThatThrownBy(() -> CommandCodec.decode(HexFormat.of().parseHex(hex)))
         .isInstanceOf(CorruptionException.class);
   }
@@ -205,7 +205,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_trailingByte_isRefused() {
+  void decode_trailingByte_isRejected() {
     byte[] bytes = CommandCodec.encode(new Command.Compact(5));
 
     assertThatThrownBy(() -> CommandCodec.decode(Arrays.copyOf(bytes, bytes.length + 1)))
@@ -213,7 +213,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_truncated_isRefused() {
+  void decode_truncated_isRejected() {
     RandomValues values = new RandomValues(5);
     for (int i = 0; i < 200; i++) {
       byte[] bytes = CommandCodec.encode(values.proposed());
@@ -226,18 +226,18 @@ class CommandCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void decode_mutated_isACommandOrRefused(long seed) {
+  void decode_mutated_isACommandOrRejected(long seed) {
     RandomValues values = new RandomValues(seed);
     Random random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes = CommandCodec.encode(values.proposed());
       Mutations.mutate(bytes, random);
-      assertDecodesOrRefuses(bytes, "seed " + seed + " command " + i);
+      assertDecodesOrRejects(bytes, "seed " + seed + " command " + i);
     }
   }
 
   @Test
-  void decode_noise_isACommandOrRefused() {
+  void decode_noise_isACommandOrRejected() {
     Random random = new Random(6);
     for (int i = 0; i < 50_000; i++) {
       byte[] bytes = new byte[random.nextInt(100)];
@@ -246,11 +246,11 @@ class CommandCodecTest {
         bytes[0] = (byte) 0x91;
         bytes[1] = (byte) (0x91 + random.nextInt(8));
       }
-      assertDecodesOrRefuses(bytes, "noise " + i);
+      assertDecodesOrRejects(bytes, "noise " + i);
     }
   }
 
-  private static void assertDecodesOrRefuses(byte[] bytes, String what) {
+  private static void assertDecodesOrRejects(byte[] bytes, String what) {
     try {
       assertThat(CommandCodec.decode(bytes)).isNotNull();
     } catch (CorruptionException e) {
@@ -262,7 +262,7 @@ class CommandCodecTest {
 
   /** A request with a sort target that nobody knows kills etcd 3.5.30. */
   @Test
-  void decode_unknownSortTarget_isRefused() {
+  void decode_unknownSortTarget_isRejected() {
     Command command =
         new Command.Txn(
             TxnRequest.when()
@@ -301,7 +301,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void decode_objectInPlaceOfANumber_isRefusedWithoutMakingOne() {
+  void decode_objectInPlaceOfANumber_isRejectedWithoutMakingOne() {
     // C, class name, one field "x"; o-0; 1: as Hessian writes an object.
     byte[] name = "java.util.concurrent.atomic.AtomicLong".getBytes();
     byte[] bytes = new byte[3 + name.length + 5];
@@ -324,7 +324,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void encode_tooDeep_isRefused() {
+  void encode_tooDeep_isRejected() {
     TxnRequest request = TxnRequest.when().then(Op.put("k", "v"));
     for (int i = 0; i < OpCodec.DEPTH_MAX - 1; i++) {
       request = TxnRequest.when().then(Op.nested(request));

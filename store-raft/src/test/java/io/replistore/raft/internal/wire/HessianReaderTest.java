@@ -57,7 +57,7 @@ class HessianReaderTest {
   }
 
   @Test
-  void take_anyInput_isValueOrRefused() {
+  void take_anyInput_isValueOrRejected() {
     long seed = 1;
     Random random = new Random(seed);
     for (int i = 0; i < 100_000; i++) {
@@ -69,7 +69,7 @@ class HessianReaderTest {
 
   /** Every first byte, that is every type, before input that goes deep or promises much. */
   @Test
-  void take_anyTypeBeforeDeepOrLongInput_isValueOrRefused() {
+  void take_anyTypeBeforeDeepOrLongInput_isValueOrRejected() {
     for (int first = 0; first < 256; first++) {
       for (int rest :
           new int[] {0x00, 0x43, 0x48, 0x4d, 0x52, 0x56, 0x57, 0x58, 0x60, 0x7f, 0xff}) {
@@ -84,7 +84,7 @@ class HessianReaderTest {
   }
 
   @Test
-  void take_object_isRefusedAndItsClassNotTouched() {
+  void take_object_isRejectedAndItsClassNotTouched() {
     for (byte[] object : Hostile.objects()) {
       for (int read = 0; read < READS.size(); read++) {
         takeAll(object, read);

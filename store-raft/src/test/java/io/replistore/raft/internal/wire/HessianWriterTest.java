@@ -58,7 +58,7 @@ class HessianWriterTest {
   }
 
   @Test
-  void put_afterItsBytesWereTaken_isRefused() {
+  void put_afterItsBytesWereTaken_isRejected() {
     HessianWriter writer = new HessianWriter(1).putInt(1);
     assertThat(writer.toByteArray()).hasSize(1);
 

@@ -23,7 +23,7 @@ public final class Hostile {
   private static final int MAGIC = 0x52504c53;
   private static final int VERSION = 1;
   private static final int REQUEST = 0;
-  private static final int ANSWER = 1;
+  private static final int RESPONSE = 1;
   private static final int TYPES = 10;
 
   private Hostile() {}
@@ -84,7 +84,7 @@ public final class Hostile {
   }
 
   /** What a member says first. */
-  public static byte[] greeting(String cluster, String from, String to) {
+  public static byte[] handshake(String cluster, String from, String to) {
     return framed(
         out -> {
           out.writeInt(MAGIC);
@@ -147,7 +147,7 @@ public final class Hostile {
   /** Answers whatever it is asked with the {@link #bodies}, one after the other. */
   public static final class Server implements AutoCloseable {
     private final List<Body> bodies = bodies();
-    private final AtomicInteger answers = new AtomicInteger();
+    private final AtomicInteger responses = new AtomicInteger();
     private final ServerSocket listening;
     private final String name;
 
@@ -163,8 +163,8 @@ public final class Hostile {
     }
 
     /** How many questions it has answered. */
-    public int answers() {
-      return answers.get();
+    public int responses() {
+      return responses.get();
     }
 
     @Override
@@ -182,22 +182,22 @@ public final class Hostile {
       try {
         while (true) {
           Socket socket = listening.accept();
-          start("hostile-answer", () -> answerAll(socket));
+          start("hostile-answer", () -> respondAll(socket));
         }
       } catch (IOException e) {
         // Closed.
       }
     }
 
-    private void answerAll(Socket socket) {
+    private void respondAll(Socket socket) {
       try (socket) {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         read(in);
         socket.getOutputStream().write(acceptance(name));
         while (true) {
           long id = ByteBuffer.wrap(read(in)).getLong(4);
-          Body body = bodies.get(answers.getAndIncrement() % bodies.size());
-          socket.getOutputStream().write(frame(ANSWER, id, body));
+          Body body = bodies.get(responses.getAndIncrement() % bodies.size());
+          socket.getOutputStream().write(frame(RESPONSE, id, body));
         }
       } catch (IOException e) {
         // The other side has gone.

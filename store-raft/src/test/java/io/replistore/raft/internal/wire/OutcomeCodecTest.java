@@ -38,9 +38,9 @@ class OutcomeCodecTest {
         .isEqualTo("9191066e6f64652d61f92ce25491216b912176e2e3e2e0");
     assertThat(hex(new Outcome.Done(new Outcome.Acknowledged(HEADER))))
         .isEqualTo("9199066e6f64652d61f92ce2");
-    assertThat(hex(new Outcome.Refused(new CompactedException(Revision.of(4), Revision.of(9)))))
+    assertThat(hex(new Outcome.Rejected(new CompactedException(Revision.of(4), Revision.of(9)))))
         .isEqualTo("919093e4e9");
-    assertThat(hex(new Outcome.AnswerLost(HEADER))).isEqualTo("919a066e6f64652d61f92ce2");
+    assertThat(hex(new Outcome.ResponseLost(HEADER))).isEqualTo("919a066e6f64652d61f92ce2");
     assertThat(hex(new Outcome.Forgotten(5))).isEqualTo("919be5");
   }
 
@@ -55,11 +55,11 @@ class OutcomeCodecTest {
     for (int i = 0; i < 2_000; i++) {
       Outcome outcome = values.outcome();
       Outcome decoded = OutcomeCodec.decode(OutcomeCodec.encode(outcome));
-      if (outcome instanceof Outcome.Refused refused) {
-        assertThat(((Outcome.Refused) decoded).reason())
+      if (outcome instanceof Outcome.Rejected rejected) {
+        assertThat(((Outcome.Rejected) decoded).reason())
             .as("seed %d outcome %d", seed, i)
-            .hasSameClassAs(refused.reason())
-            .hasMessage(refused.reason().getMessage());
+            .hasSameClassAs(rejected.reason())
+            .hasMessage(rejected.reason().getMessage());
       } else {
         assertThat(decoded).as("seed %d outcome %d", seed, i).isEqualTo(outcome);
       }
@@ -68,20 +68,20 @@ class OutcomeCodecTest {
 
   @Test
   void decode_failureWithoutAKindOfItsOwn_keepsWhatIsTrueAfterwards() {
-    assertThat(reasonAfter(new Outcome.Refused(new CorruptionException("broken"))))
+    assertThat(reasonAfter(new Outcome.Rejected(new CorruptionException("broken"))))
         .isInstanceOf(IndeterminateException.class);
-    assertThat(reasonAfter(new Outcome.Refused(new StorageException("full", null))))
+    assertThat(reasonAfter(new Outcome.Rejected(new StorageException("full", null))))
         .isInstanceOf(IndeterminateException.class);
-    assertThat(reasonAfter(new Outcome.Refused(new StoreClosedException())))
+    assertThat(reasonAfter(new Outcome.Rejected(new StoreClosedException())))
         .isInstanceOf(UnavailableException.class);
   }
 
   private static Throwable reasonAfter(Outcome outcome) {
-    return ((Outcome.Refused) OutcomeCodec.decode(OutcomeCodec.encode(outcome))).reason();
+    return ((Outcome.Rejected) OutcomeCodec.decode(OutcomeCodec.encode(outcome))).reason();
   }
 
   @Test
-  void decode_truncatedOrLonger_isRefused() {
+  void decode_truncatedOrLonger_isRejected() {
     RandomValues values = new RandomValues(5);
     for (int i = 0; i < 200; i++) {
       byte[] bytes = OutcomeCodec.encode(values.outcome());
@@ -97,7 +97,7 @@ class OutcomeCodecTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void decode_mutated_isAnOutcomeOrRefused(long seed) {
+  void decode_mutated_isAnOutcomeOrRejected(long seed) {
     RandomValues values = new RandomValues(seed);
     Random random = new Random(seed);
     for (int i = 0; i < 20_000; i++) {

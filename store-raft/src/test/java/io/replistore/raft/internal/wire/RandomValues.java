@@ -94,7 +94,7 @@ public final class RandomValues {
       case 11 ->
           new Command.BeginMemberChange(
               random.nextLong(),
-              new MemberChange.Found(
+              new MemberChange.Bootstrap(
                   List.of(new MemberEntry(member(), "h:1", true)), 7, ClusterVersion.V0_3));
       case 8 -> new Command.BeginMemberChange(random.nextLong(), memberChange());
       case 9 -> new Command.SettleMemberChange(random.nextLong(), random.nextBoolean());
@@ -121,9 +121,9 @@ public final class RandomValues {
 
   Outcome outcome() {
     return random.nextInt(3) == 0
-        ? new Outcome.Refused(failure())
+        ? new Outcome.Rejected(failure())
         : switch (random.nextInt(8)) {
-          case 6 -> new Outcome.AnswerLost(header());
+          case 6 -> new Outcome.ResponseLost(header());
           case 7 -> new Outcome.Forgotten(nonNegative());
           case 0 -> new Outcome.Done(new CompactResult(header()));
           case 1 -> new Outcome.Done(new Outcome.Acknowledged(header()));
@@ -262,7 +262,8 @@ public final class RandomValues {
     String address = "host-" + random.nextInt(9) + ":" + (1 + random.nextInt(65_534));
     return switch (random.nextInt(11)) {
       case 0 ->
-          new MemberChange.Found(List.of(new MemberEntry(member(), address, random.nextBoolean())));
+          new MemberChange.Bootstrap(
+              List.of(new MemberEntry(member(), address, random.nextBoolean())));
       case 1 -> new MemberChange.AddLearner(member(), address);
       case 2 -> new MemberChange.Promote(member());
       case 3 -> new MemberChange.Remove(member());

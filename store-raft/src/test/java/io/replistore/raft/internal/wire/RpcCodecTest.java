@@ -28,15 +28,15 @@ class RpcCodecTest {
             HexFormat.of()
                 .formatHex(
                     RpcCodec.encode(
-                        new RpcCodec.Answer.Done(new RpcCodec.Payload(new byte[] {9})))))
+                        new RpcCodec.Response.Done(new RpcCodec.Payload(new byte[] {9})))))
         .isEqualTo("9191912109");
-    assertThat(HexFormat.of().formatHex(RpcCodec.encode(new RpcCodec.Answer.NotLeader())))
+    assertThat(HexFormat.of().formatHex(RpcCodec.encode(new RpcCodec.Response.NotLeader())))
         .isEqualTo("9192");
     assertThat(
             HexFormat.of()
                 .formatHex(
                     RpcCodec.encode(
-                        new RpcCodec.Answer.Failed(
+                        new RpcCodec.Response.Failed(
                             new OverloadedException("pendingRequestsMax", 10)))))
         .isEqualTo("91939e1270656e64696e6752657175657374734d6178ea");
   }
@@ -53,34 +53,35 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeAnswer_encoded_isTheSame() {
+  void decodeResponse_encoded_isTheSame() {
     StoreException reason = new OverloadedException("pendingRequestsMax", 10);
 
-    RpcCodec.Answer failed =
-        RpcCodec.decodeAnswer(RpcCodec.encode(new RpcCodec.Answer.Failed(reason)));
+    RpcCodec.Response failed =
+        RpcCodec.decodeResponse(RpcCodec.encode(new RpcCodec.Response.Failed(reason)));
 
-    assertThat(((RpcCodec.Answer.Failed) failed).reason()).hasMessage(reason.getMessage());
-    assertThat(RpcCodec.decodeAnswer(RpcCodec.encode(new RpcCodec.Answer.NotLeader())))
-        .isEqualTo(new RpcCodec.Answer.NotLeader());
+    assertThat(((RpcCodec.Response.Failed) failed).reason()).hasMessage(reason.getMessage());
+    assertThat(RpcCodec.decodeResponse(RpcCodec.encode(new RpcCodec.Response.NotLeader())))
+        .isEqualTo(new RpcCodec.Response.NotLeader());
     assertThat(RpcCodec.decodeLease(RpcCodec.encodeLease(-5))).isEqualTo(-5);
     assertThat(RpcCodec.decodeMember(RpcCodec.encodeMember(MemberId.of("b"))))
         .isEqualTo(MemberId.of("b"));
   }
 
   @Test
-  void decode_mutated_isAMessageOrRefused() {
+  void decode_mutated_isAMessageOrRejected() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       byte[] question = RpcCodec.encode(QUESTION);
       Mutations.mutate(question, random);
-      byte[] answer = RpcCodec.encode(new RpcCodec.Answer.Failed(new RandomValues(i).failure()));
-      Mutations.mutate(answer, random);
-      assertReadsOrRefuses(() -> RpcCodec.decodeQuestion(question), question);
-      assertReadsOrRefuses(() -> RpcCodec.decodeAnswer(answer), answer);
+      byte[] response =
+          RpcCodec.encode(new RpcCodec.Response.Failed(new RandomValues(i).failure()));
+      Mutations.mutate(response, random);
+      assertReadsOrRejects(() -> RpcCodec.decodeQuestion(question), question);
+      assertReadsOrRejects(() -> RpcCodec.decodeResponse(response), response);
     }
   }
 
-  private static void assertReadsOrRefuses(Runnable decode, byte[] bytes) {
+  private static void assertReadsOrRejects(Runnable decode, byte[] bytes) {
     try {
       decode.run();
     } catch (CorruptionException e) {
@@ -91,7 +92,7 @@ class RpcCodecTest {
   }
 
   @Test
-  void decodeQuestion_announcesMoreBytesThanItHas_isRefusedBeforeTheyAreAllocated() {
+  void decodeQuestion_announcesMoreBytesThanItHas_isRejectedBeforeTheyAreAllocated() {
     HessianWriter out = new HessianWriter(64);
     out.putInt(1).putString("orders").putString("a").putInt(0).putLong(1).putInt(2_000_000_000);
 

@@ -18,7 +18,7 @@ final class ClosedLoop {
   /** Significant digits of the histograms. */
   static final int DIGITS = 3;
 
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final LongAdder failures = new LongAdder();
   private final long from;
@@ -72,7 +72,7 @@ final class ClosedLoop {
   private Future<Histogram> begin(Workload.Operation operation, ExecutorService threads) {
     if (operation instanceof Workload.AsyncOperation asynchronous) {
       AsyncCaller caller = new AsyncCaller(asynchronous);
-      caller.goOn();
+      caller.resume();
       return caller.all;
     }
     return threads.submit(() -> repeat(operation));
@@ -90,22 +90,23 @@ final class ClosedLoop {
       this.operation = operation;
     }
 
-    void goOn() {
+    void resume() {
       while (!all.isDone() && (begin < until || nanos.getTotalCount() == 0)) {
-        CompletableFuture<?> answer = operation.begin();
-        if (!answer.isDone()) {
-          CompletableFuture<?> unused = answer.whenComplete((result, error) -> goOnAfter(error));
+        CompletableFuture<?> response = operation.begin();
+        if (!response.isDone()) {
+          CompletableFuture<?> unused =
+              response.whenComplete((result, error) -> resumeAfter(error));
           return;
         }
         // Not via the callback above: a run of immediate completions would overflow the stack.
-        CompletableFuture<?> unused = answer.whenComplete((result, error) -> ended(error));
+        CompletableFuture<?> unused = response.whenComplete((result, error) -> ended(error));
       }
       all.complete(nanos);
     }
 
-    private void goOnAfter(@Nullable Throwable error) {
+    private void resumeAfter(@Nullable Throwable error) {
       ended(error);
-      goOn();
+      resume();
     }
 
     private void ended(@Nullable Throwable error) {
@@ -115,7 +116,7 @@ final class ClosedLoop {
           nanos.recordValue(end - begin);
         }
         begin = end;
-      } else if (end > until + PATIENCE_NANOS) {
+      } else if (end > until + TIMEOUT_NANOS) {
         all.completeExceptionally(error);
       } else {
         failures.increment();
@@ -145,7 +146,7 @@ final class ClosedLoop {
         return;
       } catch (Exception e) {
         if (e instanceof UnsupportedOperationException
-            || System.nanoTime() > until + PATIENCE_NANOS) {
+            || System.nanoTime() > until + TIMEOUT_NANOS) {
           throw e;
         }
         failures.increment();

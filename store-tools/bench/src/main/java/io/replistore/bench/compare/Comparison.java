@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 final class Comparison implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private static final int QUIET_LOOKS_MAX = 20;
-  private static final long QUIET_LOOK_MILLIS = 250;
+  private static final int QUIET_CHECKS_MAX = 20;
+  private static final long QUIET_CHECK_MILLIS = 250;
 
   /** As a fraction of one CPU. */
   private static final double QUIET_SHARE = 0.5;
@@ -121,10 +121,10 @@ final class Comparison implements AutoCloseable {
    */
   private static void awaitQuiet() throws InterruptedException {
     double before = SystemMetrics.cpuSeconds();
-    for (int look = 0; look < QUIET_LOOKS_MAX; look++) {
-      Thread.sleep(QUIET_LOOK_MILLIS);
+    for (int check = 0; check < QUIET_CHECKS_MAX; check++) {
+      Thread.sleep(QUIET_CHECK_MILLIS);
       double now = SystemMetrics.cpuSeconds();
-      if ((now - before) * 1_000 < QUIET_SHARE * QUIET_LOOK_MILLIS) {
+      if ((now - before) * 1_000 < QUIET_SHARE * QUIET_CHECK_MILLIS) {
         return;
       }
       before = now;
@@ -139,10 +139,10 @@ final class Comparison implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      String answer = ask(host, JSON.writeValueAsString(order));
-      return answer.isEmpty()
+      String response = query(host, JSON.writeValueAsString(order));
+      return response.isEmpty()
           ? Optional.empty()
-          : Optional.of(JSON.readValue(answer, Measurement.class));
+          : Optional.of(JSON.readValue(response, Measurement.class));
     } catch (IOException e) {
       System.err.println(target + " is skipped: " + e.getMessage());
       hosts.remove(target);
@@ -151,16 +151,16 @@ final class Comparison implements AutoCloseable {
     }
   }
 
-  private static String ask(ChildProcess host, String line) throws IOException {
+  private static String query(ChildProcess host, String line) throws IOException {
     BufferedWriter input = host.input();
     input.write(line);
     input.newLine();
     input.flush();
-    String answer = host.output().readLine();
-    if (answer == null) {
+    String response = host.output().readLine();
+    if (response == null) {
       throw new IOException("its process exited; see the output above");
     }
-    return answer;
+    return response;
   }
 
   @Override

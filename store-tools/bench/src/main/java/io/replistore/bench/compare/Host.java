@@ -36,13 +36,13 @@ final class Host implements AutoCloseable {
     try (Host host = new Host(Target.valueOf(args[0]))) {
       BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
       for (String line = input.readLine(); line != null; line = input.readLine()) {
-        System.out.println(host.answer(line));
+        System.out.println(host.response(line));
       }
     }
     System.exit(0); // third-party clients leave threads running
   }
 
-  private String answer(String line) throws Exception {
+  private String response(String line) throws Exception {
     Order order = JSON.readValue(line, Order.class);
     try {
       return JSON.writeValueAsString(measure(order));

@@ -18,7 +18,7 @@ import java.util.function.Function;
  */
 record Medians(List<String> columns, Map<String, Map<String, Double>> rows) {
   /** Extracts one metric from each measurement. */
-  static Medians of(List<Measurement> measurements, Figure figure) {
+  static Medians of(List<Measurement> measurements, Figure metric) {
     boolean oneTarget = measurements.stream().map(Measurement::target).distinct().count() == 1;
     Function<Measurement, String> column =
         oneTarget ? m -> m.run().workload().title() : m -> m.target().title();
@@ -31,11 +31,11 @@ record Medians(List<String> columns, Map<String, Map<String, Double>> rows) {
                 groupingBy(
                     row,
                     LinkedHashMap::new,
-                    groupingBy(column, collectingAndThen(toList(), m -> median(m, figure))))));
+                    groupingBy(column, collectingAndThen(toList(), m -> median(m, metric))))));
   }
 
-  private static double median(List<Measurement> rounds, Figure figure) {
-    double[] sorted = rounds.stream().mapToDouble(figure::of).sorted().toArray();
+  private static double median(List<Measurement> rounds, Figure metric) {
+    double[] sorted = rounds.stream().mapToDouble(metric::of).sorted().toArray();
     return (sorted[sorted.length / 2] + sorted[(sorted.length - 1) / 2]) / 2;
   }
 }

@@ -10,15 +10,15 @@ final class Report {
   private Report() {}
 
   static String markdown(Table table, List<Measurement> measurements) {
-    return table.figures().stream()
-        .map(figure -> table(figure, Medians.of(measurements, figure)))
+    return table.metrics().stream()
+        .map(metric -> table(metric, Medians.of(measurements, metric)))
         .collect(Collectors.joining("\n"));
   }
 
-  private static String table(Figure figure, Medians medians) {
+  private static String table(Figure metric, Medians medians) {
     StringBuilder text = new StringBuilder();
     text.append("| ")
-        .append(figure.title())
+        .append(metric.title())
         .append(" | ")
         .append(String.join(" | ", medians.columns()))
         .append(" |\n");
@@ -29,7 +29,7 @@ final class Report {
             (name, cells) -> {
               text.append("| ").append(name);
               for (String column : medians.columns()) {
-                text.append(" | ").append(cell(cells, column, figure.format()));
+                text.append(" | ").append(cell(cells, column, metric.format()));
               }
               text.append(" |\n");
             });
@@ -37,7 +37,7 @@ final class Report {
   }
 
   private static String cell(Map<String, Double> cells, String column, String format) {
-    Double figure = cells.get(column);
-    return figure == null ? "" : String.format(Locale.ROOT, format, figure);
+    Double metric = cells.get(column);
+    return metric == null ? "" : String.format(Locale.ROOT, format, metric);
   }
 }

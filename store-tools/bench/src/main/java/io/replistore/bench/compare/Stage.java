@@ -15,14 +15,14 @@ final class Stage implements AutoCloseable {
   private static final int KEYS_PER_TXN_MAX = 100;
   private static final int BYTES_PER_TXN_MAX = 1 << 20;
   private static final int WATCHED = Integer.MAX_VALUE;
-  private static final long HEARD_SECONDS_MAX = 30;
+  private static final long RECEIVED_SECONDS_MAX = 30;
 
   private final Target target;
   private final Place place;
   private final Shape shape;
   private final Client client;
   private final byte[] value;
-  private volatile CountDownLatch heard = new CountDownLatch(0);
+  private volatile CountDownLatch received = new CountDownLatch(0);
 
   /** Opens a target, and loads whatever data is missing for this shape. */
   Stage(Target target, Place place, Shape shape) throws Exception {
@@ -35,7 +35,7 @@ final class Stage implements AutoCloseable {
       load();
     }
     for (int i = 0; i < shape.watchers(); i++) {
-      client.watch(Dataset.keyBytes(WATCHED), () -> heard.countDown());
+      client.watch(Dataset.keyBytes(WATCHED), () -> received.countDown());
     }
   }
 
@@ -86,11 +86,11 @@ final class Stage implements AutoCloseable {
   }
 
   /** Writes the watched key, and waits until all watchers have received the event. */
-  void tellWatchers() throws Exception {
-    heard = new CountDownLatch(shape.watchers());
+  void notifyWatchers() throws Exception {
+    received = new CountDownLatch(shape.watchers());
     client.put(Dataset.keyBytes(WATCHED), value);
-    if (!heard.await(HEARD_SECONDS_MAX, SECONDS)) {
-      throw new TimeoutException(heard.getCount() + " watchers did not receive the event");
+    if (!received.await(RECEIVED_SECONDS_MAX, SECONDS)) {
+      throw new TimeoutException(received.getCount() + " watchers did not receive the event");
     }
   }
 

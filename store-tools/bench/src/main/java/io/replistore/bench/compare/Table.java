@@ -99,13 +99,13 @@ enum Table {
   private static final int GROWTH_CALLERS = 16;
 
   private final List<Target> targets;
-  private final List<Figure> figures;
+  private final List<Figure> metrics;
   private final List<Run> runs;
 
   @SafeVarargs
-  Table(List<Target> targets, List<Figure> figures, List<Run>... runs) {
+  Table(List<Target> targets, List<Figure> metrics, List<Run>... runs) {
     this.targets = targets;
-    this.figures = figures;
+    this.metrics = metrics;
     List<Run> all = new ArrayList<>();
     for (List<Run> part : runs) {
       all.addAll(part);
@@ -142,8 +142,8 @@ enum Table {
     return targets.stream().map(Target::name).collect(Collectors.joining(","));
   }
 
-  List<Figure> figures() {
-    return figures;
+  List<Figure> metrics() {
+    return metrics;
   }
 
   List<Run> runs() {

@@ -26,7 +26,7 @@ enum Workload {
   FAIL_OVER("put, while the leader is killed", PUT.preparation),
   /** From opening a target to its first write; measured by {@link Restarts}. */
   RESTART("open again, and put", PUT.preparation),
-  FAN_OUT("put delivered to all watchers", (on, caller) -> on::tellWatchers),
+  FAN_OUT("put delivered to all watchers", (on, caller) -> on::notifyWatchers),
   ASYNC_PUT(
       "put, async", (on, caller) -> async(() -> on.client().putAsync(on.anyKey(), on.value()))),
   ASYNC_GET(

@@ -52,11 +52,12 @@ final class ZooKeeperClient implements Client {
 
   @Override
   public CompletableFuture<?> putAsync(byte[] key, byte[] value) {
-    return inBackground(answer -> client.setData().inBackground(answer).forPath(path(key), value));
+    return inBackground(
+        response -> client.setData().inBackground(response).forPath(path(key), value));
   }
 
   private interface Request {
-    void begin(BackgroundCallback answer) throws Exception;
+    void begin(BackgroundCallback response) throws Exception;
   }
 
   private static CompletableFuture<?> inBackground(Request request) {
@@ -116,10 +117,11 @@ final class ZooKeeperClient implements Client {
 
   @Override
   public CompletableFuture<?> getAsync(byte[] key) {
-    return inBackground(answer -> client.sync().inBackground(answer).forPath(parent(key)))
+    return inBackground(response -> client.sync().inBackground(response).forPath(parent(key)))
         .thenCompose(
             synced ->
-                inBackground(answer -> client.getData().inBackground(answer).forPath(path(key))));
+                inBackground(
+                    response -> client.getData().inBackground(response).forPath(path(key))));
   }
 
   @Override

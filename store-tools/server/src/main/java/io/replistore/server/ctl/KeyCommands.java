@@ -120,20 +120,20 @@ final class KeyCommands {
     }
 
     @Override
-    public void onNext(WatchResponse answer) {
-      for (MvccPb.Event event : answer.getEventsList()) {
+    public void onNext(WatchResponse response) {
+      for (MvccPb.Event event : response.getEventsList()) {
         out.println(event.getType());
         if (event.hasPrevKv()) {
           print(event.getPrevKv());
         }
         print(event.getKv());
       }
-      if (answer.getCanceled()) {
+      if (response.getCanceled()) {
         end.completeExceptionally(
             new CtlException(
-                answer.getCompactRevision() > 0
-                    ? "the revision is compacted; the oldest is " + answer.getCompactRevision()
-                    : "the watch was canceled: " + answer.getCancelReason()));
+                response.getCompactRevision() > 0
+                    ? "the revision is compacted; the oldest is " + response.getCompactRevision()
+                    : "the watch was canceled: " + response.getCancelReason()));
       }
     }
 

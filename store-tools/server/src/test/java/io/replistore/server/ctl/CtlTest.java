@@ -59,7 +59,7 @@ class CtlTest {
   }
 
   @Test
-  void wrongCommand_saysWhatIsWrong() {
+  void wrongCommand_reportsWhatIsWrong() {
     assertThat(run(1, "gte", "a")).isEqualTo("Error: unknown command gte; see --help\n");
     assertThat(run(1, "get")).isEqualTo("Error: the key is missing\n");
     assertThat(run(1, "get", "a", "--rev=9"))

@@ -50,12 +50,12 @@ public final class AuthCalls {
           .setRangeEnd(ByteString.copyFrom(new byte[] {0}))
           .build();
 
-  private final GatewayContext home;
+  private final GatewayContext context;
   private final Authenticator guard;
 
-  public AuthCalls(GatewayContext home) {
-    this.home = home;
-    this.guard = home.guard();
+  public AuthCalls(GatewayContext context) {
+    this.context = context;
+    this.guard = context.guard();
   }
 
   public List<Call<?, ?>> all() {
@@ -89,7 +89,7 @@ public final class AuthCalls {
             AuthGrpc.getRoleDeleteMethod(),
             (request, caller) ->
                 deleteRole(request, caller)
-                    .thenApply(header -> answer(AuthGrpc.getRoleDeleteMethod(), header))),
+                    .thenApply(header -> response(AuthGrpc.getRoleDeleteMethod(), header))),
         change(AuthGrpc.getRoleGrantPermissionMethod(), AuthCalls::grantPermission),
         change(
             AuthGrpc.getRoleRevokePermissionMethod(),
@@ -99,14 +99,14 @@ public final class AuthCalls {
   }
 
   private <Q extends Message, A extends Message> Call<Q, A> read(
-      MethodDescriptor<Q, A> method, BiFunction<Q, Users, A> answer) {
+      MethodDescriptor<Q, A> method, BiFunction<Q, Users, A> response) {
     return new Call.Single<>(
         method,
         (request, caller) ->
             guard
                 .users()
                 .fresh()
-                .thenApply(users -> with(home.header(caller), answer.apply(request, users))));
+                .thenApply(users -> with(context.header(caller), response.apply(request, users))));
   }
 
   private <Q extends Message, A extends Message> Call<Q, A> change(
@@ -122,7 +122,7 @@ public final class AuthCalls {
           requireWhole(caller);
           return edit.apply(request)
               .thenCompose(made -> apply(made, caller))
-              .thenApply(header -> answer(method, header));
+              .thenApply(header -> response(method, header));
         });
   }
 
@@ -138,17 +138,17 @@ public final class AuthCalls {
     }
   }
 
-  private <A extends Message> A answer(MethodDescriptor<?, A> method, Header header) {
+  private <A extends Message> A response(MethodDescriptor<?, A> method, Header header) {
     PrototypeMarshaller<A> marshaller = (PrototypeMarshaller<A>) method.getResponseMarshaller();
-    return with(home.header(header), Objects.requireNonNull(marshaller.getMessagePrototype()));
+    return with(context.header(header), Objects.requireNonNull(marshaller.getMessagePrototype()));
   }
 
   /** Adds a header, which is the first field of every response. */
   @SuppressWarnings("unchecked") // A builder builds the type that it was created from.
-  private static <A extends Message> A with(ResponseHeader header, A answer) {
+  private static <A extends Message> A with(ResponseHeader header, A response) {
     return (A)
-        answer.toBuilder()
-            .setField(answer.getDescriptorForType().findFieldByNumber(1), header)
+        response.toBuilder()
+            .setField(response.getDescriptorForType().findFieldByNumber(1), header)
             .build();
   }
 
@@ -159,7 +159,7 @@ public final class AuthCalls {
         .thenApply(
             token ->
                 AuthenticateResponse.newBuilder()
-                    .setHeader(home.header(caller))
+                    .setHeader(context.header(caller))
                     .setToken(token)
                     .build());
   }

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 
 /** The Cluster service. All calls except the member list block. */
 public final class ClusterCalls {
-  private final GatewayContext home;
+  private final GatewayContext context;
 
-  public ClusterCalls(GatewayContext home) {
-    this.home = home;
+  public ClusterCalls(GatewayContext context) {
+    this.context = context;
   }
 
   public List<Call<?, ?>> all() {
@@ -48,15 +48,15 @@ public final class ClusterCalls {
   }
 
   private CompletableFuture<MemberListResponse> list(MemberListRequest request, Caller caller) {
-    return home.blocking(
+    return context.blocking(
         () -> {
           List<Member> members =
               request.getLinearizable()
                   ? caller.store().cluster().membership().list()
                   : caller.store().cluster().members();
-          Known known = home.notes().read(o -> request.getLinearizable() ? o : o.serializable());
+          Known known = context.notes().read(o -> request.getLinearizable() ? o : o.serializable());
           return MemberListResponse.newBuilder()
-              .setHeader(home.header(caller))
+              .setHeader(context.header(caller))
               .addAllMembers(messages(members, known, caller))
               .build();
         });
@@ -64,12 +64,12 @@ public final class ClusterCalls {
 
   private CompletableFuture<MemberAddResponse> add(MemberAddRequest request, Caller caller) {
     String address = address(request.getPeerURLsList());
-    return home.blocking(
+    return context.blocking(
         () -> {
           Cluster cluster = caller.store().cluster();
-          Invitation made = home.invitations().invite(address, request.getIsLearner(), cluster);
+          Invitation made = context.invitations().invite(address, request.getIsLearner(), cluster);
           return MemberAddResponse.newBuilder()
-              .setHeader(home.header(caller))
+              .setHeader(context.header(caller))
               .setMember(message(made))
               .addAllMembers(messages(cluster.members(), caller))
               .build();
@@ -82,13 +82,13 @@ public final class ClusterCalls {
         caller,
         () -> {
           Cluster cluster = caller.store().cluster();
-          boolean isWithdrawn = home.invitations().withdraw(request.getID(), cluster);
+          boolean isWithdrawn = context.invitations().withdraw(request.getID(), cluster);
           // Read now: the responding member may be the one that is removed.
-          Known known = home.notes().read(o -> o);
+          Known known = context.notes().read(o -> o);
           List<Member> left =
               isWithdrawn ? cluster.members() : remove(numbered(request.getID(), cluster), cluster);
           return MemberRemoveResponse.newBuilder()
-              .setHeader(home.header(caller))
+              .setHeader(context.header(caller))
               .addAllMembers(messages(left, known, caller))
               .build();
         });
@@ -97,7 +97,7 @@ public final class ClusterCalls {
   private List<Member> remove(MemberId member, Cluster cluster) {
     // etcd operators reuse the name.
     List<Member> left = cluster.membership().forget(member);
-    home.notes().remove(member);
+    context.notes().remove(member);
     return left;
   }
 
@@ -108,14 +108,15 @@ public final class ClusterCalls {
         caller,
         () -> {
           Cluster cluster = caller.store().cluster();
-          boolean isInvited = home.invitations().changeAddress(request.getID(), address, cluster);
+          boolean isInvited =
+              context.invitations().changeAddress(request.getID(), address, cluster);
           List<Member> members =
               isInvited
                   ? cluster.members()
                   : changeAddress(cluster, member(request.getID(), caller), address);
           return MemberUpdateResponse.newBuilder()
               .addAllMembers(messages(members, caller))
-              .setHeader(home.header(caller))
+              .setHeader(context.header(caller))
               .build();
         });
   }
@@ -134,10 +135,10 @@ public final class ClusterCalls {
         caller,
         () -> {
           Cluster cluster = caller.store().cluster();
-          home.invitations().requireNone(request.getID());
+          context.invitations().requireNone(request.getID());
           List<Member> members = cluster.membership().promote(member(request.getID(), caller));
           return MemberPromoteResponse.newBuilder()
-              .setHeader(home.header(caller))
+              .setHeader(context.header(caller))
               .addAllMembers(messages(members, caller))
               .build();
         });
@@ -145,7 +146,7 @@ public final class ClusterCalls {
 
   /** Runs a call that names a member. The application may have removed that one meanwhile. */
   private <T> CompletableFuture<T> ofMember(Caller caller, Supplier<T> call) {
-    return home.blocking(
+    return context.blocking(
         () -> {
           try {
             return call.get();
@@ -159,7 +160,7 @@ public final class ClusterCalls {
   }
 
   private MemberId member(long id, Caller caller) {
-    Known unused = home.notes().read(o -> o);
+    Known unused = context.notes().read(o -> o);
     return numbered(id, caller.store().cluster());
   }
 
@@ -167,7 +168,7 @@ public final class ClusterCalls {
   private MemberId numbered(long id, Cluster cluster) {
     return cluster.members().stream()
         .map(Member::id)
-        .filter(member -> home.identity().id(member) == id)
+        .filter(member -> context.identity().id(member) == id)
         .findFirst()
         .orElseThrow(EtcdStatus.MEMBER_NOT_FOUND::exception);
   }
@@ -191,7 +192,7 @@ public final class ClusterCalls {
   }
 
   private List<ClusterPb.Member> messages(List<Member> members, Caller caller) {
-    return messages(members, home.notes().read(o -> o), caller);
+    return messages(members, context.notes().read(o -> o), caller);
   }
 
   private List<ClusterPb.Member> messages(List<Member> members, Known known, Caller caller) {
@@ -205,17 +206,17 @@ public final class ClusterCalls {
   private ClusterPb.Member message(Invitation invitation) {
     return ClusterPb.Member.newBuilder()
         .setID(invitation.id())
-        .addPeerURLs(home.urls().ofPeer(invitation.address()))
+        .addPeerURLs(context.urls().ofPeer(invitation.address()))
         .setIsLearner(invitation.isLearner())
         .build();
   }
 
   private ClusterPb.Member message(Member member, Known known, Cluster cluster) {
     return ClusterPb.Member.newBuilder()
-        .setID(home.identity().id(member.id()))
+        .setID(context.identity().id(member.id()))
         .setName(member.id().name())
-        .addAllPeerURLs(home.urls().ofPeers(member))
-        .addAllClientURLs(home.urls().ofClients(member.id(), cluster, known))
+        .addAllPeerURLs(context.urls().ofPeers(member))
+        .addAllClientURLs(context.urls().ofClients(member.id(), cluster, known))
         .setIsLearner(!member.voter())
         .build();
   }

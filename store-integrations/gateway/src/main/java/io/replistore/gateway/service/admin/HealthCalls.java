@@ -20,15 +20,15 @@ public final class HealthCalls {
         new Call.Single<>(HealthGrpc.getCheckMethod(), HealthCalls::check),
         new Call.Streamed<>(
             HealthGrpc.getWatchMethod(),
-            (answers, caller) -> new HealthStream(answers, caller.store())));
+            (responses, caller) -> new HealthStream(responses, caller.store())));
   }
 
   private static CompletableFuture<HealthCheckResponse> check(
       HealthCheckRequest request, Caller caller) {
-    return CompletableFuture.completedFuture(answer(caller.store()));
+    return CompletableFuture.completedFuture(response(caller.store()));
   }
 
-  static HealthCheckResponse answer(ReplicatedStore store) {
+  static HealthCheckResponse response(ReplicatedStore store) {
     return HealthCheckResponse.newBuilder()
         .setStatus(isServing(store) ? ServingStatus.SERVING : ServingStatus.NOT_SERVING)
         .build();

@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Streams this member's serving status, now and on every change. */
 final class HealthStream implements Call.Requests<HealthCheckRequest> {
-  private final ResponseQueue<HealthCheckResponse> answers;
+  private final ResponseQueue<HealthCheckResponse> responses;
   private final ReplicatedStore store;
 
   // Guarded by this object.
-  private HealthCheckResponse told = HealthCheckResponse.getDefaultInstance();
+  private HealthCheckResponse reported = HealthCheckResponse.getDefaultInstance();
   private @Nullable Subscription subscription;
   private boolean isClosed;
 
-  HealthStream(ResponseQueue<HealthCheckResponse> answers, ReplicatedStore store) {
-    this.answers = answers;
+  HealthStream(ResponseQueue<HealthCheckResponse> responses, ReplicatedStore store) {
+    this.responses = responses;
     this.store = store;
   }
 
   @Override
   public CompletableFuture<?> next(HealthCheckRequest request) {
-    tell();
-    Subscription made = store.cluster().addHealthListener(health -> tell());
+    report();
+    Subscription made = store.cluster().addHealthListener(health -> report());
     synchronized (this) {
       subscription = made;
       if (isClosed) {
@@ -37,11 +37,11 @@ final class HealthStream implements Call.Requests<HealthCheckRequest> {
     return CompletableFuture.completedFuture(null);
   }
 
-  private synchronized void tell() {
-    HealthCheckResponse now = HealthCalls.answer(store);
-    if (!now.equals(told)) {
-      told = now;
-      answers.send(now);
+  private synchronized void report() {
+    HealthCheckResponse now = HealthCalls.response(store);
+    if (!now.equals(reported)) {
+      reported = now;
+      responses.send(now);
     }
   }
 

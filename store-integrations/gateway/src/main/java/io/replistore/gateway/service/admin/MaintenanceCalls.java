@@ -46,13 +46,13 @@ public final class MaintenanceCalls {
 
   private static final long NEVER = -1;
 
-  private final GatewayContext home;
+  private final GatewayContext context;
 
   /** The revision at which a NOSPACE alarm was last reported. */
   private final AtomicLong fullAt = new AtomicLong(NEVER);
 
-  public MaintenanceCalls(GatewayContext home) {
-    this.home = home;
+  public MaintenanceCalls(GatewayContext context) {
+    this.context = context;
   }
 
   public List<Call<?, ?>> all() {
@@ -64,7 +64,7 @@ public final class MaintenanceCalls {
         new Call.Single<>(MaintenanceGrpc.getHashKVMethod(), this::hashKeyValues),
         new Call.Streamed<>(
             MaintenanceGrpc.getSnapshotMethod(),
-            (answers, caller) -> new SnapshotStream(home, answers, caller)),
+            (responses, caller) -> new SnapshotStream(context, responses, caller)),
         new Call.Single<>(MaintenanceGrpc.getMoveLeaderMethod(), this::moveLeader),
         new Call.Single<>(MaintenanceGrpc.getDowngradeMethod(), this::downgrade));
   }
@@ -79,41 +79,41 @@ public final class MaintenanceCalls {
           .withDescription("alarms are raised and cleared automatically by the store")
           .asRuntimeException();
     }
-    AlarmResponse.Builder answer = AlarmResponse.newBuilder().setHeader(home.header(caller));
+    AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(context.header(caller));
     StoreStatus status = caller.store().status();
     long revision = status.revision().value();
     boolean isFull = status.alarms().contains(Alarm.NO_SPACE);
     if ((isFull || fullAt.get() == revision) && request.getAlarm() != AlarmType.CORRUPT) {
-      answer.addAlarms(
+      response.addAlarms(
           AlarmMember.newBuilder()
-              .setMemberID(home.identity().selfId())
+              .setMemberID(context.identity().selfId())
               .setAlarm(AlarmType.NOSPACE));
       fullAt.set(request.getAction() == AlarmAction.GET ? revision : NEVER);
     }
     if (status.alarms().contains(Alarm.CORRUPT) && request.getAlarm() != AlarmType.NOSPACE) {
-      answer.addAlarms(
+      response.addAlarms(
           AlarmMember.newBuilder()
-              .setMemberID(home.identity().selfId())
+              .setMemberID(context.identity().selfId())
               .setAlarm(AlarmType.CORRUPT));
     }
-    return CompletableFuture.completedFuture(answer.build());
+    return CompletableFuture.completedFuture(response.build());
   }
 
   private CompletableFuture<StatusResponse> status(StatusRequest request, Caller caller) {
-    return home.blocking(() -> status(caller.store().status(), caller.store().metrics()));
+    return context.blocking(() -> status(caller.store().status(), caller.store().metrics()));
   }
 
   private StatusResponse status(StoreStatus status, StoreMetrics metrics) {
     long inUse = Math.max(SIZE_MIN, status.liveBytes());
     long applied = Math.max(1, status.appliedIndex());
     return StatusResponse.newBuilder()
-        .setHeader(home.identity().header(status.revision(), status.term()))
+        .setHeader(context.identity().header(status.revision(), status.term()))
         .setVersion(Versions.SERVER)
         .setStorageVersion(Versions.CLUSTER)
         .setDbSize(Math.max(inUse, status.storageBytes().orElse(0)))
         .setDbSizeInUse(inUse)
         .setDbSizeQuota(status.quotaBytes())
-        .setLeader(status.leader().map(home.identity()::id).orElse(0L))
+        .setLeader(status.leader().map(context.identity()::id).orElse(0L))
         // Read at different moments.
         .setRaftIndex(Math.max(applied, metrics.commitIndex()))
         .setRaftAppliedIndex(applied)
@@ -144,22 +144,22 @@ public final class MaintenanceCalls {
   }
 
   private CompletableFuture<HashResponse> hash(HashRequest request, Caller caller) {
-    return home.blocking(
+    return context.blocking(
         () -> {
           StoreHash hash = hash(caller, 0);
           return HashResponse.newBuilder()
-              .setHeader(home.header(hash.header()))
+              .setHeader(context.header(hash.header()))
               .setHash(Long.hashCode(hash.hash()))
               .build();
         });
   }
 
   private CompletableFuture<HashKVResponse> hashKeyValues(HashKVRequest request, Caller caller) {
-    return home.blocking(
+    return context.blocking(
         () -> {
           StoreHash hash = hash(caller, request.getRevision());
           return HashKVResponse.newBuilder()
-              .setHeader(home.header(hash.header()))
+              .setHeader(context.header(hash.header()))
               .setHash(Long.hashCode(hash.hash()))
               .setCompactRevision(hash.compactRevision().map(Revision::value).orElse(-1L))
               .setHashRevision(hash.at().value())
@@ -174,12 +174,12 @@ public final class MaintenanceCalls {
 
   private CompletableFuture<MoveLeaderResponse> moveLeader(
       MoveLeaderRequest request, Caller caller) {
-    return home.blocking(
+    return context.blocking(
         () -> {
           MemberId target =
               caller.store().cluster().members().stream()
                   .map(Member::id)
-                  .filter(member -> home.identity().id(member) == request.getTargetID())
+                  .filter(member -> context.identity().id(member) == request.getTargetID())
                   .findFirst()
                   .orElseThrow(EtcdStatus.BAD_LEADER::exception);
           caller.store().cluster().transferLeadership(target);
@@ -194,7 +194,7 @@ public final class MaintenanceCalls {
     }
     return CompletableFuture.completedFuture(
         DowngradeResponse.newBuilder()
-            .setHeader(home.header(caller))
+            .setHeader(context.header(caller))
             .setVersion(Versions.CLUSTER_MINOR)
             .build());
   }

@@ -26,30 +26,30 @@ import java.util.concurrent.CompletionException;
 final class SnapshotStream implements Call.Requests<SnapshotRequest> {
   private static final int BLOCK = 512;
 
-  private final GatewayContext home;
-  private final ResponseQueue<SnapshotResponse> answers;
+  private final GatewayContext context;
+  private final ResponseQueue<SnapshotResponse> responses;
   private final Caller caller;
-  private final Room room = new Room();
+  private final Backpressure space = new Backpressure();
 
-  SnapshotStream(GatewayContext home, ResponseQueue<SnapshotResponse> answers, Caller caller) {
-    this.home = home;
-    this.answers = answers;
+  SnapshotStream(GatewayContext context, ResponseQueue<SnapshotResponse> responses, Caller caller) {
+    this.context = context;
+    this.responses = responses;
     this.caller = caller;
-    answers.onFlow(room::onFlow);
+    responses.onFlow(space::onFlow);
   }
 
   @Override
   public CompletableFuture<?> next(SnapshotRequest request) {
-    Permit permit = Permit.granted(home.guard(), caller, Access::requireRoot);
+    Permit permit = Permit.granted(context.guard(), caller, Access::requireRoot);
     return GatewayContext.on(
-            home.backups(),
+            context.backups(),
             () -> {
               send(permit);
               return true;
             })
         .exceptionally(
             failure -> {
-              answers.fail(failure);
+              responses.fail(failure);
               return false;
             });
   }
@@ -58,17 +58,17 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
     Blobs blobs = new Blobs(permit);
     caller.store().maintenance().backup(blobs, options -> options);
     blobs.finish();
-    answers.end();
-    home.lastSnapshot().set(Instant.now());
+    responses.end();
+    context.lastSnapshot().set(Instant.now());
   }
 
   @Override
   public void onClosed() {
-    room.close();
+    space.close();
   }
 
   /** Blocks the backup thread while the client reads slowly. */
-  private static final class Room {
+  private static final class Backpressure {
     private boolean isFull;
     private boolean isClosed;
 
@@ -118,7 +118,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
 
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
-      room.await();
+      space.await();
       confirm();
       digest.update(bytes, offset, count);
       length += count;
@@ -131,7 +131,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
       try {
         permit.confirm().join();
       } catch (CompletionException e) {
-        answers.fail(e); // The store would report the exception below as a storage failure.
+        responses.fail(e); // The store would report the exception below as a storage failure.
         throw new IOException("the client is no longer authorized", e);
       }
     }
@@ -143,7 +143,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
     }
 
     private void blob(ByteString bytes, long remaining) {
-      answers.send(
+      responses.send(
           SnapshotResponse.newBuilder()
               .setBlob(bytes)
               .setRemainingBytes(remaining)

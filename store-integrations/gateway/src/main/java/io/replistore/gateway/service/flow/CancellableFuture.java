@@ -39,7 +39,7 @@ public final class CancellableFuture<T> extends CompletableFuture<T> {
   public static <T, R> CancellableFuture<R> always(
       CompletableFuture<T> source, Function<@Nullable T, CompletableFuture<R>> next) {
     CancellableFuture<R> whole = new CancellableFuture<>();
-    Outcomes.of(source, (answer, failure) -> whole.followResultOf(() -> next.apply(answer)));
+    Outcomes.of(source, (response, failure) -> whole.followResultOf(() -> next.apply(response)));
     return whole;
   }
 
@@ -59,11 +59,11 @@ public final class CancellableFuture<T> extends CompletableFuture<T> {
     CancellableFuture<R> whole = new CancellableFuture<>();
     Outcomes.of(
         this,
-        (answer, failure) -> {
+        (response, failure) -> {
           if (failure != null) {
             whole.completeExceptionally(failure);
           } else {
-            whole.followResultOf(() -> next.apply(answer));
+            whole.followResultOf(() -> next.apply(response));
           }
         });
     return whole;
@@ -94,11 +94,11 @@ public final class CancellableFuture<T> extends CompletableFuture<T> {
   private void take(CompletableFuture<T> source) {
     Outcomes.of(
         source,
-        (answer, failure) -> {
+        (response, failure) -> {
           if (failure != null) {
             completeExceptionally(failure);
           } else {
-            complete(answer);
+            complete(response);
           }
         });
   }
@@ -107,7 +107,7 @@ public final class CancellableFuture<T> extends CompletableFuture<T> {
   public void cancelWith(CompletableFuture<?> source) {
     Outcomes.of(
         this,
-        (answer, failure) -> {
+        (response, failure) -> {
           if (isCancelled()) {
             source.cancel(false);
           }

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 public final class PendingResponse {
-  private final AtomicReference<@Nullable Future<?>> answer;
+  private final AtomicReference<@Nullable Future<?>> response;
 
-  public PendingResponse(Future<?> answer) {
-    this.answer = new AtomicReference<>(answer);
+  public PendingResponse(Future<?> response) {
+    this.response = new AtomicReference<>(response);
   }
 
   /** Releases the completed response. */
   public void forget() {
-    answer.set(null);
+    response.set(null);
   }
 
   /** Cancels the response, because the client no longer waits. */
   public void cancel() {
-    Future<?> open = answer.getAndSet(null);
+    Future<?> open = response.getAndSet(null);
     if (open != null) {
       open.cancel(false);
     }

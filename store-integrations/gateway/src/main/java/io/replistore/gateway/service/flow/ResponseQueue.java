@@ -32,7 +32,7 @@ public final class ResponseQueue<A extends Message> {
     boolean isReady();
 
     /** Sends a response. */
-    void send(A answer);
+    void send(A response);
 
     /** Ends the stream. */
     void end(Status status);
@@ -63,9 +63,9 @@ public final class ResponseQueue<A extends Message> {
   private volatile Flow flow = isFull -> {};
 
   /** Non-zero while a thread notifies the flow. Other threads do not wait: they may hold locks. */
-  private final AtomicInteger tellers = new AtomicInteger();
+  private final AtomicInteger notifiers = new AtomicInteger();
 
-  private boolean toldFull; // owned by the notifying thread
+  private boolean notifiedFull; // owned by the notifying thread
 
   /** Responses sent through {@code sink}; {@code budget} limits the queued bytes. */
   public ResponseQueue(Sink<A> sink, SendBudget budget) {
@@ -77,14 +77,15 @@ public final class ResponseQueue<A extends Message> {
     flow = listener;
   }
 
-  /** Queues {@code answer}. Does nothing after the stream has ended. */
-  public void send(A answer) {
-    add(List.of(answer));
+  /** Queues {@code response}. Does nothing after the stream has ended. */
+  public void send(A response) {
+    add(List.of(response));
   }
 
   /**
    * Sends {@code parts} contiguously. Returns false, and sends nothing, if clients have so much
-   * unread data that large responses would fill the heap; {@link #awaitRoom} signals when to retry.
+   * unread data that large responses would fill the heap; {@link #awaitBudget} signals when to
+   * retry.
    */
   public boolean sendAll(List<A> parts) {
     long bytes = parts.stream().mapToLong(Message::getSerializedSize).sum();
@@ -95,7 +96,7 @@ public final class ResponseQueue<A extends Message> {
     return true;
   }
 
-  /** See {@link SendBudget#makeLarge}; if this returns false, {@link #awaitRoom}. */
+  /** See {@link SendBudget#makeLarge}; if this returns false, {@link #awaitBudget}. */
   public boolean makeLarge(LongPredicate action) {
     return budget.makeLarge(action);
   }
@@ -105,7 +106,7 @@ public final class ResponseQueue<A extends Message> {
    * close the reservation before it sends the response, or if it has none to send. If clients read
    * nothing for a long time, the stream ends instead.
    */
-  public void awaitRoom(Consumer<Subscription> next) {
+  public void awaitBudget(Consumer<Subscription> next) {
     budget.await(
         () -> {
           AtomicBoolean isKept = new AtomicBoolean(true);
@@ -131,7 +132,7 @@ public final class ResponseQueue<A extends Message> {
       }
       sendWhatFits();
     }
-    tellFlow();
+    notifyFlow();
   }
 
   /** Ends the stream gracefully, after the queued responses. */
@@ -163,7 +164,7 @@ public final class ResponseQueue<A extends Message> {
         read = null;
       }
     }
-    tellFlow();
+    notifyFlow();
     if (awaited != null) {
       awaited.complete(true);
     }
@@ -228,17 +229,17 @@ public final class ResponseQueue<A extends Message> {
     }
   }
 
-  private void tellFlow() {
-    if (tellers.getAndIncrement() != 0) {
+  private void notifyFlow() {
+    if (notifiers.getAndIncrement() != 0) {
       return;
     }
     int missed = 1;
     while (missed != 0) {
-      while (isFull(toldFull) != toldFull) {
-        toldFull = !toldFull;
-        flow.onChange(toldFull);
+      while (isFull(notifiedFull) != notifiedFull) {
+        notifiedFull = !notifiedFull;
+        flow.onChange(notifiedFull);
       }
-      missed = tellers.addAndGet(-missed);
+      missed = notifiers.addAndGet(-missed);
     }
   }
 }

@@ -26,9 +26,9 @@ public final class SendBudget {
   private final AtomicLong taken = new AtomicLong();
   private final AtomicLong waiting = new AtomicLong();
   private final Executor executor;
-  private final Queue<Turn> turns = new ConcurrentLinkedQueue<>();
+  private final Queue<Waiter> turns = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isMakingLarge = new AtomicBoolean();
-  private volatile boolean isGivingTurns;
+  private volatile boolean isGranting;
   private boolean wasAwaited; // owned by the thread that detects stalled waiters
 
   /**
@@ -37,7 +37,7 @@ public final class SendBudget {
    * @param begin runs when budget is available
    * @param giveUp runs when clients read nothing at all, so that none may ever be available
    */
-  private record Turn(Runnable begin, Runnable giveUp) {}
+  private record Waiter(Runnable begin, Runnable giveUp) {}
 
   /** A budget of {@code bytesMax}; waiters are resumed on {@code executor}. */
   public SendBudget(long bytesMax, Executor executor) {
@@ -52,7 +52,7 @@ public final class SendBudget {
   void addWaiting(long bytes) {
     waiting.addAndGet(bytes);
     if (bytes < 0) {
-      giveTurns();
+      grantWaiters();
     }
   }
 
@@ -64,8 +64,8 @@ public final class SendBudget {
    * @param giveUp runs instead if no budget is available for a long time
    */
   void await(Runnable begin, Runnable giveUp) {
-    turns.add(new Turn(begin, giveUp));
-    giveTurns();
+    turns.add(new Waiter(begin, giveUp));
+    grantWaiters();
   }
 
   /**
@@ -81,7 +81,7 @@ public final class SendBudget {
       return action.test(Math.min(bytesMax / 2, LARGE_MAX));
     } finally {
       isMakingLarge.set(false);
-      giveTurns();
+      grantWaiters();
     }
   }
 
@@ -89,30 +89,30 @@ public final class SendBudget {
    * Fails all waiters if some have waited since the last call and none was resumed. Call it
    * periodically, always from the same thread.
    */
-  public void giveUpInVain() {
-    boolean isInVain = wasAwaited && !isGivingTurns && !isMakingLarge.get();
-    isGivingTurns = false;
+  public void abortStalled() {
+    boolean isFutile = wasAwaited && !isGranting && !isMakingLarge.get();
+    isGranting = false;
     wasAwaited = !turns.isEmpty();
-    if (isInVain) {
-      for (Turn next = turns.poll(); next != null; next = turns.poll()) {
+    if (isFutile) {
+      for (Waiter next = turns.poll(); next != null; next = turns.poll()) {
         next.giveUp().run();
       }
     }
   }
 
-  private void giveTurns() {
-    while (!turns.isEmpty() && keepRoom()) {
-      Turn next = turns.poll();
+  private void grantWaiters() {
+    while (!turns.isEmpty() && reserve()) {
+      Waiter next = turns.poll();
       if (next == null) {
         waiting.addAndGet(-STREAM_MAX); // Another thread has resumed the last waiter.
       } else {
-        isGivingTurns = true;
+        isGranting = true;
         run(next.begin());
       }
     }
   }
 
-  private boolean keepRoom() {
+  private boolean reserve() {
     long before;
     do {
       before = waiting.get();

@@ -37,10 +37,10 @@ import java.util.function.Function;
 
 /** The KV service: reads, writes and transactions. */
 public final class KeyValueCalls {
-  private final GatewayContext home;
+  private final GatewayContext context;
 
-  public KeyValueCalls(GatewayContext home) {
-    this.home = home;
+  public KeyValueCalls(GatewayContext context) {
+    this.context = context;
   }
 
   public List<Call<?, ?>> all() {
@@ -59,20 +59,20 @@ public final class KeyValueCalls {
           .async()
           .kv()
           .get(range.start(), o -> caller.limited(Reads.getOptions(request)))
-          .thenApply(result -> Reads.answer(request, result, home.header(result.header())));
+          .thenApply(result -> Reads.response(request, result, context.header(result.header())));
     }
     return caller
         .async()
         .kv()
         .range(range, o -> caller.limited(Reads.rangeOptions(request)))
-        .thenApply(result -> Reads.answer(request, result, home.header(result.header())));
+        .thenApply(result -> Reads.response(request, result, context.header(result.header())));
   }
 
   private CompletableFuture<PutResponse> put(PutRequest request, Caller caller) {
     Op.Put put = Writes.op(request);
     return FencedWrite.commit(
             caller, request.getPrevKv(), (store, timeout) -> put(store.kv(), put, timeout))
-        .thenApply(result -> Writes.answer(result, home.header(result.header())));
+        .thenApply(result -> Writes.response(result, context.header(result.header())));
   }
 
   private static CompletableFuture<PutResult> put(
@@ -90,14 +90,14 @@ public final class KeyValueCalls {
             request.getPrevKv(),
             (store, timeout) ->
                 store.kv().delete(delete.range(), o -> delete.options().timeout(timeout)))
-        .thenApply(result -> Writes.answer(result, home.header(result.header())));
+        .thenApply(result -> Writes.response(result, context.header(result.header())));
   }
 
   private CompletableFuture<TxnResponse> txn(TxnRequest request, Caller caller) {
     io.replistore.api.kv.TxnRequest txn =
         Transactions.request(request, () -> caller.store().status().compactRevision().isPresent());
     Function<TxnResult, TxnResponse> response =
-        result -> Transactions.answer(request, result, home.header(result.header()));
+        result -> Transactions.response(request, result, context.header(result.header()));
     if (!txn.onlyReads()) {
       return FencedWrite.commit(caller, txn).thenApply(response);
     }
@@ -117,7 +117,7 @@ public final class KeyValueCalls {
     CompletableFuture<CompactResult> compacted =
         request.getPhysical()
             // Removing old versions may take long. Finding a leader must not.
-            ? CancellableFuture.of(home.led(caller))
+            ? CancellableFuture.of(context.led(caller))
                 .then(
                     led ->
                         FencedWrite.commit(
@@ -126,10 +126,12 @@ public final class KeyValueCalls {
                                 store
                                     .kv()
                                     .compact(
-                                        revision, o -> o.physically().timeout(caller.patience()))))
+                                        revision,
+                                        o -> o.physically().timeout(caller.clientTimeout()))))
             : FencedWrite.commit(
                 caller, (store, timeout) -> store.kv().compact(revision, o -> o.timeout(timeout)));
     return compacted.thenApply(
-        result -> CompactionResponse.newBuilder().setHeader(home.header(result.header())).build());
+        result ->
+            CompactionResponse.newBuilder().setHeader(context.header(result.header())).build());
   }
 }

@@ -18,15 +18,16 @@ final class KeepAliveStream implements Call.Requests<LeaseKeepAliveRequest> {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
   private final LeaseCalls leases;
-  private final ResponseQueue<LeaseKeepAliveResponse> answers;
+  private final ResponseQueue<LeaseKeepAliveResponse> responses;
   private final Caller caller;
 
   /** Counts the renewals in flight, plus one while the client may send more. */
   private final AtomicInteger pending = new AtomicInteger(1);
 
-  KeepAliveStream(LeaseCalls leases, ResponseQueue<LeaseKeepAliveResponse> answers, Caller caller) {
+  KeepAliveStream(
+      LeaseCalls leases, ResponseQueue<LeaseKeepAliveResponse> responses, Caller caller) {
     this.leases = leases;
-    this.answers = answers;
+    this.responses = responses;
     this.caller = caller;
   }
 
@@ -34,16 +35,16 @@ final class KeepAliveStream implements Call.Requests<LeaseKeepAliveRequest> {
   public CompletableFuture<?> next(LeaseKeepAliveRequest request) {
     boolean isFull = pending.incrementAndGet() > PENDING_MAX;
     CompletableFuture<Void> renewal =
-        leases.keepAlive(request, caller).handle((answer, failure) -> finish(answer, failure));
+        leases.keepAlive(request, caller).handle((response, failure) -> finish(response, failure));
     return isFull ? renewal : DONE;
   }
 
   private @Nullable Void finish(
-      @Nullable LeaseKeepAliveResponse answer, @Nullable Throwable failure) {
-    if (answer != null) {
-      answers.send(answer);
+      @Nullable LeaseKeepAliveResponse response, @Nullable Throwable failure) {
+    if (response != null) {
+      responses.send(response);
     } else if (failure != null) {
-      answers.fail(failure);
+      responses.fail(failure);
     }
     release();
     return null;
@@ -51,7 +52,7 @@ final class KeepAliveStream implements Call.Requests<LeaseKeepAliveRequest> {
 
   private void release() {
     if (pending.decrementAndGet() == 0) {
-      answers.end();
+      responses.end();
     }
   }
 

@@ -32,10 +32,10 @@ public final class LeaseCalls {
   /** The minimum TTL that etcd grants. */
   private static final long SECONDS_MIN = 2;
 
-  private final GatewayContext home;
+  private final GatewayContext context;
 
-  public LeaseCalls(GatewayContext home) {
-    this.home = home;
+  public LeaseCalls(GatewayContext context) {
+    this.context = context;
   }
 
   public List<Call<?, ?>> all() {
@@ -44,7 +44,7 @@ public final class LeaseCalls {
         new Call.Single<>(LeaseGrpc.getLeaseRevokeMethod(), this::revoke),
         new Call.Streamed<>(
             LeaseGrpc.getLeaseKeepAliveMethod(),
-            (answers, caller) -> new KeepAliveStream(this, answers, caller)),
+            (responses, caller) -> new KeepAliveStream(this, responses, caller)),
         new Call.Single<>(LeaseGrpc.getLeaseTimeToLiveMethod(), this::timeToLive),
         new Call.Single<>(LeaseGrpc.getLeaseLeasesMethod(), this::list));
   }
@@ -65,7 +65,7 @@ public final class LeaseCalls {
     return granted.thenApply(
         lease ->
             LeaseGrantResponse.newBuilder()
-                .setHeader(home.header(lease.header()))
+                .setHeader(context.header(lease.header()))
                 .setID(lease.id().value())
                 .setTTL(seconds(lease.ttl()))
                 .build());
@@ -79,7 +79,9 @@ public final class LeaseCalls {
             (store, timeout) -> store.leases().revoke(id, caller.permit().access().writableSpan()))
         .thenApply(
             revoked ->
-                LeaseRevokeResponse.newBuilder().setHeader(home.header(revoked.header())).build());
+                LeaseRevokeResponse.newBuilder()
+                    .setHeader(context.header(revoked.header()))
+                    .build());
   }
 
   /** Renews a lease. An unknown lease is not an error: its TTL is 0. */
@@ -93,16 +95,17 @@ public final class LeaseCalls {
             .thenApply(
                 lease ->
                     LeaseKeepAliveResponse.newBuilder()
-                        .setHeader(home.header(lease.header()))
+                        .setHeader(context.header(lease.header()))
                         .setID(request.getID())
                         .setTTL(seconds(lease.ttl()))
                         .build()),
         () ->
-            home.position(caller)
+            context
+                .position(caller)
                 .thenApply(
                     header ->
                         LeaseKeepAliveResponse.newBuilder()
-                            .setHeader(home.header(header))
+                            .setHeader(context.header(header))
                             .setID(request.getID())
                             .build()));
   }
@@ -121,11 +124,12 @@ public final class LeaseCalls {
                         .confirm()
                         .thenApply(granted -> known(request, status, caller.permit().access()))),
         () ->
-            home.position(caller)
+            context
+                .position(caller)
                 .thenApply(
                     header ->
                         LeaseTimeToLiveResponse.newBuilder()
-                            .setHeader(home.header(header))
+                            .setHeader(context.header(header))
                             .setID(request.getID())
                             .setTTL(-1)
                             .build()));
@@ -133,28 +137,29 @@ public final class LeaseCalls {
 
   private LeaseTimeToLiveResponse known(
       LeaseTimeToLiveRequest request, io.replistore.api.lease.LeaseStatus status, Access access) {
-    LeaseTimeToLiveResponse.Builder answer =
+    LeaseTimeToLiveResponse.Builder response =
         LeaseTimeToLiveResponse.newBuilder()
-            .setHeader(home.header(status.header()))
+            .setHeader(context.header(status.header()))
             .setID(request.getID())
             .setTTL(status.remaining().toSeconds()) // 0 in its last second
             .setGrantedTTL(seconds(status.granted()));
     if (request.getKeys()) {
       // A key may have been attached since the request was admitted.
       status.keys().forEach(key -> access.requireRead(KeyRange.single(key)));
-      status.keys().forEach(key -> answer.addKeys(Wire.bytes(key)));
+      status.keys().forEach(key -> response.addKeys(Wire.bytes(key)));
     }
-    return answer.build();
+    return response.build();
   }
 
   private CompletableFuture<LeaseLeasesResponse> list(LeaseLeasesRequest request, Caller caller) {
-    return home.blocking(
+    return context.blocking(
         () -> {
           LeaseList list = caller.store().leases().list();
-          LeaseLeasesResponse.Builder answer =
-              LeaseLeasesResponse.newBuilder().setHeader(home.header(list.header()));
-          list.leases().forEach(id -> answer.addLeases(LeaseStatus.newBuilder().setID(id.value())));
-          return answer.build();
+          LeaseLeasesResponse.Builder response =
+              LeaseLeasesResponse.newBuilder().setHeader(context.header(list.header()));
+          list.leases()
+              .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id.value())));
+          return response.build();
         });
   }
 }

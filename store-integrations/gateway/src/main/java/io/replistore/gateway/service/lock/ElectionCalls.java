@@ -32,10 +32,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** The Election service, for clients whose library has no election recipe. */
 public final class ElectionCalls {
-  private final GatewayContext home;
+  private final GatewayContext context;
 
-  public ElectionCalls(GatewayContext home) {
-    this.home = home;
+  public ElectionCalls(GatewayContext context) {
+    this.context = context;
   }
 
   public List<Call<?, ?>> all() {
@@ -45,7 +45,7 @@ public final class ElectionCalls {
         new Call.Single<>(ElectionGrpc.getLeaderMethod(), this::leader),
         new Call.Streamed<>(
             ElectionGrpc.getObserveMethod(),
-            (answers, caller) -> new ObserveStream(home, answers, caller)),
+            (responses, caller) -> new ObserveStream(context, responses, caller)),
         new Call.Single<>(ElectionGrpc.getResignMethod(), this::resign));
   }
 
@@ -78,7 +78,7 @@ public final class ElectionCalls {
 
   private CampaignResponse elected(CampaignRequest request, Place place, Header header) {
     return CampaignResponse.newBuilder()
-        .setHeader(home.header(header))
+        .setHeader(context.header(header))
         .setLeader(
             LeaderKey.newBuilder()
                 .setName(request.getName())
@@ -94,7 +94,9 @@ public final class ElectionCalls {
         .thenApply(
             result -> {
               requireLeader(result);
-              return ProclaimResponse.newBuilder().setHeader(home.header(result.header())).build();
+              return ProclaimResponse.newBuilder()
+                  .setHeader(context.header(result.header()))
+                  .build();
             });
   }
 
@@ -108,7 +110,8 @@ public final class ElectionCalls {
     Place place = place(request.hasLeader(), request.getLeader());
     return FencedWrite.commit(caller, place.removal())
         .thenApply(
-            result -> ResignResponse.newBuilder().setHeader(home.header(result.header())).build());
+            result ->
+                ResignResponse.newBuilder().setHeader(context.header(result.header())).build());
   }
 
   private static Place place(boolean isGiven, LeaderKey leader) {
@@ -132,7 +135,7 @@ public final class ElectionCalls {
       throw EtcdStatus.ELECTION_NO_LEADER.exception();
     }
     return LeaderResponse.newBuilder()
-        .setHeader(home.header(result.header()))
+        .setHeader(context.header(result.header()))
         .setKv(Wire.keyValue(leader))
         .build();
   }

@@ -20,10 +20,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** The Lock service, for clients whose library has no lock recipe. */
 public final class LockCalls {
-  private final GatewayContext home;
+  private final GatewayContext context;
 
-  public LockCalls(GatewayContext home) {
-    this.home = home;
+  public LockCalls(GatewayContext context) {
+    this.context = context;
   }
 
   public List<Call<?, ?>> all() {
@@ -43,7 +43,7 @@ public final class LockCalls {
                     .map(
                         header ->
                             LockResponse.newBuilder()
-                                .setHeader(home.header(header))
+                                .setHeader(context.header(header))
                                 .setKey(Wire.bytes(place.key()))
                                 .build()));
   }
@@ -53,6 +53,7 @@ public final class LockCalls {
     return FencedWrite.commit(
             caller, false, (store, timeout) -> store.kv().delete(key, o -> o.timeout(timeout)))
         .thenApply(
-            result -> UnlockResponse.newBuilder().setHeader(home.header(result.header())).build());
+            result ->
+                UnlockResponse.newBuilder().setHeader(context.header(result.header())).build());
   }
 }

@@ -39,7 +39,7 @@ final class LockWaiter extends CompletableFuture<Header> {
 
   LockWaiter begin() {
     Outcomes.of(this, (header, failure) -> clean());
-    look();
+    check();
     return this;
   }
 
@@ -68,7 +68,7 @@ final class LockWaiter extends CompletableFuture<Header> {
         });
   }
 
-  private void look() {
+  private void check() {
     follow(queue.before(place), this::onBefore);
   }
 
@@ -103,12 +103,12 @@ final class LockWaiter extends CompletableFuture<Header> {
       completeExceptionally(new StoreClosedException());
     } else {
       opened.close();
-      look();
+      check();
     }
   }
 
-  private <T> void follow(CompletableFuture<T> answer, Consumer<T> next) {
-    answer
+  private <T> void follow(CompletableFuture<T> response, Consumer<T> next) {
+    response
         .thenAccept(
             result -> {
               if (!isDone()) {

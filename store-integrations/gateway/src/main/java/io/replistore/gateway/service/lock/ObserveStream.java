@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * be skipped.
  */
 final class ObserveStream implements Call.Requests<LeaderRequest> {
-  private final GatewayContext home;
-  private final ResponseQueue<LeaderResponse> answers;
+  private final GatewayContext context;
+  private final ResponseQueue<LeaderResponse> responses;
   private final Caller caller;
 
   /** Not 0 while the leader is being read; more than 1 if it has to be read once more. */
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger checks = new AtomicInteger();
 
   /** Whether there is no watcher: not yet, or because its events were compacted. */
   private volatile boolean isBlind = true;
@@ -39,11 +39,11 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   private volatile @Nullable Permit permit;
   private volatile @Nullable Watcher watcher;
   private volatile boolean isClosed;
-  private Revision told = Revision.ZERO; // owned by the read in progress
+  private Revision reported = Revision.ZERO; // owned by the read in progress
 
-  ObserveStream(GatewayContext home, ResponseQueue<LeaderResponse> answers, Caller caller) {
-    this.home = home;
-    this.answers = answers;
+  ObserveStream(GatewayContext context, ResponseQueue<LeaderResponse> responses, Caller caller) {
+    this.context = context;
+    this.responses = responses;
     this.caller = caller;
   }
 
@@ -51,47 +51,47 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   public CompletableFuture<?> next(LeaderRequest request) {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
     Permit granted =
-        Permit.granted(home.guard(), caller, access -> access.requireRead(queue.range()));
+        Permit.granted(context.guard(), caller, access -> access.requireRead(queue.range()));
     permit = granted;
-    granted.whenRevoked(answers::fail);
-    look(queue);
+    granted.whenRevoked(responses::fail);
+    check(queue);
     return CompletableFuture.completedFuture(null);
   }
 
   private void on(WatchSignal signal, KeyQueue queue) {
     if (signal instanceof WatchSignal.Events) {
-      look(queue);
+      check(queue);
     } else if (signal instanceof WatchSignal.Compacted) {
       isBlind = true;
-      look(queue);
+      check(queue);
     } else if (signal instanceof WatchSignal.Closed && !isClosed) {
-      answers.fail(new StoreClosedException());
+      responses.fail(new StoreClosedException());
     }
   }
 
-  private void look(KeyQueue queue) {
-    if (looks.getAndIncrement() == 0) {
+  private void check(KeyQueue queue) {
+    if (checks.getAndIncrement() == 0) {
       read(queue);
     }
   }
 
   private void read(KeyQueue queue) {
-    int wanted = looks.get();
+    int wanted = checks.get();
     try {
       watch(queue);
     } catch (StoreException e) {
-      answers.fail(e);
+      responses.fail(e);
       return;
     }
     Outcomes.of(
         Objects.requireNonNull(permit).after(queue.first()),
         (result, failure) -> {
           if (failure != null) {
-            answers.fail(failure);
+            responses.fail(failure);
             return;
           }
-          tell(result);
-          if (looks.addAndGet(-wanted) != 0 && !isClosed) {
+          report(result);
+          if (checks.addAndGet(-wanted) != 0 && !isClosed) {
             read(queue);
           }
         });
@@ -108,13 +108,13 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
     }
   }
 
-  private void tell(RangeResult result) {
+  private void report(RangeResult result) {
     KeyValue leader = result.first();
-    if (leader != null && !leader.modRevision().equals(told)) {
-      told = leader.modRevision();
-      answers.send(
+    if (leader != null && !leader.modRevision().equals(reported)) {
+      reported = leader.modRevision();
+      responses.send(
           LeaderResponse.newBuilder()
-              .setHeader(home.header(result.header()))
+              .setHeader(context.header(result.header()))
               .setKv(Wire.keyValue(leader))
               .build());
     }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class PendingMembers {
   private static final Logger log = LoggerFactory.getLogger(PendingMembers.class);
   private static final String ATTRIBUTE = "invited";
-  private static final int LOOK_MILLIS = 500;
+  private static final int POLL_MILLIS = 500;
 
   private final MemberMetadata notes;
   private final DelayedExecutor later;
@@ -57,7 +57,7 @@ public final class PendingMembers {
 
   /** Resumes an invitation that another gateway started. */
   public void resume(Cluster cluster) {
-    later.in(0, () -> look(cluster));
+    later.in(0, () -> check(cluster));
   }
 
   /** Announces a member at {@code address}, unless another one is pending. */
@@ -71,7 +71,7 @@ public final class PendingMembers {
     if (!notes.invite(made)) {
       throw EtcdStatus.NOT_ENOUGH_STARTED.exception();
     }
-    later.in(LOOK_MILLIS, () -> look(cluster));
+    later.in(POLL_MILLIS, () -> check(cluster));
     return made;
   }
 
@@ -118,7 +118,7 @@ public final class PendingMembers {
   }
 
   /** Polls for the announced member until no invitation is pending. */
-  private void look(Cluster cluster) {
+  private void check(Cluster cluster) {
     try {
       Optional<Invitation> open = notes.read(o -> o).invited();
       if (open.isEmpty()) {
@@ -128,7 +128,7 @@ public final class PendingMembers {
     } catch (StoreException e) {
       log.debug("cannot check for an announced member yet", e);
     }
-    later.in(LOOK_MILLIS, () -> look(cluster));
+    later.in(POLL_MILLIS, () -> check(cluster));
   }
 
   private void welcome(Invitation invitation, Cluster cluster) {
@@ -173,7 +173,7 @@ public final class PendingMembers {
     if (notes.accept(invitation)) {
       log.info("announced member joined member={} address={}", member, invitation.address());
       if (!invitation.isLearner()) {
-        later.in(LOOK_MILLIS, () -> promote(member, cluster));
+        later.in(POLL_MILLIS, () -> promote(member, cluster));
       }
     } else if (!isThere && notes.read(o -> o).isWithdrawn(invitation)) {
       // The client that withdrew it has seen the member as removed.
@@ -189,7 +189,7 @@ public final class PendingMembers {
       log.debug("the announced member was promoted or removed concurrently", e);
     } catch (StoreException e) {
       log.debug("cannot promote the announced member yet", e);
-      later.in(LOOK_MILLIS, () -> promote(member, cluster));
+      later.in(POLL_MILLIS, () -> promote(member, cluster));
     }
   }
 }

@@ -37,8 +37,8 @@ final class ClientWatch {
   private static final String TOO_LARGE =
       "a revision has more events than a response can hold; watch fewer keys, or without prev_kv";
 
-  private final GatewayContext home;
-  private final ResponseQueue<WatchResponse> answers;
+  private final GatewayContext context;
+  private final ResponseQueue<WatchResponse> responses;
   private final Term term;
   private final long id;
   private final BooleanSupplier isFull;
@@ -50,7 +50,7 @@ final class ClientWatch {
   private boolean isOver;
 
   private volatile boolean wantsProgress;
-  private volatile @Nullable Stretch present;
+  private volatile @Nullable WatchSegment present;
 
   /**
    * Prepares a watch.
@@ -61,15 +61,15 @@ final class ClientWatch {
    * @param onEnd notified when the watch ends for any reason; possibly twice
    */
   ClientWatch(
-      GatewayContext home,
-      ResponseQueue<WatchResponse> answers,
+      GatewayContext context,
+      ResponseQueue<WatchResponse> responses,
       Term term,
       long id,
       BooleanSupplier isFull,
       Function<Revision, CompletableFuture<Boolean>> authorization,
       Consumer<ClientWatch> onEnd) {
-    this.home = home;
-    this.answers = answers;
+    this.context = context;
+    this.responses = responses;
     this.term = term;
     this.id = id;
     this.isFull = isFull;
@@ -80,14 +80,14 @@ final class ClientWatch {
   /** Starts sending events. Without a start revision, the first event follows {@code now}. */
   void open(ReplicatedStore store, WatchCreateRequest request, Revision now) {
     follow(
-        new Stretch(
+        new WatchSegment(
             store,
             request,
             request.getStartRevision() == 0 ? now.next() : Revision.of(request.getStartRevision()),
             () -> {}));
   }
 
-  private void follow(Stretch next) {
+  private void follow(WatchSegment next) {
     present = next;
     try {
       next.open();
@@ -99,7 +99,7 @@ final class ClientWatch {
 
   /** Holds no lock: a store without threads calls listeners while it resumes. */
   void onFlow(boolean full) {
-    Stretch stretch = present;
+    WatchSegment stretch = present;
     if (stretch != null) {
       stretch.onFlow(full);
     }
@@ -107,7 +107,7 @@ final class ClientWatch {
 
   void requestProgress() {
     wantsProgress = true;
-    Stretch stretch = present;
+    WatchSegment stretch = present;
     if (stretch != null) {
       stretch.requestProgress();
     }
@@ -118,7 +118,7 @@ final class ClientWatch {
     synchronized (this) {
       if (!isOver) {
         isOver = true;
-        answers.send(
+        responses.send(
             WatchResponse.newBuilder()
                 .setHeader(header)
                 .setWatchId(id)
@@ -135,7 +135,7 @@ final class ClientWatch {
     synchronized (this) {
       isOver = true;
     }
-    Stretch stretch = present;
+    WatchSegment stretch = present;
     if (stretch != null) {
       stretch.leave();
     }
@@ -167,21 +167,21 @@ final class ClientWatch {
       }
       isOver = true;
     }
-    answers.fail(cause);
+    responses.fail(cause);
   }
 
   private void end(WatchResponse.Builder last, Revision revision) {
     synchronized (this) {
       if (!isOver) {
         isOver = true;
-        answers.send(addressed(last.setCanceled(true), revision));
+        responses.send(addressed(last.setCanceled(true), revision));
       }
     }
     onEnd.accept(this);
   }
 
-  private WatchResponse addressed(WatchResponse.Builder answer, Revision revision) {
-    return answer.setWatchId(id).setHeader(home.identity().header(revision, term)).build();
+  private WatchResponse addressed(WatchResponse.Builder response, Revision revision) {
+    return response.setWatchId(id).setHeader(context.identity().header(revision, term)).build();
   }
 
   private synchronized boolean isOver() {
@@ -189,11 +189,11 @@ final class ClientWatch {
   }
 
   /** One of this watch's successive watchers. */
-  private final class Stretch implements WatchHandler {
+  private final class WatchSegment implements WatchHandler {
     private final ReplicatedStore store;
     private final WatchCreateRequest request;
     private final Revision start;
-    private final Subscription room;
+    private final Subscription space;
     private volatile @Nullable Watcher watcher;
     private volatile boolean isLeft;
 
@@ -201,13 +201,14 @@ final class ClientWatch {
      * Prepares a watcher.
      *
      * @param start its start revision
-     * @param room the reservation for its first events
+     * @param space the reservation for its first events
      */
-    Stretch(ReplicatedStore store, WatchCreateRequest request, Revision start, Subscription room) {
+    WatchSegment(
+        ReplicatedStore store, WatchCreateRequest request, Revision start, Subscription space) {
       this.store = store;
       this.request = request;
       this.start = start;
-      this.room = room;
+      this.space = space;
     }
 
     void open() {
@@ -219,7 +220,7 @@ final class ClientWatch {
                   o -> {
                     WatchOptions options = WatchMessages.options(request, o).from(start);
                     return request.getProgressNotify()
-                        ? options.progressEvery(home.progressInterval())
+                        ? options.progressEvery(context.progressInterval())
                         : options;
                   },
                   this);
@@ -235,10 +236,10 @@ final class ClientWatch {
 
     /** The stream may have filled or drained before this watcher could be notified. */
     private void adjust() {
-      boolean told = false;
-      while (told != isFull.getAsBoolean()) {
-        told = !told;
-        onFlow(told);
+      boolean reported = false;
+      while (reported != isFull.getAsBoolean()) {
+        reported = !reported;
+        onFlow(reported);
       }
     }
 
@@ -246,7 +247,7 @@ final class ClientWatch {
       Watcher opened = watcher;
       if (opened != null && full) {
         opened.suspend();
-        room.close(); // A client that does not read must not keep the reservation from others.
+        space.close(); // A client that does not read must not keep the reservation from others.
       } else if (opened != null) {
         opened.resume();
       }
@@ -261,7 +262,7 @@ final class ClientWatch {
 
     void leave() {
       isLeft = true;
-      room.close();
+      space.close();
       Watcher opened = watcher;
       if (opened != null) {
         opened.close();
@@ -270,7 +271,7 @@ final class ClientWatch {
 
     @Override
     public void onEvents(WatchSignal.Events events) {
-      room.close();
+      space.close();
       CompletableFuture<Boolean> authorized = authorization.apply(events.revision());
       if (!authorized.isDone() || authorized.isCompletedExceptionally()) {
         resumeWhen(authorized, events.events().get(0).revision());
@@ -278,7 +279,7 @@ final class ClientWatch {
         // While the watcher is open: if it is compacted, the client has yet to be notified.
         Revision first = events.events().get(0).revision();
         leave();
-        answers.awaitRoom(kept -> follow(new Stretch(store, request, first, kept)));
+        responses.awaitBudget(kept -> follow(new WatchSegment(store, request, first, kept)));
       }
     }
 
@@ -289,7 +290,7 @@ final class ClientWatch {
           authorized,
           (granted, failure) -> {
             if (failure == null) {
-              follow(new Stretch(store, request, first, () -> {}));
+              follow(new WatchSegment(store, request, first, () -> {}));
             } else {
               fail(failure);
             }
@@ -302,7 +303,7 @@ final class ClientWatch {
       if (!(events.events() instanceof StoredList)) {
         return send(EventFragments.of(events, fragments, Long.MAX_VALUE));
       }
-      return answers.makeLarge(
+      return responses.makeLarge(
           bytesMax -> {
             List<EventFragments.Part> parts = EventFragments.of(events, fragments, bytesMax);
             if (!parts.isEmpty()) {
@@ -320,8 +321,8 @@ final class ClientWatch {
         // anything else arrives in between.
         return isOver
             || isLeft
-            || answers.sendAll(
-                parts.stream().map(part -> addressed(part.answer(), part.revision())).toList());
+            || responses.sendAll(
+                parts.stream().map(part -> addressed(part.response(), part.revision())).toList());
       }
     }
 
@@ -330,14 +331,14 @@ final class ClientWatch {
       synchronized (ClientWatch.this) {
         if (!isOver && !isLeft) {
           wantsProgress = false;
-          answers.send(addressed(WatchResponse.newBuilder(), progress.revision()));
+          responses.send(addressed(WatchResponse.newBuilder(), progress.revision()));
         }
       }
     }
 
     @Override
     public void onCompacted(WatchSignal.Compacted compacted) {
-      room.close();
+      space.close();
       end(
           WatchResponse.newBuilder().setCompactRevision(compacted.compactRevision().value()),
           Revision.ZERO);
@@ -345,7 +346,7 @@ final class ClientWatch {
 
     @Override
     public void onClosed(WatchSignal.Closed closed) {
-      room.close();
+      space.close();
       if (!isLeft) {
         Throwable cause = closed.cause();
         fail(cause == null ? new StoreClosedException() : cause);

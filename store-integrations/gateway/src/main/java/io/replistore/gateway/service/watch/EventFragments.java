@@ -31,7 +31,7 @@ final class EventFragments {
    *
    * @param revision the revision up to which the client then has all events
    */
-  record Part(WatchResponse.Builder answer, Revision revision) {}
+  record Part(WatchResponse.Builder response, Revision revision) {}
 
   private EventFragments(boolean fragments) {
     this.fragments = fragments;
@@ -64,8 +64,8 @@ final class EventFragments {
     reached = event.revision();
   }
 
-  private void cut(Revision revision, boolean goesOn) {
-    parts.add(new Part(open.setFragment(goesOn), revision));
+  private void cut(Revision revision, boolean continues) {
+    parts.add(new Part(open.setFragment(continues), revision));
     open = WatchResponse.newBuilder();
     openBytes = 0;
   }

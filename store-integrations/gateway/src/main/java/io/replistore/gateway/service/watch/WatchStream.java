@@ -34,19 +34,20 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
 
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-  private final GatewayContext home;
-  private final ResponseQueue<WatchResponse> answers;
+  private final GatewayContext context;
+  private final ResponseQueue<WatchResponse> responses;
   private final Caller caller;
   private final Map<Long, ClientWatch> watches = new ConcurrentHashMap<>();
   private long nextId;
   private volatile boolean isFull;
   private volatile boolean isClosed;
 
-  public WatchStream(GatewayContext home, ResponseQueue<WatchResponse> answers, Caller caller) {
-    this.home = home;
-    this.answers = answers;
+  public WatchStream(
+      GatewayContext context, ResponseQueue<WatchResponse> responses, Caller caller) {
+    this.context = context;
+    this.responses = responses;
     this.caller = caller;
-    answers.onFlow(this::onFlow);
+    responses.onFlow(this::onFlow);
   }
 
   private void onFlow(boolean full) {
@@ -58,11 +59,12 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
   public CompletableFuture<?> next(WatchRequest request) {
     return switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST ->
-          home.position(caller)
+          context
+              .position(caller)
               .thenAccept(header -> create(request.getCreateRequest(), header))
               .exceptionally(
                   failure -> {
-                    answers.fail(failure);
+                    responses.fail(failure);
                     return null;
                   });
       case CANCEL_REQUEST -> {
@@ -79,7 +81,7 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
 
   private void create(WatchCreateRequest request, Header now) {
     WatchResponse.Builder created =
-        WatchResponse.newBuilder().setHeader(home.header(now)).setCreated(true);
+        WatchResponse.newBuilder().setHeader(context.header(now)).setCreated(true);
     if (request.getStartRevision() < 0) {
       reject(created, EtcdStatus.COMPACTED.text());
       return;
@@ -91,7 +93,7 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
         reject(created, "mvcc: watcher range is empty");
         return;
       }
-      permit = Permit.granted(home.guard(), caller, access -> access.requireRead(range));
+      permit = Permit.granted(context.guard(), caller, access -> access.requireRead(range));
     } catch (StatusRuntimeException e) {
       reject(created, WatchMessages.reason(e));
       return;
@@ -112,7 +114,7 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
   }
 
   private void reject(WatchResponse.Builder created, String reason) {
-    answers.send(created.setWatchId(NO_ID).setCanceled(true).setCancelReason(reason).build());
+    responses.send(created.setWatchId(NO_ID).setCanceled(true).setCancelReason(reason).build());
   }
 
   private void open(
@@ -124,8 +126,8 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
     long id = request.getWatchId() == 0 ? freeId() : request.getWatchId();
     ClientWatch watch =
         new ClientWatch(
-            home,
-            answers,
+            context,
+            responses,
             now.term(),
             id,
             () -> isFull,
@@ -137,12 +139,12 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
             });
     watches.put(id, watch);
     // Before the first event can come.
-    answers.send(created.setWatchId(id).build());
+    responses.send(created.setWatchId(id).build());
     watch.open(caller.store(), request, now.revision());
     permit.whenRevoked(
         reason -> {
           watches.remove(id, watch);
-          watch.cancel(home.header(caller), WatchMessages.reason(reason));
+          watch.cancel(context.header(caller), WatchMessages.reason(reason));
         });
     if (isClosed) {
       watch.close();
@@ -159,7 +161,7 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
   private void cancel(long id) {
     ClientWatch watch = watches.remove(id);
     if (watch != null) {
-      watch.cancel(home.header(caller), "");
+      watch.cancel(context.header(caller), "");
     }
   }
 

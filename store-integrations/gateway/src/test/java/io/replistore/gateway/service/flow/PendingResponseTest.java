@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 
 class PendingResponseTest {
   @Test
-  void clientGoesAway_answerIsCancelled() {
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    new PendingResponse(answer).cancel();
-    assertThat(answer).isCancelled();
+  void clientGoesAway_responseIsCancelled() {
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
+    new PendingResponse(response).cancel();
+    assertThat(response).isCancelled();
   }
 
   @Test
-  void answerIsThere_isNotHeldUntilTheClientHasReadIt() {
+  void responseIsThere_isNotHeldUntilTheClientHasReadIt() {
     List<WeakReference<byte[]>> held = new ArrayList<>();
-    PendingResponse pending = answered(held);
+    PendingResponse pending = responded(held);
     pending.forget();
     await()
         .until(
@@ -31,9 +31,9 @@ class PendingResponseTest {
     pending.cancel();
   }
 
-  private static PendingResponse answered(List<WeakReference<byte[]>> held) {
-    byte[] answer = new byte[1 << 20];
-    held.add(new WeakReference<>(answer));
-    return new PendingResponse(CompletableFuture.completedFuture(answer));
+  private static PendingResponse responded(List<WeakReference<byte[]>> held) {
+    byte[] response = new byte[1 << 20];
+    held.add(new WeakReference<>(response));
+    return new PendingResponse(CompletableFuture.completedFuture(response));
   }
 }

@@ -22,7 +22,7 @@ public class ResponseQueueTest {
         }
 
         @Override
-        public void send(WatchResponse answer) {
+        public void send(WatchResponse response) {
           throw new AssertionError("not ready");
         }
 
@@ -32,17 +32,17 @@ public class ResponseQueueTest {
 
   private final SendBudget budget = new SendBudget(4L * SendBudget.STREAM_MAX, Runnable::run);
 
-  private ResponseQueue<WatchResponse> stream(List<Boolean> told) {
-    ResponseQueue<WatchResponse> answers = new ResponseQueue<>(STUCK, budget);
-    answers.onFlow(told::add);
-    return answers;
+  private ResponseQueue<WatchResponse> stream(List<Boolean> reported) {
+    ResponseQueue<WatchResponse> responses = new ResponseQueue<>(STUCK, budget);
+    responses.onFlow(reported::add);
+    return responses;
   }
 
-  public static void send(ResponseQueue<WatchResponse> answers, int bytes) {
-    answers.send(answer(bytes));
+  public static void send(ResponseQueue<WatchResponse> responses, int bytes) {
+    responses.send(response(bytes));
   }
 
-  private static WatchResponse answer(int bytes) {
+  private static WatchResponse response(int bytes) {
     return WatchResponse.newBuilder()
         .setCancelReasonBytes(ByteString.copyFrom(new byte[bytes]))
         .build();
@@ -50,12 +50,12 @@ public class ResponseQueueTest {
 
   @Test
   void oneStream_fullAfterItsShare() {
-    List<Boolean> told = new ArrayList<>();
-    ResponseQueue<WatchResponse> answers = stream(told);
-    send(answers, SendBudget.STREAM_MAX / 2);
-    assertThat(told).isEmpty();
-    send(answers, SendBudget.STREAM_MAX / 2);
-    assertThat(told).containsExactly(true);
+    List<Boolean> reported = new ArrayList<>();
+    ResponseQueue<WatchResponse> responses = stream(reported);
+    send(responses, SendBudget.STREAM_MAX / 2);
+    assertThat(reported).isEmpty();
+    send(responses, SendBudget.STREAM_MAX / 2);
+    assertThat(reported).containsExactly(true);
   }
 
   @Test
@@ -65,14 +65,14 @@ public class ResponseQueueTest {
       others.add(stream(new ArrayList<>()));
       send(others.get(i), SendBudget.STREAM_MAX);
     }
-    List<Boolean> told = new ArrayList<>();
-    send(stream(told), SendBudget.SMALL);
-    assertThat(told).containsExactly(true);
+    List<Boolean> reported = new ArrayList<>();
+    send(stream(reported), SendBudget.SMALL);
+    assertThat(reported).containsExactly(true);
 
     others.forEach(ResponseQueue::close);
-    List<Boolean> toldLater = new ArrayList<>();
-    send(stream(toldLater), SendBudget.SMALL);
-    assertThat(toldLater).isEmpty();
+    List<Boolean> notifiedLater = new ArrayList<>();
+    send(stream(notifiedLater), SendBudget.SMALL);
+    assertThat(notifiedLater).isEmpty();
   }
 
   @Test
@@ -91,17 +91,17 @@ public class ResponseQueueTest {
   @Test
   void manyUnreadResponses_holdBackTheNextRequest_untilHalfAreRead() {
     AtomicBoolean isReady = new AtomicBoolean();
-    ResponseQueue<WatchResponse> answers = new ResponseQueue<>(takingOne(isReady), budget);
+    ResponseQueue<WatchResponse> responses = new ResponseQueue<>(takingOne(isReady), budget);
     for (int i = 0; i <= 2 * ResponseQueue.WAITING_MAX; i++) {
-      assertThat(answers.whenRead()).isDone();
-      send(answers, 1);
+      assertThat(responses.whenRead()).isDone();
+      send(responses, 1);
     }
 
-    CompletableFuture<Boolean> read = answers.whenRead();
+    CompletableFuture<Boolean> read = responses.whenRead();
     for (int i = 0; i <= ResponseQueue.WAITING_MAX; i++) {
       assertThat(read).isNotDone();
       isReady.set(true);
-      answers.drain();
+      responses.drain();
     }
     assertThat(read).isDone();
   }
@@ -114,7 +114,7 @@ public class ResponseQueueTest {
       }
 
       @Override
-      public void send(WatchResponse answer) {
+      public void send(WatchResponse response) {
         isReady.set(false);
       }
 
@@ -127,21 +127,21 @@ public class ResponseQueueTest {
   void othersUseUpAll_largeEventsAreNotTaken_smallOnesAre() {
     ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
     send(others, 5 * SendBudget.STREAM_MAX);
-    ResponseQueue<WatchResponse> answers = stream(new ArrayList<>());
-    assertThat(answers.sendAll(List.of(answer(100)))).isTrue();
-    assertThat(answers.sendAll(List.of(answer(SendBudget.STREAM_MAX)))).isFalse();
+    ResponseQueue<WatchResponse> responses = stream(new ArrayList<>());
+    assertThat(responses.sendAll(List.of(response(100)))).isTrue();
+    assertThat(responses.sendAll(List.of(response(SendBudget.STREAM_MAX)))).isFalse();
 
     others.close();
-    assertThat(answers.sendAll(List.of(answer(SendBudget.STREAM_MAX)))).isTrue();
+    assertThat(responses.sendAll(List.of(response(SendBudget.STREAM_MAX)))).isTrue();
   }
 
   @Test
-  void manyWaitForRoom_asManyGetItAsThereIs() {
+  void manyWaitForSpace_asManyGetItAsThereIs() {
     ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
     send(others, 5 * SendBudget.STREAM_MAX);
     List<Subscription> rooms = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
-      stream(new ArrayList<>()).awaitRoom(rooms::add);
+      stream(new ArrayList<>()).awaitBudget(rooms::add);
     }
     assertThat(rooms).isEmpty();
 
@@ -154,38 +154,38 @@ public class ResponseQueueTest {
 
   @Test
   void largeOneIsBeingMade_othersWait() {
-    ResponseQueue<WatchResponse> answers = stream(new ArrayList<>());
+    ResponseQueue<WatchResponse> responses = stream(new ArrayList<>());
     List<Subscription> rooms = new ArrayList<>();
     boolean isMade =
         stream(new ArrayList<>())
             .makeLarge(
                 bytesMax -> {
-                  assertThat(answers.makeLarge(any -> true)).isFalse();
-                  answers.awaitRoom(rooms::add);
+                  assertThat(responses.makeLarge(any -> true)).isFalse();
+                  responses.awaitBudget(rooms::add);
                   return rooms.isEmpty();
                 });
     assertThat(isMade).isTrue();
     assertThat(rooms).hasSize(1);
-    assertThat(answers.makeLarge(any -> true)).isTrue();
+    assertThat(responses.makeLarge(any -> true)).isTrue();
   }
 
   @Test
-  void nobodyReads_thoseWhoWaitAreRefused_butNotWhileSomeGetRoom() {
+  void nobodyReads_thoseWhoWaitAreRejected_butNotWhileSomeGetSpace() {
     ResponseQueue<WatchResponse> others = stream(new ArrayList<>());
     send(others, 5 * SendBudget.STREAM_MAX);
     List<ResponseQueue<WatchResponse>> waiting = new ArrayList<>();
     List<Subscription> rooms = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       waiting.add(stream(new ArrayList<>()));
-      waiting.get(i).awaitRoom(rooms::add);
+      waiting.get(i).awaitBudget(rooms::add);
     }
-    budget.giveUpInVain();
+    budget.abortStalled();
     others.close();
     assertThat(rooms).hasSize(4);
-    budget.giveUpInVain();
+    budget.abortStalled();
     assertThat(waiting).allMatch(one -> one.ending().equals(Status.CANCELLED));
 
-    budget.giveUpInVain();
+    budget.abortStalled();
     assertThat(waiting.get(3).ending()).isEqualTo(Status.CANCELLED);
     assertThat(waiting.get(4).ending().getDescription()).contains("too many requests");
   }

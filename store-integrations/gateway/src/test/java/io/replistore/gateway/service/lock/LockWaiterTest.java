@@ -78,7 +78,7 @@ class LockWaiterTest {
           TestWatches.in(
               store,
               (range, options, listener) -> {
-                AtomicBoolean isTold = new AtomicBoolean();
+                AtomicBoolean isNotified = new AtomicBoolean();
                 Watcher opened =
                     store
                         .watch()
@@ -87,11 +87,11 @@ class LockWaiterTest {
                             options,
                             signal -> {
                               listener.onSignal(signal);
-                              isTold.set(true);
+                              isNotified.set(true);
                             });
                 if (isGone.compareAndSet(false, true)) {
                   leave(store, second);
-                  await().untilTrue(isTold);
+                  await().untilTrue(isNotified);
                 }
                 return opened;
               });

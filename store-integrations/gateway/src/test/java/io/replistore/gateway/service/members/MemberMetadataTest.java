@@ -34,8 +34,8 @@ class MemberMetadataTest {
     return new MemberMetadata(store, new EtcdIds("c", store.cluster().self()), calm);
   }
 
-  private static List<String> clientUrls(ReplicatedStore asked, MemberId member) {
-    return notes(asked, MemberMetadata.CALM).read(o -> o).clientUrls(member);
+  private static List<String> clientUrls(ReplicatedStore requested, MemberId member) {
+    return notes(requested, MemberMetadata.CALM).read(o -> o).clientUrls(member);
   }
 
   @Test

@@ -57,16 +57,16 @@ class ClientWatchTest {
     store.close();
   }
 
-  private void watch(ResponseQueue<WatchResponse> answers, WatchCreateRequest.Builder request) {
-    watch(store, answers, request);
+  private void watch(ResponseQueue<WatchResponse> responses, WatchCreateRequest.Builder request) {
+    watch(store, responses, request);
   }
 
   private static void watch(
       ReplicatedStore store,
-      ResponseQueue<WatchResponse> answers,
+      ResponseQueue<WatchResponse> responses,
       WatchCreateRequest.Builder request) {
     new ClientWatch(
-            HOME, answers, new Term(1), 7, () -> false, revision -> Permit.GRANTED, ended -> {})
+            HOME, responses, new Term(1), 7, () -> false, revision -> Permit.GRANTED, ended -> {})
         .open(
             store,
             request
@@ -86,8 +86,8 @@ class ClientWatchTest {
           }
 
           @Override
-          public void send(WatchResponse answer) {
-            read.add(answer);
+          public void send(WatchResponse response) {
+            read.add(response);
           }
 
           @Override
@@ -106,7 +106,7 @@ class ClientWatchTest {
   }
 
   @Test
-  void largeRevision_fragmentsAskedFor_comesInParts() {
+  void largeRevision_fragmentsRequested_comesInParts() {
     List<WatchResponse> read = new ArrayList<>();
     SendBudget enough = new SendBudget(32L * SendBudget.STREAM_MAX, Runnable::run);
     watch(reader(enough, read), largeDelete(store).setFragment(true));
@@ -117,29 +117,29 @@ class ClientWatchTest {
   @Test
   void revisionBeyondTheBudget_endsItsWatchAlone() {
     List<WatchResponse> read = new ArrayList<>();
-    ResponseQueue<WatchResponse> answers = reader(budget, read);
-    watch(answers, largeDelete(store));
+    ResponseQueue<WatchResponse> responses = reader(budget, read);
+    watch(responses, largeDelete(store));
     assertThat(read).singleElement().matches(WatchResponse::getCanceled);
     assertThat(read.get(0).getCancelReason()).contains("watch fewer keys");
-    assertThat(answers.ending()).isSameAs(Status.CANCELLED);
+    assertThat(responses.ending()).isSameAs(Status.CANCELLED);
     assertThat(store.metrics().watchers()).isZero();
   }
 
   @Test
-  void storeClosesWhileEventsWaitForRoom_clientIsToldToGoOnElsewhere() {
-    ResponseQueue<WatchResponse> answers = new ResponseQueue<>(ResponseQueueTest.STUCK, budget);
-    watch(answers, WatchCreateRequest.newBuilder());
+  void storeClosesWhileEventsWaitForSpace_clientIsNotifiedToResumeElsewhere() {
+    ResponseQueue<WatchResponse> responses = new ResponseQueue<>(ResponseQueueTest.STUCK, budget);
+    watch(responses, WatchCreateRequest.newBuilder());
     ResponseQueueTest.send(others, 9 * SendBudget.STREAM_MAX);
     store.kv().put(Bytes.utf8("k"), Bytes.of(new byte[SendBudget.STREAM_MAX]), o -> o);
     assertThat(store.metrics().watchers()).isZero();
 
     store.close();
     others.close();
-    assertThat(answers.ending()).isSameAs(EtcdStatus.STOPPED.status());
+    assertThat(responses.ending()).isSameAs(EtcdStatus.STOPPED.status());
   }
 
   @Test
-  void largeRevision_compactedBeforeThereIsRoom_clientIsTold() {
+  void largeRevision_compactedBeforeThereIsSpace_clientIsNotified() {
     List<WatchResponse> read = new CopyOnWriteArrayList<>();
     ResponseQueueTest.send(others, 9 * SendBudget.STREAM_MAX);
     try (ReplicatedStore threaded = InMemoryStore.create()) {

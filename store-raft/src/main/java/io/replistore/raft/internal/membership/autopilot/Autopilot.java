@@ -83,28 +83,28 @@ public final class Autopilot {
    * @return whether it is a member; fails with {@link NotLeaderSignal} if this member is not the
    *     leader
    */
-  public CompletableFuture<Boolean> onWishes(MemberSettings told) {
+  public CompletableFuture<Boolean> onSettings(MemberSettings reported) {
     MemberTable table = members.table();
     if (!leadership.view().isLeading() || table.isEmpty()) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
-    survey.wishes().put(told, table);
-    if (handsOverVote(told)) {
+    survey.settings().put(reported, table);
+    if (transfersVote(reported)) {
       pollNow.run();
     }
-    return CompletableFuture.completedFuture(table.get(told.member()).isPresent());
+    return CompletableFuture.completedFuture(table.get(reported.member()).isPresent());
   }
 
-  private boolean handsOverVote(MemberSettings told) {
-    return told.neverVotes()
-        && members.voters().contains(told.member())
-        && new ScaleDown(members.all().stream().map(Member::id).toList(), told.voters())
-            .stops(told.member());
+  private boolean transfersVote(MemberSettings reported) {
+    return reported.neverVotes()
+        && members.voters().contains(reported.member())
+        && new ScaleDown(members.all().stream().map(Member::id).toList(), reported.voters())
+            .stops(reported.member());
   }
 
   /** The address announced by an instance that wants to join; empty if it has not announced one. */
   public Optional<String> waitingAt(MemberId id) {
-    return survey.wishes().newcomers(members.table()).stream()
+    return survey.settings().newcomers(members.table()).stream()
         .filter(one -> one.member().equals(id))
         .map(MemberSettings::address)
         .findFirst();
@@ -122,7 +122,7 @@ public final class Autopilot {
     LeaderTracker.View view = leadership.view();
     if (!view.isLeading()) {
       term = 0;
-      survey.wishes().clear();
+      survey.settings().clear();
       return null;
     }
     if (view.term() != term) {
@@ -134,7 +134,7 @@ public final class Autopilot {
           "autopilot is off because the leader is configured without voters; membership changes are manual";
     } else if (running == null) {
       AutopilotAction next =
-          VoterPlanner.next(survey.situation(config.voters().getAsInt(), recentFailure()));
+          VoterPlanner.next(survey.observation(config.voters().getAsInt(), recentFailure()));
       explain(survey.excluded().map(more -> next.reason() + "; " + more).orElse(next.reason()));
       running = begun(next);
       return running;
@@ -159,8 +159,8 @@ public final class Autopilot {
     return failure != null
             && survey.time().minus(failedAt).compareTo(pause) < 0
             && survey.dependable().stream()
-                .flatMap(id -> survey.wishes().of(id).stream())
-                .noneMatch(this::handsOverVote)
+                .flatMap(id -> survey.settings().of(id).stream())
+                .noneMatch(this::transfersVote)
         ? Optional.of("the last step failed: " + failure)
         : Optional.empty();
   }
@@ -188,7 +188,7 @@ public final class Autopilot {
       return begun(Action.DEMOTE, new MemberChange.Demote(demote.member()), step);
     } else if (step instanceof AutopilotAction.Forget forget) {
       return begun(Action.FORGET, new MemberChange.Forget(forget.member()), step);
-    } else if (step instanceof AutopilotAction.TakeIn in) {
+    } else if (step instanceof AutopilotAction.Admit in) {
       return begun(Action.TAKE_IN, new MemberChange.AddLearner(in.member(), in.address()), step);
     }
     return null;
@@ -207,7 +207,7 @@ public final class Autopilot {
         step.change().member(),
         step.reason());
     return step.change() instanceof MemberChange.AddLearner add
-        ? leader.takeIn(add)
+        ? leader.admit(add)
         : leader.change(step.change());
   }
 
@@ -230,7 +230,7 @@ public final class Autopilot {
     failedAt = survey.time();
     if (step.action() == Action.TAKE_IN) {
       // It will announce itself again, and then be last in the queue.
-      survey.wishes().remove(step.change().member());
+      survey.settings().remove(step.change().member());
     }
   }
 
@@ -241,14 +241,14 @@ public final class Autopilot {
     }
     MemberTable table = members.table();
     List<Member> voters = members.all().stream().filter(Member::voter).toList();
-    Set<MemberId> answering = survey.dependable();
-    int alive = (int) voters.stream().filter(member -> answering.contains(member.id())).count();
+    Set<MemberId> responding = survey.dependable();
+    int alive = (int) voters.stream().filter(member -> responding.contains(member.id())).count();
     return Optional.of(
         new Arrangement(
             members.all(),
             config.voters(),
             Math.max(0, alive - (voters.size() / 2 + 1)),
-            survey.wishes().newcomers(table).stream().map(MemberSettings::member).toList(),
+            survey.settings().newcomers(table).stream().map(MemberSettings::member).toList(),
             table.heldBy(),
             Optional.ofNullable(running)
                 .map(step -> new Arrangement.Step(step.action(), step.change().member())),

@@ -17,7 +17,7 @@ public sealed interface AutopilotAction {
   record Forget(MemberId member, String reason) implements AutopilotAction {}
 
   /** Admits a new member as a learner. */
-  record TakeIn(MemberId member, String address, String reason) implements AutopilotAction {}
+  record Admit(MemberId member, String address, String reason) implements AutopilotAction {}
 
   /** Does nothing. */
   record Rest(String reason) implements AutopilotAction {}

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /** The application's interface to the autopilot. Calls block. */
 public final class AutopilotView {
   private static final Logger log = LoggerFactory.getLogger(AutopilotView.class);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(50);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
   /** How long closing waits for a vote handover; well within a pod's default grace period. */
   private static final Duration HANDOVER_MAX = Duration.ofSeconds(5);
@@ -43,8 +43,8 @@ public final class AutopilotView {
   /** The leader's autopilot status. */
   public Arrangement arrangement() {
     long deadline = context.timing().deadlines().after(context.config().requestTimeout());
-    Optional<Arrangement> told = untilAnswered(this::ask, deadline, () -> false);
-    return told.orElseThrow(
+    Optional<Arrangement> reported = retryUntilResponse(this::query, deadline, () -> false);
+    return reported.orElseThrow(
         () ->
             context.leadership().view().leader() == null
                 ? context.leadership().noLeader()
@@ -52,7 +52,7 @@ public final class AutopilotView {
   }
 
   /** One non-blocking attempt to get the status. */
-  public CompletableFuture<Arrangement> ask() {
+  public CompletableFuture<Arrangement> query() {
     MemberId other = context.leadership().view().leader();
     Optional<Arrangement> own = leader.arrangement();
     if (own.isPresent()) {
@@ -66,8 +66,8 @@ public final class AutopilotView {
             .thenCompose(AutopilotView::read);
   }
 
-  private static CompletableFuture<Arrangement> read(RpcCodec.Answer answer) {
-    return answer instanceof RpcCodec.Answer.Done done
+  private static CompletableFuture<Arrangement> read(RpcCodec.Response response) {
+    return response instanceof RpcCodec.Response.Done done
         ? CompletableFuture.completedFuture(
             AutopilotCodec.decodeArrangement(done.payload().bytes()))
         : CompletableFuture.failedFuture(new NotLeaderSignal());
@@ -85,7 +85,7 @@ public final class AutopilotView {
     announcer.setLeaving(true);
     long deadline = context.timing().deadlines().after(timeout);
     try {
-      return untilAnswered(this::beGone, deadline, isOver).isPresent();
+      return retryUntilResponse(this::beGone, deadline, isOver).isPresent();
     } catch (UnavailableException e) {
       stay();
       throw new IndeterminateException("interrupted while leaving", e);
@@ -94,7 +94,7 @@ public final class AutopilotView {
 
   /** Completes if the leader responds that this member has been removed; fails otherwise. */
   private CompletableFuture<Boolean> beGone() {
-    return tell()
+    return send()
         .thenCompose(
             isMember ->
                 isMember
@@ -106,7 +106,7 @@ public final class AutopilotView {
    * Before this member closes: if that could be part of a scale-down that costs the quorum, waits
    * for a limited time until a learner has its vote. It stays a member.
    */
-  public void handOverVote() {
+  public void transferVote() {
     Members members = context.members();
     OptionalInt wanted = context.config().voters();
     if (wanted.isEmpty()
@@ -120,7 +120,8 @@ public final class AutopilotView {
     // Applications often close on a thread that has been interrupted.
     boolean wasInterrupted = Thread.interrupted();
     try {
-      Optional<Boolean> unused = untilAnswered(this::beLearner, deadline, () -> !members.isVoter());
+      Optional<Boolean> unused =
+          retryUntilResponse(this::beLearner, deadline, () -> !members.isVoter());
     } catch (UnavailableException e) {
       wasInterrupted = true;
     } finally {
@@ -140,23 +141,23 @@ public final class AutopilotView {
   /** Completes if this member has no vote; otherwise repeats the request, and fails. */
   private CompletableFuture<Boolean> beLearner() {
     return context.members().isVoter()
-        ? tell().thenCompose(isMember -> CompletableFuture.failedFuture(new NotLeaderSignal()))
+        ? send().thenCompose(isMember -> CompletableFuture.failedFuture(new NotLeaderSignal()))
         : CompletableFuture.completedFuture(true);
   }
 
-  private CompletableFuture<Boolean> tell() {
+  private CompletableFuture<Boolean> send() {
     return context.leadership().view().isLeading()
-        ? leader.onWishes(announcer.own())
-        : announcer.tell();
+        ? leader.onSettings(announcer.own())
+        : announcer.send();
   }
 
   /** Cancels leaving; the leader must be notified before it acts. */
   public void stay() {
     announcer.setLeaving(false);
-    CompletableFuture<?> unused = tell();
+    CompletableFuture<?> unused = send();
   }
 
-  private <T> Optional<T> untilAnswered(
+  private <T> Optional<T> retryUntilResponse(
       Supplier<CompletableFuture<T>> question, long deadlineNanos, BooleanSupplier isOver) {
     while (true) {
       try {
@@ -170,7 +171,7 @@ public final class AutopilotView {
         Thread.currentThread().interrupt();
         throw new UnavailableException("interrupted while waiting", e);
       }
-      Deadlines.pause(LOOK_EVERY);
+      Deadlines.pause(CHECK_INTERVAL);
     }
   }
 }

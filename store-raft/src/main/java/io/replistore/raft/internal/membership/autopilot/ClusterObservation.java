@@ -38,45 +38,45 @@ public record ClusterObservation(
    *
    * @param id its name
    * @param votes whether it is a voter now
-   * @param wish the role that it requests
+   * @param intent the role that it requests
    * @param zone its zone; empty if not set
-   * @param answers whether it responded to the last poll
-   * @param lasting how long {@code answers} has had this value
+   * @param responses whether it responded to the last poll
+   * @param lasting how long {@code responses} has had this value
    * @param progress how much of the data it has
    * @param awaitsReplacement whether it is not ready until an unreachable voter has been replaced
    */
   public record Known(
       MemberId id,
       boolean votes,
-      Wish wish,
+      Intent intent,
       String zone,
-      boolean answers,
+      boolean responses,
       Duration lasting,
       Progress progress,
       boolean awaitsReplacement) {
     /** Whether it has been unreachable for at least {@code patience}. */
     boolean isSilentFor(Duration patience) {
-      return !answers && lasting.compareTo(patience) >= 0;
+      return !responses && lasting.compareTo(patience) >= 0;
     }
 
     /** Whether it has responded to every poll for at least {@code patience}. */
     boolean isSteadyFor(Duration patience) {
-      return answers && lasting.compareTo(patience) >= 0;
+      return responses && lasting.compareTo(patience) >= 0;
     }
 
     /** Whether it asks to be a learner. The request of one that has closed since is stale. */
     boolean givesUpVote() {
-      return answers && wish == Wish.NEVER_VOTES;
+      return responses && intent == Intent.NEVER_VOTES;
     }
 
     /** Whether it may vote, now or later. */
     boolean isEligible() {
-      return wish == Wish.MAY_VOTE;
+      return intent == Intent.MAY_VOTE;
     }
   }
 
   /** The role that a member requests. */
-  public enum Wish {
+  public enum Intent {
     /** A voter or a learner, as the cluster needs. */
     MAY_VOTE,
     /** A learner: by configuration, or because it is closing. */

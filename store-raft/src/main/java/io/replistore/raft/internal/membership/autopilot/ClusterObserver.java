@@ -9,10 +9,10 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.ReplicationControl;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
-import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import io.replistore.raft.internal.membership.change.MembershipLeader;
 import io.replistore.raft.internal.membership.health.MemberReports;
 import io.replistore.raft.internal.wire.MemberSettings;
@@ -38,7 +38,7 @@ final class ClusterObserver {
   private static final int TIMEOUTS_PER_ROUND = 10;
 
   /** How many newcomers the leader tries to reach after each round. */
-  private static final int TRIED_AT_ONCE = 8;
+  private static final int CONCURRENT_PROBES_MAX = 8;
 
   private final MemberContext context;
   private final RaftStoreConfig config;
@@ -46,7 +46,7 @@ final class ClusterObserver {
   private final MemberReports reports;
   private final ReplicationControl replication;
   private final SettingsReporter self;
-  private final SettingsRegistry wishes;
+  private final SettingsRegistry settings;
   private final FailureDetector watch;
   private long lastRoundNanos;
 
@@ -62,13 +62,13 @@ final class ClusterObserver {
     this.replication = replication;
     this.self = self;
     Duration longest = config.electionTimeout().multipliedBy(TIMEOUTS_PER_ROUND);
-    this.wishes = new SettingsRegistry(context.ticker(), longest.multipliedBy(2));
+    this.settings = new SettingsRegistry(context.ticker(), longest.multipliedBy(2));
     this.watch = new FailureDetector(longest);
   }
 
   /** The settings that instances have announced. Any thread. */
-  SettingsRegistry wishes() {
-    return wishes;
+  SettingsRegistry settings() {
+    return settings;
   }
 
   /** The time that this leader has observed. */
@@ -85,11 +85,11 @@ final class ClusterObserver {
   /** Called after each polling round. */
   void onRound() {
     long now = context.ticker().nanos();
-    wishes.look(members.table());
+    settings.check(members.table());
     watch.onRound(
         Duration.ofNanos(now - lastRoundNanos),
         members.table().members().stream().map(MemberEntry::id).toList(),
-        answering(),
+        responding(),
         Set.copyOf(members.voters()));
     lastRoundNanos = now;
   }
@@ -97,16 +97,16 @@ final class ClusterObserver {
   /**
    * The members that responded to the last poll and are serving, including this one. Any thread.
    */
-  private Set<MemberId> answering() {
-    Set<MemberId> answering = new HashSet<>(members.others());
-    answering.removeIf(id -> !reports.isServing(id));
-    answering.add(members.self());
-    return answering;
+  private Set<MemberId> responding() {
+    Set<MemberId> responding = new HashSet<>(members.others());
+    responding.removeIf(id -> !reports.isServing(id));
+    responding.add(members.self());
+    return responding;
   }
 
-  /** Those of {@link #answering} that a quorum can rely on. Any thread. */
+  /** Those of {@link #responding} that a quorum can rely on. Any thread. */
   Set<MemberId> dependable() {
-    Set<MemberId> dependable = answering();
+    Set<MemberId> dependable = responding();
     dependable.removeIf(id -> reports.isIn(id, MemberState.STALLED));
     return dependable;
   }
@@ -116,13 +116,13 @@ final class ClusterObserver {
    *
    * @param obstacle a reason that blocks every step, if one is already known
    */
-  ClusterObservation situation(int votersWanted, Optional<String> obstacle) {
+  ClusterObservation observation(int votersWanted, Optional<String> obstacle) {
     MemberTable table = members.table();
     List<MemberSettings> newcomers =
-        wishes.newcomers(table).stream().filter(one -> disagreement(one).isEmpty()).toList();
+        settings.newcomers(table).stream().filter(one -> disagreement(one).isEmpty()).toList();
     newcomers.stream()
-        .filter(one -> !wishes.isReached(one.member()))
-        .limit(TRIED_AT_ONCE)
+        .filter(one -> !settings.isReached(one.member()))
+        .limit(CONCURRENT_PROBES_MAX)
         .forEach(this::reach);
     return new ClusterObservation(
         votersWanted,
@@ -132,7 +132,7 @@ final class ClusterObserver {
         sinceVotersChanged(),
         table.members().stream().map(this::known).toList(),
         newcomers.stream()
-            .filter(one -> wishes.isReached(one.member()))
+            .filter(one -> settings.isReached(one.member()))
             .map(one -> new Newcomer(one.member(), one.address()))
             .toList());
   }
@@ -146,7 +146,7 @@ final class ClusterObserver {
     if (table.isEmpty()) {
       return Optional.of("the cluster is bootstrapping");
     }
-    if (table.founding() == 0) {
+    if (table.clusterId() == 0) {
       return Optional.of("some members may run an older release");
     }
     if (table.heldBy().isPresent()) {
@@ -157,15 +157,15 @@ final class ClusterObserver {
           "a membership change for " + table.pending().get().change().member() + " is in progress");
     }
     return members.others().stream()
-        .filter(watch::answers)
+        .filter(watch::responds)
         .flatMap(id -> disagreementWith(id).stream())
         .findFirst();
   }
 
   private Optional<String> disagreementWith(MemberId id) {
-    Optional<MemberSettings> told = wishes.of(id);
-    return told.isPresent()
-        ? disagreement(told.get())
+    Optional<MemberSettings> reported = settings.of(id);
+    return reported.isPresent()
+        ? disagreement(reported.get())
         : Optional.of(id + " is configured without voters, or runs an older release");
   }
 
@@ -189,30 +189,30 @@ final class ClusterObserver {
   private Known known(MemberEntry member) {
     MemberId id = member.id();
     boolean isSelf = id.equals(members.self());
-    Optional<MemberSettings> told = isSelf ? Optional.of(self.own()) : wishes.of(id);
+    Optional<MemberSettings> reported = isSelf ? Optional.of(self.own()) : settings.of(id);
     return new Known(
         id,
         member.voter(),
-        told.map(ClusterObserver::wish).orElse(Wish.MAY_VOTE),
-        told.map(MemberSettings::zone).orElse(""),
-        watch.answers(id),
+        reported.map(ClusterObserver::intent).orElse(Intent.MAY_VOTE),
+        reported.map(MemberSettings::zone).orElse(""),
+        watch.responds(id),
         watch.lasting(id),
         isSelf ? Progress.CAUGHT_UP : progress(id),
         reports.isIn(id, MemberState.REPLACING_VOTER));
   }
 
-  private static Wish wish(MemberSettings told) {
-    if (told.leaves()) {
-      return Wish.LEAVES;
+  private static Intent intent(MemberSettings reported) {
+    if (reported.leaves()) {
+      return Intent.LEAVES;
     }
-    return told.neverVotes() ? Wish.NEVER_VOTES : Wish.MAY_VOTE;
+    return reported.neverVotes() ? Intent.NEVER_VOTES : Intent.MAY_VOTE;
   }
 
   private Progress progress(MemberId id) {
     long applied =
         reports
-            .heard(id)
-            .flatMap(MemberReports.Heard::report)
+            .lastReport(id)
+            .flatMap(MemberReports.LastReport::report)
             .map(MemberReport::appliedIndex)
             .orElse(0L);
     if (applied == 0 || replication.isSendingSnapshot(id)) {
@@ -227,7 +227,7 @@ final class ClusterObserver {
    * Why an instance is not admitted while its options differ; empty if there is no such instance.
    */
   Optional<String> excluded() {
-    return wishes.newcomers(members.table()).stream()
+    return settings.newcomers(members.table()).stream()
         .flatMap(one -> disagreement(one).stream())
         .findFirst();
   }
@@ -243,12 +243,13 @@ final class ClusterObserver {
                 RpcCodec.Kind.REPORT,
                 RpcCodec.encodeMember(members.self()),
                 reports.timeout())
-            .handle((answer, error) -> onTried(newcomer, answer instanceof RpcCodec.Answer.Done));
+            .handle(
+                (response, error) -> onTried(newcomer, response instanceof RpcCodec.Response.Done));
   }
 
   private boolean onTried(MemberSettings newcomer, boolean isReached) {
-    boolean isNews = wishes.onTried(newcomer, isReached);
-    if (isNews && !isReached) {
+    boolean isChange = settings.onTried(newcomer, isReached);
+    if (isChange && !isReached) {
       log.warn(
           "a joining instance is unreachable at its configured address store={} member={} other={} address={}",
           members.cluster(),
@@ -256,6 +257,6 @@ final class ClusterObserver {
           newcomer.member(),
           newcomer.address());
     }
-    return isNews;
+    return isChange;
   }
 }

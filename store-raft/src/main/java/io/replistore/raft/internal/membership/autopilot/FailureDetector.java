@@ -23,7 +23,7 @@ public final class FailureDetector {
   private Set<MemberId> voters = Set.of();
 
   /** Since when a member has been reachable, or unreachable. */
-  private record Seen(boolean answers, Duration since) {}
+  private record Seen(boolean responses, Duration since) {}
 
   /**
    * Creates the tracker.
@@ -47,21 +47,21 @@ public final class FailureDetector {
    *
    * @param sinceLast the time since the last round
    * @param present all members
-   * @param answering the members that responded
+   * @param responding the members that responded
    * @param voting the voters
    */
   public void onRound(
       Duration sinceLast,
       Collection<MemberId> present,
-      Set<MemberId> answering,
+      Set<MemberId> responding,
       Set<MemberId> voting) {
     time = time.plus(sinceLast.compareTo(stepMax) > 0 ? stepMax : sinceLast);
     seen.keySet().retainAll(present);
     for (MemberId id : present) {
-      boolean answers = answering.contains(id);
+      boolean responses = responding.contains(id);
       Seen last = seen.get(id);
-      if (last == null || last.answers() != answers) {
-        seen.put(id, new Seen(answers, time));
+      if (last == null || last.responses() != responses) {
+        seen.put(id, new Seen(responses, time));
       }
     }
     if (!voters.equals(voting)) {
@@ -81,9 +81,9 @@ public final class FailureDetector {
   }
 
   /** Whether {@code id} responded to the last poll. */
-  public boolean answers(MemberId id) {
+  public boolean responds(MemberId id) {
     Seen last = seen.get(id);
-    return last != null && last.answers();
+    return last != null && last.responses();
   }
 
   /** How long {@code id} has been reachable, or unreachable. */

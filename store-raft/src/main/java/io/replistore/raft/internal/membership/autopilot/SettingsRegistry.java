@@ -20,18 +20,18 @@ final class SettingsRegistry {
   private final Duration memory;
 
   /** In arrival order. Guarded by itself. */
-  private final Map<MemberId, Told> told = new LinkedHashMap<>();
+  private final Map<MemberId, Reported> reported = new LinkedHashMap<>();
 
   /**
    * An instance's announcement.
    *
-   * @param wishes its latest settings
+   * @param settings its latest settings
    * @param nanos when it announced them
    * @param way whether this leader can reach it at its address
    * @param isMember whether it has been a member since. If it no longer is, the announcement is
    *     stale, because the instance may be closed.
    */
-  private record Told(MemberSettings wishes, long nanos, Way way, boolean isMember) {}
+  private record Reported(MemberSettings settings, long nanos, Way way, boolean isMember) {}
 
   private enum Way {
     UNKNOWN,
@@ -49,94 +49,97 @@ final class SettingsRegistry {
     this.memory = memory;
   }
 
-  void put(MemberSettings wishes, MemberTable table) {
-    synchronized (told) {
-      Told before = told.get(wishes.member());
-      if (before == null && told.size() >= NEWCOMERS_MAX + MemberTable.LEARNERS_MAX) {
+  void put(MemberSettings settings, MemberTable table) {
+    synchronized (reported) {
+      Reported before = reported.get(settings.member());
+      if (before == null && reported.size() >= NEWCOMERS_MAX + MemberTable.LEARNERS_MAX) {
         return; // it will retry
       }
       Way way =
-          before != null && before.wishes().address().equals(wishes.address())
+          before != null && before.settings().address().equals(settings.address())
               ? before.way()
               : Way.UNKNOWN;
-      boolean isMember = table.get(wishes.member()).isPresent();
-      told.put(wishes.member(), new Told(wishes, ticker.nanos(), way, isMember));
+      boolean isMember = table.get(settings.member()).isPresent();
+      reported.put(settings.member(), new Reported(settings, ticker.nanos(), way, isMember));
     }
   }
 
   /** Records which instances have become members. Must be called periodically. */
-  void look(MemberTable table) {
-    synchronized (told) {
-      told.replaceAll(
+  void check(MemberTable table) {
+    synchronized (reported) {
+      reported.replaceAll(
           (id, one) ->
               table.get(id).isPresent()
-                  ? new Told(one.wishes(), one.nanos(), one.way(), true)
+                  ? new Reported(one.settings(), one.nanos(), one.way(), true)
                   : one);
     }
   }
 
   /**
-   * Records whether a joining instance was reached at the address in {@code wishes}.
+   * Records whether a joining instance was reached at the address in {@code settings}.
    *
    * @return whether this differs from the previous result
    */
-  boolean onTried(MemberSettings wishes, boolean isReached) {
-    synchronized (told) {
-      Told before = told.get(wishes.member());
-      if (before == null || !before.wishes().address().equals(wishes.address())) {
+  boolean onTried(MemberSettings settings, boolean isReached) {
+    synchronized (reported) {
+      Reported before = reported.get(settings.member());
+      if (before == null || !before.settings().address().equals(settings.address())) {
         return false;
       }
       if (!isReached) {
-        told.remove(wishes.member()); // it is tried again after all others
+        reported.remove(settings.member()); // it is tried again after all others
       }
       Way way = isReached ? Way.OPEN : Way.CLOSED;
-      told.put(wishes.member(), new Told(before.wishes(), before.nanos(), way, before.isMember()));
+      reported.put(
+          settings.member(),
+          new Reported(before.settings(), before.nanos(), way, before.isMember()));
       return before.way() != way;
     }
   }
 
   Optional<MemberSettings> of(MemberId id) {
-    synchronized (told) {
-      return Optional.ofNullable(told.get(id)).map(Told::wishes);
+    synchronized (reported) {
+      return Optional.ofNullable(reported.get(id)).map(Reported::settings);
     }
   }
 
   boolean isReached(MemberId id) {
-    synchronized (told) {
-      Told known = told.get(id);
+    synchronized (reported) {
+      Reported known = reported.get(id);
       return known != null && known.way() == Way.OPEN;
     }
   }
 
   /** Drops the announcement of {@code id}. If it is running, it will announce again. */
   void remove(MemberId id) {
-    synchronized (told) {
-      told.remove(id);
+    synchronized (reported) {
+      reported.remove(id);
     }
   }
 
   void clear() {
-    synchronized (told) {
-      told.clear();
+    synchronized (reported) {
+      reported.clear();
     }
   }
 
   /** The instances that want to join, in arrival order. */
   List<MemberSettings> newcomers(MemberTable table) {
     List<MemberSettings> newcomers = new ArrayList<>();
-    synchronized (told) {
-      told.values()
+    synchronized (reported) {
+      reported
+          .values()
           .removeIf(
               one ->
-                  table.get(one.wishes().member()).isEmpty()
+                  table.get(one.settings().member()).isEmpty()
                       && ticker.nanos() - one.nanos() > memory.toNanos());
-      for (Told one : told.values()) {
-        MemberSettings wishes = one.wishes();
+      for (Reported one : reported.values()) {
+        MemberSettings settings = one.settings();
         if (!one.isMember()
-            && table.get(wishes.member()).isEmpty()
-            && !table.removed().contains(wishes.member())
-            && !wishes.leaves()) {
-          newcomers.add(wishes);
+            && table.get(settings.member()).isEmpty()
+            && !table.removed().contains(settings.member())
+            && !settings.leaves()) {
+          newcomers.add(settings);
         }
       }
     }

@@ -27,7 +27,7 @@ public final class SettingsReporter {
   private static final int ROUNDS_BETWEEN = 10;
 
   /** How many peers are contacted at a time while there is no leader. */
-  private static final int ASKED_AT_ONCE = 3;
+  private static final int CONCURRENT_REQUESTS_MAX = 3;
 
   /** Followers learn of a new leader before it accepts announcements, so these are retried. */
   private static final int NEW_LEADER_ATTEMPTS = 10;
@@ -42,9 +42,9 @@ public final class SettingsReporter {
   private final Duration timeout;
   private final BooleanSupplier isServing;
   private final AtomicInteger turn = new AtomicInteger();
-  private volatile LeaderTracker.View told;
+  private volatile LeaderTracker.View reported;
 
-  /** Only used by {@link #look}, which one thread calls at a time. */
+  /** Only used by {@link #check}, which one thread calls at a time. */
   private int roundsSince;
 
   private volatile boolean isLeaving;
@@ -64,7 +64,7 @@ public final class SettingsReporter {
     leadership = context.leadership();
     calls = context.calls();
     timeout = context.config().electionTimeout();
-    told = leadership.view();
+    reported = leadership.view();
   }
 
   /** This instance's settings. */
@@ -90,8 +90,8 @@ public final class SettingsReporter {
   }
 
   private boolean announces() {
-    boolean hasWishes = config.voters().isPresent() || config.neverVotes();
-    return hasWishes && !isLeaving && isServing.getAsBoolean() && !leadership.view().isLeading();
+    boolean hasSettings = config.voters().isPresent() || config.neverVotes();
+    return hasSettings && !isLeaving && isServing.getAsBoolean() && !leadership.view().isLeading();
   }
 
   /**
@@ -100,43 +100,43 @@ public final class SettingsReporter {
    */
   public void onLeadership(LeaderTracker.View view) {
     if (view.leader() != null && members.isAdded()) {
-      retries.soon(() -> tellNewLeader(view, NEW_LEADER_ATTEMPTS));
+      retries.soon(() -> notifyNewLeader(view, NEW_LEADER_ATTEMPTS));
     }
   }
 
-  private void tellNewLeader(LeaderTracker.View view, int attempts) {
+  private void notifyNewLeader(LeaderTracker.View view, int attempts) {
     if (attempts == 0 || !announces() || !view.equals(leadership.view())) {
       return;
     }
     Retries.begin(
-        this::tell,
+        this::send,
         (isMember, error) -> {
           if (error != null) {
             retries.after(
                 NEW_LEADER_BACKOFF,
                 new CompletableFuture<>(),
-                () -> tellNewLeader(view, attempts - 1));
+                () -> notifyNewLeader(view, attempts - 1));
           }
         });
   }
 
   /** Must be called periodically. */
-  public void look() {
+  public void check() {
     if (!announces()) {
       return;
     }
     LeaderTracker.View view = leadership.view();
-    if (view.leader() != null && told.equals(view) && ++roundsSince < ROUNDS_BETWEEN) {
+    if (view.leader() != null && reported.equals(view) && ++roundsSince < ROUNDS_BETWEEN) {
       return;
     }
     roundsSince = 0;
     CompletableFuture<?> unused =
-        tell()
+        send()
             .whenComplete(
                 (isMember, error) -> {
                   isWaiting = error == null && !isMember;
                   if (error == null && isMember) {
-                    told = view;
+                    reported = view;
                   }
                 });
   }
@@ -147,38 +147,38 @@ public final class SettingsReporter {
   }
 
   /** Sends the settings to the leader; completes with whether this instance is a member. */
-  CompletableFuture<Boolean> tell() {
-    byte[] wishes = AutopilotCodec.encode(own());
+  CompletableFuture<Boolean> send() {
+    byte[] settings = AutopilotCodec.encode(own());
     MemberId leader = leadership.view().leader();
     if (leader != null && leadership.isFollowing() && members.mayContain(leader)) {
       return calls
-          .call(leader, RpcCodec.Kind.ANNOUNCE, wishes, timeout)
+          .call(leader, RpcCodec.Kind.ANNOUNCE, settings, timeout)
           .thenCompose(SettingsReporter::read);
     }
     CompletableFuture<Boolean> first = new CompletableFuture<>();
-    List<CompletableFuture<?>> asked = new ArrayList<>();
+    List<CompletableFuture<?>> requested = new ArrayList<>();
     for (String address : someAddresses()) {
-      asked.add(
+      requested.add(
           calls
-              .callAt(address, members.self(), RpcCodec.Kind.ANNOUNCE, wishes, timeout)
+              .callAt(address, members.self(), RpcCodec.Kind.ANNOUNCE, settings, timeout)
               .thenCompose(SettingsReporter::read)
               .thenAccept(first::complete)
               .exceptionally(error -> null));
     }
     CompletableFuture<?> unused =
-        CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(requested.toArray(CompletableFuture<?>[]::new))
             .thenRun(() -> first.completeExceptionally(new NotLeaderSignal()));
     return first;
   }
 
   private List<String> someAddresses() {
     List<String> all = new ArrayList<>(members.addresses().discovered());
-    all.addAll(members.addresses().told());
+    all.addAll(members.addresses().reported());
     members.others().forEach(id -> members.addresses().next(id).ifPresent(all::add));
     List<String> others =
         all.stream().distinct().filter(one -> !one.equals(members.selfAddress())).toList();
     List<String> some = new ArrayList<>();
-    for (int i = 0; i < Math.min(ASKED_AT_ONCE, others.size()); i++) {
+    for (int i = 0; i < Math.min(CONCURRENT_REQUESTS_MAX, others.size()); i++) {
       some.add(others.get(Math.floorMod(turn.getAndIncrement(), others.size())));
     }
     return some;
@@ -189,17 +189,17 @@ public final class SettingsReporter {
    *
    * @return whether it is a member; fails with {@link NotLeaderSignal} if no leader is known
    */
-  public CompletableFuture<Boolean> passOn(MemberSettings wishes) {
+  public CompletableFuture<Boolean> passOn(MemberSettings settings) {
     MemberId leader = leadership.view().leader();
     return leader != null && leadership.isFollowing()
         ? calls
-            .call(leader, RpcCodec.Kind.ANNOUNCE, AutopilotCodec.encode(wishes), timeout)
+            .call(leader, RpcCodec.Kind.ANNOUNCE, AutopilotCodec.encode(settings), timeout)
             .thenCompose(SettingsReporter::read)
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
-  private static CompletableFuture<Boolean> read(RpcCodec.Answer answer) {
-    return answer instanceof RpcCodec.Answer.Done done
+  private static CompletableFuture<Boolean> read(RpcCodec.Response response) {
+    return response instanceof RpcCodec.Response.Done done
         ? CompletableFuture.completedFuture(AutopilotCodec.decodeIsMember(done.payload().bytes()))
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }

@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
-import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,11 +82,11 @@ public final class VoterPlanner {
     if (now.obstacle().isPresent()) {
       return rest(now.obstacle().get());
     }
-    long answering = voters.stream().filter(Known::answers).count();
-    if (answering < quorum(voters.size())) {
-      return rest("only " + answering + " of " + voters.size() + " voters are reachable");
+    long responding = voters.stream().filter(Known::responses).count();
+    if (responding < quorum(voters.size())) {
+      return rest("only " + responding + " of " + voters.size() + " voters are reachable");
     }
-    AutopilotAction ofVoters = safely(handOverVote().orElseGet(this::stepOfVoters));
+    AutopilotAction ofVoters = safely(transferVote().orElseGet(this::stepOfVoters));
     return ofVoters instanceof AutopilotAction.Rest ? stepOfLearners().orElse(ofVoters) : ofVoters;
   }
 
@@ -115,13 +115,18 @@ public final class VoterPlanner {
       return step;
     }
     long others =
-        voters.stream().filter(Known::answers).filter(one -> !one.id().equals(changed)).count();
-    long answering = others + (more > 0 ? 1 : 0);
+        voters.stream().filter(Known::responses).filter(one -> !one.id().equals(changed)).count();
+    long responding = others + (more > 0 ? 1 : 0);
     int after = voters.size() + more;
-    return after > 0 && answering >= quorum(after)
+    return after > 0 && responding >= quorum(after)
         ? step
         : rest(
-            "only " + answering + " of " + after + " voters would be reachable without " + changed);
+            "only "
+                + responding
+                + " of "
+                + after
+                + " voters would be reachable without "
+                + changed);
   }
 
   private boolean isEven() {
@@ -129,7 +134,7 @@ public final class VoterPlanner {
   }
 
   /** The voter waits only for seconds, so this skips every pause. */
-  private Optional<AutopilotAction> handOverVote() {
+  private Optional<AutopilotAction> transferVote() {
     ScaleDown down =
         new ScaleDown(now.members().stream().map(Known::id).toList(), now.votersWanted());
     Optional<MemberId> closing =
@@ -150,7 +155,7 @@ public final class VoterPlanner {
       return rest("the leader or the voters have just changed");
     }
     boolean hasUselessVoter =
-        isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::answers);
+        isEven() && now.isUpdateWaiting() && !voters.stream().allMatch(Known::responses);
     if (voters.size() > now.votersWanted() || hasUselessVoter) {
       return oneVoterLess();
     }
@@ -165,14 +170,14 @@ public final class VoterPlanner {
   }
 
   private AutopilotAction oneVoterLess() {
-    Optional<Known> silent = voters.stream().filter(one -> !one.answers()).min(LONGEST_FIRST);
+    Optional<Known> silent = voters.stream().filter(one -> !one.responses()).min(LONGEST_FIRST);
     if (silent.isPresent()) {
       MemberId id = silent.get().id();
       return silent.get().isSilentFor(now.pause())
           ? new AutopilotAction.Forget(id, "it is unreachable, and there are enough other voters")
           : rest("there is one voter too many, and " + id + " may be down");
     }
-    Optional<Known> leaving = first(voters, one -> one.wish() == Wish.LEAVES);
+    Optional<Known> leaving = first(voters, one -> one.intent() == Intent.LEAVES);
     if (leaving.isPresent()) {
       return new AutopilotAction.Forget(leaving.get().id(), "it is leaving");
     }
@@ -197,7 +202,7 @@ public final class VoterPlanner {
       return Optional.of(new AutopilotAction.Forget(silent.get().id(), reason));
     }
     Optional<Known> replaced =
-        first(voters, one -> one.wish() == Wish.LEAVES)
+        first(voters, one -> one.intent() == Intent.LEAVES)
             .or(() -> silent)
             .or(() -> first(voters, Known::givesUpVote));
     return replaced.map(this::replace);
@@ -205,7 +210,7 @@ public final class VoterPlanner {
 
   private AutopilotAction replace(Known voter) {
     String why =
-        switch (voter.wish()) {
+        switch (voter.intent()) {
           case LEAVES -> " is leaving";
           case NEVER_VOTES -> " is configured with neverVotes or is closing";
           case MAY_VOTE -> " is unreachable";
@@ -215,8 +220,8 @@ public final class VoterPlanner {
       return new AutopilotAction.Promote(ready.get().id(), voter.id() + why);
     }
     boolean isHopeless =
-        now.learners().stream().noneMatch(one -> one.isEligible() && one.answers());
-    return voter.wish() == Wish.LEAVES && isHopeless
+        now.learners().stream().noneMatch(one -> one.isEligible() && one.responses());
+    return voter.intent() == Intent.LEAVES && isHopeless
         ? new AutopilotAction.Forget(voter.id(), "it is leaving, and no learner can replace it")
         : rest("voter " + voter.id() + why + ", and no learner is ready to replace it");
   }
@@ -233,7 +238,7 @@ public final class VoterPlanner {
     int needed = isEven() ? 1 : 2;
     String reason =
         "the target is " + now.votersWanted() + " voters, but there are only " + voters.size();
-    if (!isEven() && !voters.stream().allMatch(Known::answers)) {
+    if (!isEven() && !voters.stream().allMatch(Known::responses)) {
       return Optional.of(rest(reason + "; a voter is unreachable, so the quorum must not grow"));
     }
     return Optional.of(
@@ -267,11 +272,11 @@ public final class VoterPlanner {
   private Optional<AutopilotAction> stepOfLearners() {
     List<Known> learners = now.learners();
     Optional<AutopilotAction> leaving =
-        first(learners, one -> one.wish() == Wish.LEAVES)
+        first(learners, one -> one.intent() == Intent.LEAVES)
             .map(one -> new AutopilotAction.Forget(one.id(), "it is leaving"));
     return leaving
         .or(() -> forgetSilent(learners, now.patience(), "it is unreachable"))
-        .or(() -> takeIn(learners));
+        .or(() -> admit(learners));
   }
 
   private static Optional<AutopilotAction> forgetSilent(
@@ -282,7 +287,7 @@ public final class VoterPlanner {
         .map(one -> new AutopilotAction.Forget(one.id(), reason));
   }
 
-  private Optional<AutopilotAction> takeIn(List<Known> learners) {
+  private Optional<AutopilotAction> admit(List<Known> learners) {
     if (now.newcomers().isEmpty()) {
       return Optional.empty();
     }
@@ -297,7 +302,7 @@ public final class VoterPlanner {
             learners,
             one ->
                 one.progress() == Progress.COPYING
-                    && one.answers()
+                    && one.responses()
                     && !one.isSteadyFor(now.patience()));
     return Optional.of(
         copying.isPresent()
@@ -306,6 +311,6 @@ public final class VoterPlanner {
                     + " waits until "
                     + copying.get().id()
                     + " has finished its initial sync")
-            : new AutopilotAction.TakeIn(newcomer.id(), newcomer.address(), "it wants to join"));
+            : new AutopilotAction.Admit(newcomer.id(), newcomer.address(), "it wants to join"));
   }
 }

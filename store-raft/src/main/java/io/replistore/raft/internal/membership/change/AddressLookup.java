@@ -24,8 +24,8 @@ public final class AddressLookup {
 
   private final MemberContext context;
   private final Executor executor;
-  private final AtomicBoolean isAsking = new AtomicBoolean();
-  private volatile long askedNanos;
+  private final AtomicBoolean isQuerying = new AtomicBoolean();
+  private volatile long requestedNanos;
   private volatile boolean isFailing;
 
   /**
@@ -36,26 +36,27 @@ public final class AddressLookup {
   public AddressLookup(MemberContext context, Executor executor) {
     this.context = context;
     this.executor = executor;
-    askedNanos = context.ticker().nanos() - WITH_LEADER.toNanos();
+    requestedNanos = context.ticker().nanos() - WITH_LEADER.toNanos();
   }
 
   /** Must be called periodically. */
-  public void look() {
+  public void check() {
     if (context.config().discovery().isEmpty()) {
       return;
     }
     boolean hasLeader = context.leadership().view().leader() != null;
     long pause = (hasLeader ? WITH_LEADER : WITHOUT_LEADER).toNanos();
-    if (context.ticker().nanos() - askedNanos >= pause && isAsking.compareAndSet(false, true)) {
+    if (context.ticker().nanos() - requestedNanos >= pause
+        && isQuerying.compareAndSet(false, true)) {
       try {
-        executor.execute(() -> ask(context.config().discovery().get()));
+        executor.execute(() -> query(context.config().discovery().get()));
       } catch (RejectedExecutionException | OutOfMemoryError e) {
-        isAsking.set(false); // the store is being closed, or the system has no thread left
+        isQuerying.set(false); // the store is being closed, or the system has no thread left
       }
     }
   }
 
-  private void ask(Discovery discovery) {
+  private void query(Discovery discovery) {
     try {
       List<String> found = discovery.find().stream().limit(ADDRESSES_MAX).toList();
       context.members().addresses().onDiscovered(found.stream().filter(this::isUsable).toList());
@@ -71,8 +72,8 @@ public final class AddressLookup {
       }
       isFailing = true;
     } finally {
-      askedNanos = context.ticker().nanos();
-      isAsking.set(false);
+      requestedNanos = context.ticker().nanos();
+      isQuerying.set(false);
     }
   }
 

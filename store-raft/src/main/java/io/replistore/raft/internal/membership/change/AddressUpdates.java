@@ -35,17 +35,17 @@ public final class AddressUpdates {
   }
 
   /** Must be called periodically. */
-  public void look() {
+  public void check() {
     SortedMap<MemberId, String> news = members.addresses().rumours(members.others());
     // Without a leader, this member's copy of the table may be stale.
     if (!members.isAtKnownAddress() || context.leadership().view().leader() == null) {
       news.put(members.self(), members.selfAddress());
     }
-    listeners().forEach(to -> news.forEach((id, address) -> tell(to, id, address)));
+    listeners().forEach(to -> news.forEach((id, address) -> report(to, id, address)));
     if (context.leadership().view().isLeading()) {
-      newcomers().forEach(to -> tell(to, members.self(), members.selfAddress()));
+      newcomers().forEach(to -> report(to, members.self(), members.selfAddress()));
       // Older releases do not know this change. A cluster ID proves that none is left.
-      if (members.table().founding() != 0) {
+      if (members.table().clusterId() != 0) {
         write();
       }
     }
@@ -69,8 +69,8 @@ public final class AddressUpdates {
         .filter(
             id ->
                 reports
-                    .heard(id)
-                    .flatMap(MemberReports.Heard::report)
+                    .lastReport(id)
+                    .flatMap(MemberReports.LastReport::report)
                     .filter(report -> report.appliedIndex() == 0)
                     .isPresent())
         .toList();
@@ -80,7 +80,7 @@ public final class AddressUpdates {
     return members.table().members().stream().map(MemberEntry::id).toList();
   }
 
-  private void tell(MemberId to, MemberId moved, String address) {
+  private void report(MemberId to, MemberId moved, String address) {
     CompletableFuture<?> unused =
         context
             .calls()
@@ -98,6 +98,6 @@ public final class AddressUpdates {
     }
     Retries.begin(
         () -> leader.change(new MemberChange.Relocate(moved)),
-        (done, refused) -> isWriting.set(false));
+        (done, rejected) -> isWriting.set(false));
   }
 }

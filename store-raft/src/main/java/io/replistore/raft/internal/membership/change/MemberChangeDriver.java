@@ -50,14 +50,14 @@ import org.slf4j.LoggerFactory;
 public final class MemberChangeDriver {
   private static final Logger log = LoggerFactory.getLogger(MemberChangeDriver.class);
   private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(5);
-  private static final int HAND_OVERS_MAX = 3;
+  private static final int TRANSFERS_MAX = 3;
 
   private final Members members;
   private final LeaderTracker leadership;
   private final LogConfiguration configuration;
   private final Function<TermBound, CompletableFuture<Outcome>> proposer;
-  private final BooleanSupplier handOver;
-  private final Function<MemberTable, OptionalLong> founding;
+  private final BooleanSupplier transfer;
+  private final Function<MemberTable, OptionalLong> clusterId;
   private final Function<MemberTable, ClusterVersion> commonVersion;
   private final Retries retries;
   private final AtomicBoolean isRunning = new AtomicBoolean();
@@ -66,7 +66,7 @@ public final class MemberChangeDriver {
   private volatile Duration delay = Duration.ZERO;
 
   /** The number of failed leadership transfers for the current change. Only used during a run. */
-  private int handOvers;
+  private int transfers;
 
   /** A command that may only be appended to the log in {@code term}. */
   public record TermBound(Command command, long term, Duration timeout) {}
@@ -83,24 +83,24 @@ public final class MemberChangeDriver {
    *
    * @param configuration the Raft configuration
    * @param proposer commits changes to the member table
-   * @param handOver starts a leadership transfer to another voter; returns whether it started
-   * @param founding the cluster ID to assign for this table; empty while that must wait
+   * @param transfer starts a leadership transfer to another voter; returns whether it started
+   * @param clusterId the cluster ID to assign for this table; empty while that must wait
    * @param commonVersion the newest release that all members of this table are known to run
    */
   public MemberChangeDriver(
       MemberContext context,
       LogConfiguration configuration,
       Function<TermBound, CompletableFuture<Outcome>> proposer,
-      BooleanSupplier handOver,
-      Function<MemberTable, OptionalLong> founding,
+      BooleanSupplier transfer,
+      Function<MemberTable, OptionalLong> clusterId,
       Function<MemberTable, ClusterVersion> commonVersion) {
     this.members = context.members();
     this.leadership = context.leadership();
     this.retries = context.timing().retries();
     this.configuration = configuration;
     this.proposer = proposer;
-    this.handOver = handOver;
-    this.founding = founding;
+    this.transfer = transfer;
+    this.clusterId = clusterId;
     this.commonVersion = commonVersion;
   }
 
@@ -148,12 +148,12 @@ public final class MemberChangeDriver {
     if (table.isEmpty()) {
       return members.founders().isEmpty()
           ? CompletableFuture.completedFuture(Next.REST)
-          : found(table, members.founders(), view.term());
+          : bootstrap(table, members.founders(), view.term());
     }
     if (table.pending().isEmpty()) {
-      handOvers = 0;
+      transfers = 0;
       return table.version().isBefore(commonVersion.apply(table))
-          ? found(table, table.members(), view.term())
+          ? bootstrap(table, table.members(), view.term())
           : CompletableFuture.completedFuture(Next.REST);
     }
     Optional<Content> content = configuration.content();
@@ -163,9 +163,10 @@ public final class MemberChangeDriver {
   }
 
   /** Bootstraps the cluster, or raises the version of one whose members were all upgraded. */
-  private CompletableFuture<Next> found(MemberTable table, List<MemberEntry> founders, long term) {
+  private CompletableFuture<Next> bootstrap(
+      MemberTable table, List<MemberEntry> founders, long term) {
     OptionalLong id =
-        table.founding() == 0 ? founding.apply(table) : OptionalLong.of(table.founding());
+        table.clusterId() == 0 ? clusterId.apply(table) : OptionalLong.of(table.clusterId());
     if (id.isEmpty() || founders.stream().anyMatch(founder -> founder.address().isEmpty())) {
       // For an existing cluster, retrying is only useful once an older member has been upgraded.
       return CompletableFuture.completedFuture(table.isEmpty() ? Next.RETRY : Next.REST);
@@ -174,7 +175,7 @@ public final class MemberChangeDriver {
       return CompletableFuture.completedFuture(Next.REST);
     }
     MemberChange change =
-        new MemberChange.Found(founders, id.getAsLong(), commonVersion.apply(table));
+        new MemberChange.Bootstrap(founders, id.getAsLong(), commonVersion.apply(table));
     return propose(new Command.BeginMemberChange(ChangeNumbers.ofLeader(), change), term);
   }
 
@@ -272,7 +273,7 @@ public final class MemberChangeDriver {
     if (voter.isEmpty()) {
       return settler.settle(true);
     }
-    return handsOver(id)
+    return transfers(id)
         ? CompletableFuture.completedFuture(Next.RETRY)
         : configuration.removeVoter(voter.get()).thenCompose(settler::settleIfDone);
   }
@@ -281,11 +282,11 @@ public final class MemberChangeDriver {
    * Transfers leadership first if this member is to lose its vote, so that the next leader makes
    * the change. This avoids an election timeout and leaves a leader that can settle the change.
    */
-  private boolean handsOver(MemberId id) {
-    if (!id.equals(members.self()) || handOvers++ >= HAND_OVERS_MAX) {
+  private boolean transfers(MemberId id) {
+    if (!id.equals(members.self()) || transfers++ >= TRANSFERS_MAX) {
       return false;
     }
-    boolean begun = handOver.getAsBoolean();
+    boolean begun = transfer.getAsBoolean();
     log.info(
         "leader is about to lose its vote; transferring leadership member={} begun={}", id, begun);
     return true;
@@ -299,7 +300,7 @@ public final class MemberChangeDriver {
       return configuration.addLearner(member).thenCompose(settler::settleIfDone);
     }
     // Once the vote is removed, the next run adds the member back as a learner.
-    return handsOver(member.id())
+    return transfers(member.id())
         ? CompletableFuture.completedFuture(Next.RETRY)
         : configuration.removeVoter(member).thenApply(result -> Next.RETRY);
   }

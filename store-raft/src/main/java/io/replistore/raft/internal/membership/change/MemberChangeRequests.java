@@ -36,29 +36,31 @@ public final class MemberChangeRequests {
   private final MemberContext context;
   private final Members members;
   private final MembershipLeader leader;
-  private final Supplier<@Nullable StoreException> refusal;
+  private final Supplier<@Nullable StoreException> rejection;
   private final OpenRequests<Inquiry> open;
 
   /**
    * Creates the client.
    *
    * @param leader makes the change if this member is the leader
-   * @param refusal why requests are rejected, or null if they are not
+   * @param rejection why requests are rejected, or null if they are not
    */
   public MemberChangeRequests(
-      MemberContext context, MembershipLeader leader, Supplier<@Nullable StoreException> refusal) {
+      MemberContext context,
+      MembershipLeader leader,
+      Supplier<@Nullable StoreException> rejection) {
     this.context = context;
     this.open = new OpenRequests<>(context.ticker(), Deadlines.GRACE);
     this.members = context.members();
     this.leader = leader;
-    this.refusal = refusal;
+    this.rejection = rejection;
   }
 
   /** Throws if this member cannot make such requests, because it was not added or has failed. */
   public void checkServing() {
-    StoreException refused = refusal.get();
-    if (refused != null) {
-      throw refused;
+    StoreException rejected = rejection.get();
+    if (rejected != null) {
+      throw rejected;
     }
     if (!members.isServing()) {
       throw new LearnerException(members.self());
@@ -66,8 +68,8 @@ public final class MemberChangeRequests {
   }
 
   /** Whether all requests are rejected because this store has stopped. */
-  public boolean isRefused() {
-    return refusal.get() != null;
+  public boolean isRejected() {
+    return rejection.get() != null;
   }
 
   /** Requests {@code change}; completes with the members right after it. */
@@ -95,7 +97,7 @@ public final class MemberChangeRequests {
     private volatile boolean isDoubtful;
 
     /** Whether an attempt is in progress that may begin it. */
-    private volatile boolean isAsking;
+    private volatile boolean isQuerying;
 
     Inquiry(Request request, long deadlineNanos) {
       super(context, deadlineNanos);
@@ -103,10 +105,10 @@ public final class MemberChangeRequests {
     }
 
     @Override
-    protected @Nullable StoreException refusal() {
-      StoreException refused = refusal.get();
-      if (refused != null) {
-        stop(refused);
+    protected @Nullable StoreException rejection() {
+      StoreException rejected = rejection.get();
+      if (rejected != null) {
+        stop(rejected);
       }
       return null;
     }
@@ -122,29 +124,29 @@ public final class MemberChangeRequests {
       if (isRemoval && cause instanceof MemberRemovedException) {
         end(members.all(), null);
       } else {
-        boolean isUnknown = isDoubtful || isAsking;
+        boolean isUnknown = isDoubtful || isQuerying;
         end(null, isUnknown ? new IndeterminateException("the store stopped", cause) : cause);
       }
     }
 
     @Override
     protected CompletableFuture<List<Member>> here(Duration left) {
-      isAsking = true;
+      isQuerying = true;
       return leader.change(request, left).thenApply(MemberTable::toMembers);
     }
 
     @Override
-    protected CompletableFuture<List<Member>> ask(MemberId to, Duration left) {
+    protected CompletableFuture<List<Member>> query(MemberId to, Duration left) {
       if (!members.contains(to)) {
         return CompletableFuture.failedFuture(new NotLeaderSignal());
       }
       // A partitioned or paused leader does not respond. Limit each attempt, to leave time for
       // another leader.
-      Duration patience = left.dividedBy(2).plusMillis(1);
-      isAsking = true;
+      Duration timeout = left.dividedBy(2).plusMillis(1);
+      isQuerying = true;
       return context
           .calls()
-          .call(to, RpcCodec.Kind.CHANGE_MEMBERS, MemberChangeCodec.encode(request), patience)
+          .call(to, RpcCodec.Kind.CHANGE_MEMBERS, MemberChangeCodec.encode(request), timeout)
           .thenCompose(MemberChangeRequests::read)
           .thenApply(MemberTable::toMembers);
     }
@@ -158,11 +160,11 @@ public final class MemberChangeRequests {
     protected void onRetry(Throwable cause) {
       isDoubtful |=
           !(cause instanceof NotLeaderSignal || cause instanceof LeaderCalls.NotSentException);
-      isAsking = false;
+      isQuerying = false;
     }
 
     @Override
-    protected StoreException unanswered() {
+    protected StoreException timeoutError() {
       if (isDoubtful) {
         return new IndeterminateException(
             "the membership change timed out before its outcome was known");
@@ -173,15 +175,15 @@ public final class MemberChangeRequests {
     }
   }
 
-  private static CompletableFuture<MemberTable> read(RpcCodec.Answer answer) {
-    if (answer instanceof RpcCodec.Answer.Done done) {
+  private static CompletableFuture<MemberTable> read(RpcCodec.Response response) {
+    if (response instanceof RpcCodec.Response.Done done) {
       return CompletableFuture.completedFuture(MembersCodec.decode(done.payload().bytes()));
     }
-    if (answer instanceof RpcCodec.Answer.Failed failed) {
+    if (response instanceof RpcCodec.Response.Failed failed) {
       return CompletableFuture.failedFuture(failed.reason());
     }
     return CompletableFuture.failedFuture(
-        answer instanceof RpcCodec.Answer.NotLeader
+        response instanceof RpcCodec.Response.NotLeader
             ? new NotLeaderSignal()
             : new UnavailableException("unexpected response from the leader"));
   }

@@ -60,10 +60,10 @@ public final class MembershipLeader {
    * The minimum time that a member gets to respond before it counts as down, if the deadline
    * allows: a busy machine has pauses.
    */
-  private static final Duration ANSWER_MIN = Duration.ofSeconds(2);
+  private static final Duration RESPONSE_TIME_MIN = Duration.ofSeconds(2);
 
   /** How often a promoted member is polled until it knows that it is a voter. */
-  private static final Duration KNOWING_LOOK = Duration.ofMillis(10);
+  private static final Duration PROMOTION_POLL = Duration.ofMillis(10);
 
   private final Members members;
   private final LeaderTracker leadership;
@@ -118,7 +118,7 @@ public final class MembershipLeader {
    * Admits an instance. If an unreachable member had its address, that member is no longer there
    * but may be elsewhere, so it only loses the address and keeps its vote.
    */
-  public CompletableFuture<MemberTable> takeIn(MemberChange.AddLearner add) {
+  public CompletableFuture<MemberTable> admit(MemberChange.AddLearner add) {
     return members.table().members().stream()
         .filter(member -> member.address().equals(add.address()))
         .map(MemberEntry::id)
@@ -132,9 +132,9 @@ public final class MembershipLeader {
    */
   private CompletableFuture<?> giveUpAddress(MemberId before, MemberChange.AddLearner add) {
     CompletableFuture<Boolean> isSilent =
-        reports.ask(before).handle((response, error) -> response == null);
-    return ask(add, reports.timeout())
-        .handle((answer, error) -> answer instanceof RpcCodec.Answer.Done)
+        reports.query(before).handle((response, error) -> response == null);
+    return query(add, reports.timeout())
+        .handle((answer, error) -> answer instanceof RpcCodec.Response.Done)
         .thenCombine(isSilent, Boolean::logicalAnd)
         .thenCompose(
             isGone ->
@@ -144,9 +144,9 @@ public final class MembershipLeader {
   }
 
   /** Requests the status of an instance that may not be a member yet. */
-  private CompletableFuture<RpcCodec.Answer> ask(MemberChange.AddLearner add, Duration limit) {
-    byte[] asker = RpcCodec.encodeMember(members.self());
-    return calls.callAt(add.address(), add.id(), RpcCodec.Kind.REPORT, asker, limit);
+  private CompletableFuture<RpcCodec.Response> query(MemberChange.AddLearner add, Duration limit) {
+    byte[] requester = RpcCodec.encodeMember(members.self());
+    return calls.callAt(add.address(), add.id(), RpcCodec.Kind.REPORT, requester, limit);
   }
 
   /**
@@ -160,10 +160,10 @@ public final class MembershipLeader {
     long deadlineNanos = deadlines.after(timeout);
     return begin(request, timeout)
         .exceptionallyCompose(
-            refusal ->
-                Futures.cause(refusal) instanceof MembershipChangeInProgressException
-                    ? changeLater(request, deadlineNanos, refusal)
-                    : CompletableFuture.failedFuture(refusal));
+            rejection ->
+                Futures.cause(rejection) instanceof MembershipChangeInProgressException
+                    ? changeLater(request, deadlineNanos, rejection)
+                    : CompletableFuture.failedFuture(rejection));
   }
 
   /**
@@ -171,10 +171,10 @@ public final class MembershipLeader {
    * those, and then makes this change.
    */
   private CompletableFuture<MemberTable> changeLater(
-      Request request, long deadlineNanos, Throwable refusal) {
+      Request request, long deadlineNanos, Throwable rejection) {
     Optional<Pending> pending = members.table().pending();
     if (pending.isPresent() && !ChangeNumbers.isOfLeader(pending.get().number())) {
-      return CompletableFuture.failedFuture(refusal);
+      return CompletableFuture.failedFuture(rejection);
     }
     return pending
         .map(one -> new Request(one.number(), one.change()))
@@ -183,7 +183,7 @@ public final class MembershipLeader {
         .handle((table, failure) -> deadlines.left(deadlineNanos))
         .thenCompose(
             left ->
-                left.isZero() ? CompletableFuture.failedFuture(refusal) : change(request, left));
+                left.isZero() ? CompletableFuture.failedFuture(rejection) : change(request, left));
   }
 
   private CompletableFuture<MemberTable> begin(Request request, Duration timeout) {
@@ -200,9 +200,9 @@ public final class MembershipLeader {
     if (table.isPending(number) || table.settled(number).isPresent()) {
       return whenSettled(request, timeout);
     }
-    Duration answerTime = answerTime(timeout);
-    return check(table, request.change(), answerTime)
-        .thenCompose(checked -> complete(table, request.change(), answerTime))
+    Duration responseTimeout = responseTimeout(timeout);
+    return check(table, request.change(), responseTimeout)
+        .thenCompose(checked -> complete(table, request.change(), responseTimeout))
         .thenCompose(
             change ->
                 proposer.proposeInTerm(
@@ -211,26 +211,27 @@ public final class MembershipLeader {
   }
 
   /** How long to wait for members, leaving time to report that they did not respond. */
-  private Duration answerTime(Duration timeout) {
+  private Duration responseTimeout(Duration timeout) {
     Duration half = timeout.dividedBy(2);
-    return Collections.max(List.of(reports.timeout(), Collections.min(List.of(ANSWER_MIN, half))));
+    return Collections.max(
+        List.of(reports.timeout(), Collections.min(List.of(RESPONSE_TIME_MIN, half))));
   }
 
   private CompletableFuture<MemberTable> afterBegin(
       Outcome outcome, Request request, Duration timeout) {
-    return outcome instanceof Outcome.Refused refused
-        ? CompletableFuture.failedFuture(refused.reason())
+    return outcome instanceof Outcome.Rejected rejected
+        ? CompletableFuture.failedFuture(rejected.reason())
         : whenSettled(request, timeout);
   }
 
   /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
   private CompletableFuture<MemberChange> complete(
-      MemberTable table, MemberChange change, Duration answerTime) {
-    if (!(change instanceof MemberChange.AddLearner add) || table.founding() == 0) {
+      MemberTable table, MemberChange change, Duration responseTimeout) {
+    if (!(change instanceof MemberChange.AddLearner add) || table.clusterId() == 0) {
       return CompletableFuture.completedFuture(change);
     }
-    return ask(add, answerTime)
-        .handle((answer, error) -> answer instanceof RpcCodec.Answer.Done)
+    return query(add, responseTimeout)
+        .handle((response, error) -> response instanceof RpcCodec.Response.Done)
         .thenCompose(
             isThere -> isThere ? CompletableFuture.completedFuture(null) : checkNotElsewhere(add))
         .thenApply(checked -> incarnations.apply(add.id()).orElse(Incarnation.FIRST))
@@ -247,8 +248,8 @@ public final class MembershipLeader {
       return CompletableFuture.completedFuture(null);
     }
     Member instance = new Member(add.id(), other.get(), false);
-    return ask(new MemberChange.AddLearner(add.id(), other.get()), reports.timeout())
-        .handle((answer, error) -> answer instanceof RpcCodec.Answer.Done)
+    return query(new MemberChange.AddLearner(add.id(), other.get()), reports.timeout())
+        .handle((response, error) -> response instanceof RpcCodec.Response.Done)
         .thenAccept(
             isElsewhere -> {
               if (isElsewhere) {
@@ -258,27 +259,28 @@ public final class MembershipLeader {
   }
 
   /** Checks whether {@code change} can be begun now; fails with the reason if not. */
-  private CompletableFuture<?> check(MemberTable table, MemberChange change, Duration answerTime) {
+  private CompletableFuture<?> check(
+      MemberTable table, MemberChange change, Duration responseTimeout) {
     try {
       table.check(change);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }
     if (change instanceof MemberChange.Promote promote) {
-      return checkReady(promote.id(), answerTime)
-          .thenCompose(ready -> checkQuorum(promote.id(), true, answerTime));
+      return checkReady(promote.id(), responseTimeout)
+          .thenCompose(ready -> checkQuorum(promote.id(), true, responseTimeout));
     }
     boolean isNew =
         change instanceof MemberChange.Demote
             || change instanceof MemberChange.Forget
             || change instanceof MemberChange.Hold;
-    if (isNew && table.founding() == 0) {
+    if (isNew && table.clusterId() == 0) {
       return CompletableFuture.failedFuture(
           new UnavailableException(
               "some members may run an older release that does not support this change"));
     }
     return takesVote(change)
-        ? checkQuorum(change.member(), false, answerTime)
+        ? checkQuorum(change.member(), false, responseTimeout)
         : CompletableFuture.completedFuture(null);
   }
 
@@ -294,10 +296,10 @@ public final class MembershipLeader {
    * Fails unless the learner has most of the log and is not being sent a snapshot: promoting
    * restarts the replication to it, and the snapshot would have to be sent again.
    */
-  private CompletableFuture<?> checkReady(MemberId learner, Duration answerTime) {
+  private CompletableFuture<?> checkReady(MemberId learner, Duration responseTimeout) {
     long leaderIndex = reports.ownCommittedIndex();
     return reports
-        .ask(learner, answerTime)
+        .query(learner, responseTimeout)
         .handle((response, error) -> response == null ? 0 : response.report().appliedIndex())
         .thenAccept(
             matched -> {
@@ -313,7 +315,8 @@ public final class MembershipLeader {
   }
 
   /** Polls all members that would be voters after the change, and fails if too few respond. */
-  private CompletableFuture<?> checkQuorum(MemberId changed, boolean added, Duration answerTime) {
+  private CompletableFuture<?> checkQuorum(
+      MemberId changed, boolean added, Duration responseTimeout) {
     Set<MemberId> after = new TreeSet<>(members.voters());
     if (added) {
       after.add(changed);
@@ -322,13 +325,13 @@ public final class MembershipLeader {
     }
     int quorum = after.size() / 2 + 1;
     return reports
-        .answering(List.copyOf(after), quorum, answerTime)
+        .responding(List.copyOf(after), quorum, responseTimeout)
         .thenAccept(
-            answering -> {
-              if (answering.size() < quorum) {
+            responding -> {
+              if (responding.size() < quorum) {
                 Set<MemberId> silent = new HashSet<>(after);
-                silent.removeAll(answering);
-                throw new QuorumAtRiskException(quorum, answering, silent);
+                silent.removeAll(responding);
+                throw new QuorumAtRiskException(quorum, responding, silent);
               }
             });
   }
@@ -338,31 +341,32 @@ public final class MembershipLeader {
     if (!(request.change() instanceof MemberChange.Promote promote)) {
       return settled;
     }
-    Knowing knowing = new Knowing(promote.id(), deadlines.after(timeout.dividedBy(2)));
-    return settled.thenCompose(table -> knowing.await().thenApply(known -> table));
+    PromotionWaiter promotionWaiters =
+        new PromotionWaiter(promote.id(), deadlines.after(timeout.dividedBy(2)));
+    return settled.thenCompose(table -> promotionWaiters.await().thenApply(known -> table));
   }
 
   /**
    * Waits for a limited time until a promoted member knows that it votes, so that it accepts
    * requests when the caller gets the response.
    */
-  private final class Knowing {
+  private final class PromotionWaiter {
     private final MemberId id;
     private final long deadlineNanos;
     private final CompletableFuture<Void> future = new CompletableFuture<>();
 
-    Knowing(MemberId id, long deadlineNanos) {
+    PromotionWaiter(MemberId id, long deadlineNanos) {
       this.id = id;
       this.deadlineNanos = deadlineNanos;
     }
 
     CompletableFuture<Void> await() {
-      look();
+      checkProgress();
       return future;
     }
 
-    private void look() {
-      Retries.begin(() -> reports.ask(id), (response, error) -> onResponse(response));
+    private void checkProgress() {
+      Retries.begin(() -> reports.query(id), (response, error) -> onResponse(response));
     }
 
     private void onResponse(@Nullable ReportResponse response) {
@@ -371,7 +375,7 @@ public final class MembershipLeader {
           || deadlines.left(deadlineNanos).isZero()) {
         future.complete(null);
       } else {
-        retries.after(KNOWING_LOOK, new CompletableFuture<>(), this::look);
+        retries.after(PROMOTION_POLL, new CompletableFuture<>(), this::checkProgress);
       }
     }
   }
@@ -380,7 +384,7 @@ public final class MembershipLeader {
     Waiter waiter = new Waiter(request, deadlines.after(timeout));
     waiters.add(waiter);
     // Register before checking, so that a change between the two lines is not missed.
-    waiter.look(members.table());
+    waiter.checkProgress(members.table());
     if (!leadership.view().isLeading()) {
       waiter.lose();
     }
@@ -389,7 +393,7 @@ public final class MembershipLeader {
 
   /** The table has changed. */
   public void onTable(MemberTable table) {
-    waiters.forEach(waiter -> waiter.look(table));
+    waiters.forEach(waiter -> waiter.checkProgress(table));
   }
 
   /**
@@ -413,7 +417,7 @@ public final class MembershipLeader {
       this.deadlineNanos = deadlineNanos;
     }
 
-    void look(MemberTable table) {
+    void checkProgress(MemberTable table) {
       table
           .settled(request.number())
           .ifPresent(
@@ -434,8 +438,8 @@ public final class MembershipLeader {
       MemberId learner = request.change().member();
       long applied =
           reports
-              .heard(learner)
-              .flatMap(MemberReports.Heard::report)
+              .lastReport(learner)
+              .flatMap(MemberReports.LastReport::report)
               .map(MemberReport::appliedIndex)
               .orElse(0L);
       return new LearnerNotReadyException(learner, applied, reports.ownCommittedIndex());

@@ -30,7 +30,7 @@ public final class RejoinCoordinator {
   private final MemberContext context;
   private final MembershipLeader leader;
   private final Function<MemberId, OptionalInt> incarnations;
-  private final Predicate<MemberId> isAnswering;
+  private final Predicate<MemberId> isResponding;
   private final AtomicBoolean isChanging = new AtomicBoolean();
   private final RejoinQueue turns = new RejoinQueue();
 
@@ -38,24 +38,24 @@ public final class RejoinCoordinator {
    * Creates the service.
    *
    * @param incarnations the incarnations that members report
-   * @param isAnswering whether a member responds to Raft as the incarnation in the table
+   * @param isResponding whether a member responds to Raft as the incarnation in the table
    */
   public RejoinCoordinator(
       MemberContext context,
       MembershipLeader leader,
       Function<MemberId, OptionalInt> incarnations,
-      Predicate<MemberId> isAnswering) {
+      Predicate<MemberId> isResponding) {
     this.context = context;
     this.leader = leader;
     this.incarnations = incarnations;
-    this.isAnswering = isAnswering;
+    this.isResponding = isResponding;
   }
 
   /** Checks whether a member must be readmitted. Called after each polling round. */
-  public void look() {
+  public void check() {
     MemberTable table = context.members().table();
     if (!context.leadership().view().isLeading()
-        || table.founding() == 0
+        || table.clusterId() == 0
         || table.pending().isPresent()) {
       return;
     }
@@ -72,18 +72,18 @@ public final class RejoinCoordinator {
   }
 
   private Optional<MemberChange> changeOf(MemberTable table, MemberEntry member) {
-    OptionalInt said = incarnations.apply(member.id());
-    if (said.isEmpty()) {
+    OptionalInt reported = incarnations.apply(member.id());
+    if (reported.isEmpty()) {
       return Optional.empty();
     }
-    Incarnation present = new Incarnation(member.id(), said.getAsInt());
+    Incarnation present = new Incarnation(member.id(), reported.getAsInt());
     if (present.equals(member.present())) {
       return member.returning() && isVoteFree()
           ? Optional.of(new MemberChange.Promote(member.id()))
           : Optional.empty();
     }
     // If the old incarnation still responds, two processes have the same name.
-    return table.replaced().contains(present) || isAnswering.test(member.id())
+    return table.replaced().contains(present) || isResponding.test(member.id())
         ? Optional.empty()
         : Optional.of(new MemberChange.Renew(member.id(), present.number()));
   }

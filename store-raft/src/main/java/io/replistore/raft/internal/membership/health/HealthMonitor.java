@@ -146,16 +146,16 @@ public final class HealthMonitor {
           isPolling.set(false);
           then.run();
         };
-    CompletableFuture<Void> asked;
+    CompletableFuture<Void> requested;
     try {
       reports.keepOnly(Set.copyOf(members.others()));
-      asked = ask(toAsk());
+      requested = query(toQuery());
     } catch (RuntimeException | Error e) {
       // For example when briefly out of memory. Nothing else would restart the polling.
       end.run();
       throw e;
     }
-    CompletableFuture<Void> unused = asked.thenRun(() -> afterRound(end));
+    CompletableFuture<Void> unused = requested.thenRun(() -> afterRound(end));
   }
 
   /** Calls the listeners, and ends the round even if one of them throws. */
@@ -168,31 +168,31 @@ public final class HealthMonitor {
     }
   }
 
-  private List<MemberId> toAsk() {
+  private List<MemberId> toQuery() {
     MemberId leader = leadership.view().leader();
     return leader != null && !leader.equals(members.self()) && members.contains(leader)
         ? List.of(leader)
         : members.others();
   }
 
-  private CompletableFuture<Void> ask(List<MemberId> ids) {
+  private CompletableFuture<Void> query(List<MemberId> ids) {
     return CompletableFuture.allOf(
         ids.stream()
-            .map(id -> reports.ask(id).handle((response, error) -> null))
+            .map(id -> reports.query(id).handle((response, error) -> null))
             .toArray(CompletableFuture<?>[]::new));
   }
 
   /** Polls all members once more, and completes with what this member then knows. */
-  CompletableFuture<ClusterHealth> askAll() {
-    return ask(members.others()).thenApply(asked -> health(members.all()));
+  CompletableFuture<ClusterHealth> queryAll() {
+    return query(members.others()).thenApply(requested -> health(members.all()));
   }
 
   /** What this member knows about itself and about the members that it polls. */
   ClusterHealth health() {
-    Set<MemberId> asked = Set.copyOf(toAsk());
+    Set<MemberId> requested = Set.copyOf(toQuery());
     return health(
         members.all().stream()
-            .filter(member -> asked.contains(member.id()) || member.id().equals(members.self()))
+            .filter(member -> requested.contains(member.id()) || member.id().equals(members.self()))
             .toList());
   }
 
@@ -223,7 +223,7 @@ public final class HealthMonitor {
     List<MemberId> voters = members.voters();
     Set<MemberId> unreachable = new HashSet<>(withoutData.get());
     for (MemberId id : voters) {
-      if (!id.equals(members.self()) && !answers(reports.heard(id))) {
+      if (!id.equals(members.self()) && !responds(reports.lastReport(id))) {
         unreachable.add(id);
       }
     }
@@ -233,13 +233,15 @@ public final class HealthMonitor {
         : new LeaderAbsence.Electing();
   }
 
-  private static boolean answers(Optional<MemberReports.Heard> heard) {
-    return heard.isPresent() && heard.get().error() == null && heard.get().response() != null;
+  private static boolean responds(Optional<MemberReports.LastReport> received) {
+    return received.isPresent()
+        && received.get().error() == null
+        && received.get().response() != null;
   }
 
   private MemberHealth health(Member member) {
     if (member.id().equals(members.self())) {
-      MemberReport own = reports.answer(members.incarnation(member.id())).report();
+      MemberReport own = reports.response(members.incarnation(member.id())).report();
       MemberState state = ownState.get();
       return new MemberHealth(
           member,
@@ -249,15 +251,15 @@ public final class HealthMonitor {
           connectionError(state),
           Optional.of(own));
     }
-    Optional<MemberReports.Heard> heard = reports.heard(member.id());
-    Optional<MemberReport> report = heard.flatMap(MemberReports.Heard::report);
+    Optional<MemberReports.LastReport> received = reports.lastReport(member.id());
+    Optional<MemberReport> report = received.flatMap(MemberReports.LastReport::report);
     return new MemberHealth(
         member,
-        condition(member.id(), heard, report),
+        condition(member.id(), received, report),
         report.map(this::lag).orElse(0L),
-        report.map(r -> since(heard.orElseThrow().answeredNanos())),
-        heard
-            .map(MemberReports.Heard::error)
+        report.map(r -> since(received.orElseThrow().respondedNanos())),
+        received
+            .map(MemberReports.LastReport::error)
             .or(() -> reports.state(member.id()).flatMap(HealthMonitor::connectionError)),
         report);
   }
@@ -269,8 +271,8 @@ public final class HealthMonitor {
   }
 
   private Condition condition(
-      MemberId id, Optional<MemberReports.Heard> heard, Optional<MemberReport> report) {
-    if (!answers(heard) || report.isEmpty()) {
+      MemberId id, Optional<MemberReports.LastReport> received, Optional<MemberReport> report) {
+    if (!responds(received) || report.isEmpty()) {
       return Condition.UNREACHABLE;
     }
     if (report.get().failure().isPresent()) {

@@ -66,7 +66,7 @@ public final class HealthView {
    */
   public ClusterHealth now() {
     CompletableFuture<ClusterHealth> future =
-        askLeader().exceptionallyCompose(error -> monitor.askAll());
+        queryLeader().exceptionallyCompose(error -> monitor.queryAll());
     try {
       return future.get(4 * reports.timeout().toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -78,7 +78,7 @@ public final class HealthView {
   }
 
   /** The leader's view; fails unless this member follows one. */
-  public CompletableFuture<ClusterHealth> askLeader() {
+  public CompletableFuture<ClusterHealth> queryLeader() {
     MemberId leader = leadership.view().leader();
     return leader != null && leadership.isFollowing() && members.contains(leader)
         ? calls
@@ -87,8 +87,8 @@ public final class HealthView {
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }
 
-  private static CompletableFuture<ClusterHealth> read(RpcCodec.Answer answer) {
-    return answer instanceof RpcCodec.Answer.Done done
+  private static CompletableFuture<ClusterHealth> read(RpcCodec.Response response) {
+    return response instanceof RpcCodec.Response.Done done
         ? CompletableFuture.completedFuture(HealthCodec.decodeHealth(done.payload().bytes()))
         : CompletableFuture.failedFuture(new NotLeaderSignal());
   }

@@ -42,17 +42,17 @@ public final class MemberReports {
   private final Predicate<MemberId> hasVote;
   private final Runnable onRemoved;
   private final Runnable onReplaced;
-  private final Map<MemberId, Heard> heard = new ConcurrentHashMap<>();
+  private final Map<MemberId, LastReport> lastReport = new ConcurrentHashMap<>();
 
   /**
    * The result of polling a member.
    *
    * @param response its last response; null if it never responded
-   * @param answeredNanos when it last responded
+   * @param respondedNanos when it last responded
    * @param error why the last request failed; null if it succeeded
    */
-  public record Heard(
-      @Nullable ReportResponse response, long answeredNanos, @Nullable String error) {
+  public record LastReport(
+      @Nullable ReportResponse response, long respondedNanos, @Nullable String error) {
     public Optional<MemberReport> report() {
       return Optional.ofNullable(response).map(ReportResponse::report);
     }
@@ -86,12 +86,15 @@ public final class MemberReports {
     this.onReplaced = onReplaced;
   }
 
-  /** This member's report for {@code asker}. */
-  public ReportResponse answer(Incarnation asker) {
+  /** This member's report for {@code requester}. */
+  public ReportResponse response(Incarnation requester) {
     MemberTable table = members.table();
-    boolean isGone = table.removed().contains(asker.id()) || table.replaced().contains(asker);
+    boolean isGone =
+        table.removed().contains(requester.id()) || table.replaced().contains(requester);
     boolean isReplaced =
-        isGone && table.get(asker.id()).isPresent() && !table.removed().contains(asker.id());
+        isGone
+            && table.get(requester.id()).isPresent()
+            && !table.removed().contains(requester.id());
     return new ReportResponse(own.get(), isGone, isReplaced, Optional.empty());
   }
 
@@ -100,15 +103,15 @@ public final class MemberReports {
   }
 
   /** The last polling result for a member, if it was polled. */
-  public Optional<Heard> heard(MemberId id) {
-    return Optional.ofNullable(heard.get(id));
+  public Optional<LastReport> lastReport(MemberId id) {
+    return Optional.ofNullable(lastReport.get(id));
   }
 
   /** The state that {@code id} reported, if it responded to the last request. */
   Optional<MemberState> state(MemberId id) {
-    return heard(id)
+    return lastReport(id)
         .filter(last -> last.error() == null)
-        .map(Heard::response)
+        .map(LastReport::response)
         .flatMap(ReportResponse::state);
   }
 
@@ -118,7 +121,7 @@ public final class MemberReports {
 
   /** Forgets all members that are not in {@code ids}. */
   void keepOnly(Set<MemberId> ids) {
-    heard.keySet().retainAll(ids);
+    lastReport.keySet().retainAll(ids);
   }
 
   /** The response timeout. */
@@ -132,38 +135,38 @@ public final class MemberReports {
    * @return the members that respond and are serving: as soon as there are {@code enough}, or all
    *     of them after {@code timeout}
    */
-  public CompletableFuture<Set<MemberId>> answering(
+  public CompletableFuture<Set<MemberId>> responding(
       List<MemberId> ids, int enough, Duration timeout) {
-    Set<MemberId> answering = ConcurrentHashMap.newKeySet();
+    Set<MemberId> responding = ConcurrentHashMap.newKeySet();
     CompletableFuture<Set<MemberId>> known = new CompletableFuture<>();
-    CompletableFuture<?>[] asked =
+    CompletableFuture<?>[] requested =
         ids.stream()
             .map(id -> serving(id, timeout))
             .map(
                 one ->
                     one.thenAccept(
                         serving -> {
-                          serving.ifPresent(answering::add);
-                          if (answering.size() >= enough) {
-                            known.complete(Set.copyOf(answering));
+                          serving.ifPresent(responding::add);
+                          if (responding.size() >= enough) {
+                            known.complete(Set.copyOf(responding));
                           }
                         }))
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture<?> unused =
-        CompletableFuture.allOf(asked)
-            .whenComplete((all, error) -> known.complete(Set.copyOf(answering)));
+        CompletableFuture.allOf(requested)
+            .whenComplete((all, error) -> known.complete(Set.copyOf(responding)));
     return known;
   }
 
   /** Whether {@code id} responded to the last request and is serving. */
   public boolean isServing(MemberId id) {
-    Heard last = heard.get(id);
+    LastReport last = lastReport.get(id);
     return last != null && last.error() == null && isServing(id, last.response());
   }
 
   /** Completes with {@code id} if it responds and is serving. */
   private CompletableFuture<Optional<MemberId>> serving(MemberId id, Duration timeout) {
-    return ask(id, timeout)
+    return query(id, timeout)
         .handle((response, error) -> isServing(id, response) ? Optional.of(id) : Optional.empty());
   }
 
@@ -175,34 +178,34 @@ public final class MemberReports {
   }
 
   /** Polls {@code id}; fails on timeout. */
-  public CompletableFuture<ReportResponse> ask(MemberId id) {
-    return ask(id, timeout);
+  public CompletableFuture<ReportResponse> query(MemberId id) {
+    return query(id, timeout);
   }
 
   /** Polls {@code id} with the timeout {@code limit}. */
-  public CompletableFuture<ReportResponse> ask(MemberId id, Duration limit) {
+  public CompletableFuture<ReportResponse> query(MemberId id, Duration limit) {
     if (id.equals(members.self())) {
-      return CompletableFuture.completedFuture(answer(members.incarnation(id)));
+      return CompletableFuture.completedFuture(response(members.incarnation(id)));
     }
-    CompletableFuture<ReportResponse> answered;
+    CompletableFuture<ReportResponse> responded;
     try {
-      answered =
+      responded =
           calls
               .call(id, RpcCodec.Kind.REPORT, RpcCodec.encodeMember(members.self()), limit)
               .thenCompose(MemberReports::read);
     } catch (IllegalArgumentException e) {
       // The member was removed in the meantime.
-      answered = CompletableFuture.failedFuture(e);
+      responded = CompletableFuture.failedFuture(e);
     }
-    return answered.whenComplete((response, error) -> remember(id, response, error));
+    return responded.whenComplete((response, error) -> remember(id, response, error));
   }
 
-  private static CompletableFuture<ReportResponse> read(RpcCodec.Answer answer) {
-    if (answer instanceof RpcCodec.Answer.Done done) {
+  private static CompletableFuture<ReportResponse> read(RpcCodec.Response response) {
+    if (response instanceof RpcCodec.Response.Done done) {
       return CompletableFuture.completedFuture(HealthCodec.decodeResponse(done.payload().bytes()));
     }
     StoreException failure =
-        answer instanceof RpcCodec.Answer.Failed failed
+        response instanceof RpcCodec.Response.Failed failed
             ? failed.reason()
             : new UnavailableException("unexpected response from the member");
     return CompletableFuture.failedFuture(failure);
@@ -210,19 +213,19 @@ public final class MemberReports {
 
   private void remember(MemberId id, @Nullable ReportResponse response, @Nullable Throwable error) {
     if (response != null) {
-      heard.put(id, new Heard(response, ticker.nanos(), null));
-      if (response.isAskerReplaced()) {
+      lastReport.put(id, new LastReport(response, ticker.nanos(), null));
+      if (response.isRequesterReplaced()) {
         onReplaced.run();
-      } else if (response.isAskerRemoved()) {
+      } else if (response.isRequesterRemoved()) {
         onRemoved.run();
       }
       return;
     }
     String reason = error == null ? "" : reason(error);
-    heard.merge(
+    lastReport.merge(
         id,
-        new Heard(null, ticker.nanos(), reason),
-        (before, now) -> new Heard(before.response(), before.answeredNanos(), now.error()));
+        new LastReport(null, ticker.nanos(), reason),
+        (before, now) -> new LastReport(before.response(), before.respondedNanos(), now.error()));
   }
 
   /** A human-readable reason why a member did not respond. */

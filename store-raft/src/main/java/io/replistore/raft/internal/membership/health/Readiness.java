@@ -114,7 +114,7 @@ public final class Readiness {
   public void onChange() {
     MemberId leader = context.leadership().view().leader();
     if (state() != MemberState.SERVING && leader != null && members.others().contains(leader)) {
-      CompletableFuture<?> unused = reports.ask(leader).thenRun(this::onRound);
+      CompletableFuture<?> unused = reports.query(leader).thenRun(this::onRound);
     }
   }
 
@@ -136,7 +136,7 @@ public final class Readiness {
     MemberId leader = context.leadership().view().leader();
     return leader == null
         ? context.leadership().reasonOfAbsence()
-        : reports.heard(leader).map(MemberReports.Heard::error);
+        : reports.lastReport(leader).map(MemberReports.LastReport::error);
   }
 
   private synchronized MemberState observe(long applied, long lastIndex) {
@@ -145,7 +145,8 @@ public final class Readiness {
     MemberId leader = view.leader();
     boolean hasLeader =
         view.isLeading()
-            || (leader != null && reports.heard(leader).map(MemberReports.Heard::error).isEmpty());
+            || (leader != null
+                && reports.lastReport(leader).map(MemberReports.LastReport::error).isEmpty());
     if (hadLeader && !hasLeader) {
       leaderLostNanos = nanos;
     }
@@ -207,8 +208,8 @@ public final class Readiness {
     if (own.voter() || voters >= config.voters().orElse(Integer.MAX_VALUE)) {
       return false;
     }
-    boolean isArranged = config.voters().isPresent() && !config.neverVotes();
-    return own.returning() || (isArranged && voters % 2 == 0);
+    boolean hasAutopilot = config.voters().isPresent() && !config.neverVotes();
+    return own.returning() || (hasAutopilot && voters % 2 == 0);
   }
 
   private void addWithoutLeader(Set<Fact> facts, boolean knowsLeader, Duration lasting) {
@@ -248,9 +249,9 @@ public final class Readiness {
 
   private Optional<MemberReport> response(MemberId id) {
     return reports
-        .heard(id)
-        .filter(heard -> heard.error() == null)
-        .flatMap(MemberReports.Heard::report);
+        .lastReport(id)
+        .filter(received -> received.error() == null)
+        .flatMap(MemberReports.LastReport::report);
   }
 
   private void enter(MemberState next) {

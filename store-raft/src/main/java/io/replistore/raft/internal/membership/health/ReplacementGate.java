@@ -39,7 +39,7 @@ final class ReplacementGate {
   private boolean applies() {
     return config.voters().isPresent()
         && !config.neverVotes()
-        && members.table().founding() != 0 // otherwise the leader may run 0.1.0
+        && members.table().clusterId() != 0 // otherwise the leader may run 0.1.0
         && (!members.isVoter() || members.voters().size() % 2 == 0);
   }
 

@@ -49,7 +49,7 @@ public final class ReplicationWatchdog {
   private final ReplicationControl control;
   private final Supplier<Set<MemberId>> withoutData;
   private final Ticker ticker;
-  private final Duration patience;
+  private final Duration timeout;
   private final Map<MemberId, Watched> watched = new ConcurrentHashMap<>();
 
   /** The members that have made progress since this member became the leader. */
@@ -83,7 +83,7 @@ public final class ReplicationWatchdog {
     this.reports = reports;
     this.control = control;
     this.ticker = context.ticker();
-    this.patience =
+    this.timeout =
         Collections.max(
             List.of(
                 STALL_MIN,
@@ -97,27 +97,27 @@ public final class ReplicationWatchdog {
   }
 
   /** Checks the last reports of all members. Must be called by one thread at a time. */
-  public void look() {
+  public void check() {
     if (!leadership.view().isLeading()) {
       watched.clear();
       followed.clear();
       return;
     }
     long committed = reports.ownCommittedIndex();
-    lookAtDisk(committed);
+    checkDisk(committed);
     watched.keySet().removeIf(id -> !members.contains(id));
     Set<MemberId> empty = withoutData.get();
     watched.keySet().removeAll(empty);
-    members.others().stream().filter(id -> !empty.contains(id)).forEach(id -> look(id, committed));
+    members.others().stream().filter(id -> !empty.contains(id)).forEach(id -> check(id, committed));
   }
 
-  private void look(MemberId id, long committed) {
+  private void check(MemberId id, long committed) {
     MemberReport report =
         reports
-            .heard(id)
-            .filter(heard -> heard.error() == null)
-            .flatMap(MemberReports.Heard::report)
-            .filter(told -> told.failure().isEmpty())
+            .lastReport(id)
+            .filter(received -> received.error() == null)
+            .flatMap(MemberReports.LastReport::report)
+            .filter(reported -> reported.failure().isEmpty())
             .orElse(null);
     if (report == null || control.isSendingSnapshot(id)) {
       watched.remove(id);
@@ -131,10 +131,10 @@ public final class ReplicationWatchdog {
     }
   }
 
-  private void lookAtDisk(long committed) {
+  private void checkDisk(long committed) {
     long durable = control.durableIndex();
     if (newStall(members.self(), durable, committed) > 0) {
-      boolean isHandedOver = control.handOver();
+      boolean isHandedOver = control.transfer();
       log.warn(
           "leader's disk is stalled; transferring leadership store={} member={} index={} committed={} handedOver={}",
           members.cluster(),
@@ -157,7 +157,7 @@ public final class ReplicationWatchdog {
     if (before != null) {
       if (index > before.index() || index >= before.target()) {
         followed.add(id);
-      } else if (now - before.sinceNanos() < patience.toNanos()) {
+      } else if (now - before.sinceNanos() < timeout.toNanos()) {
         return 0;
       } else {
         stalls = before.stalls() + 1;
@@ -172,7 +172,7 @@ public final class ReplicationWatchdog {
     // committed entries is needed for the quorum, whichever member is the leader.
     boolean isLeaderAtFault = stalls > RESTARTS_MAX && followed.contains(id) && index < committed;
     boolean isRestarted = !isLeaderAtFault && control.restart(id);
-    boolean isHandedOver = isLeaderAtFault && control.handOver();
+    boolean isHandedOver = isLeaderAtFault && control.transfer();
     // Only INFO, because this recovers by itself.
     log.info(
         "replication to a member stalled member={} index={} committed={} times={} restarted={} handedOver={}",

@@ -3,12 +3,12 @@ package io.replistore.raft.internal.transport.call;
 import java.time.Duration;
 
 /**
- * Receives the result of a call. Exactly one of {@link #onAnswer} and {@link #onFailure} is called,
- * exactly once. No method may block.
+ * Receives the result of a call. Exactly one of {@link #onResponse} and {@link #onFailure} is
+ * called, exactly once. No method may block.
  */
 public interface CallListener {
   /** Called with the response. */
-  void onAnswer(int type, byte[] body);
+  void onResponse(int type, byte[] body);
 
   /**
    * Called when the call times out. A listener that knows the peer is making progress can return an

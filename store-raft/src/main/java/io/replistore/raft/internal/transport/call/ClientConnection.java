@@ -46,7 +46,7 @@ final class ClientConnection implements ConnectionListener {
   private @Nullable String endReason;
 
   private long waitingBytes;
-  private long heardNanos;
+  private long receivedNanos;
   private long pingedNanos;
   private boolean pinged;
   private long movedBytes;
@@ -95,45 +95,45 @@ final class ClientConnection implements ConnectionListener {
 
   @Override
   public void onOpen(Connection opened) {
-    List<PendingCall> refused = new ArrayList<>();
+    List<PendingCall> rejected = new ArrayList<>();
     synchronized (this) {
       if (endReason == null) {
         connection = opened;
-        heardNanos = end.nanos();
-        sendWaiting(opened, refused);
+        receivedNanos = end.nanos();
+        sendWaiting(opened, rejected);
       } else {
         // The connection was abandoned. Pending calls fail when the network reports the close.
         opened.close(endReason);
       }
     }
-    fail(refused, Reason.OVERLOADED, "too many pending requests to that member");
+    fail(rejected, Reason.OVERLOADED, "too many pending requests to that member");
     end.onOpened();
   }
 
-  private void sendWaiting(Connection opened, List<PendingCall> refused) {
+  private void sendWaiting(Connection opened, List<PendingCall> rejected) {
     for (Frame frame = waiting.poll(); frame != null; frame = waiting.poll()) {
       // Calls that have timed out are no longer in the table.
       if (pending.containsKey(frame.id()) && !opened.send(frame)) {
-        refused.add(pending.remove(frame.id()));
+        rejected.add(pending.remove(frame.id()));
       }
     }
   }
 
   @Override
   public void onFrame(Frame frame) {
-    PendingCall answered = null;
+    PendingCall responded = null;
     synchronized (this) {
-      heardNanos = end.nanos();
+      receivedNanos = end.nanos();
       pinged = false;
       switch (frame.kind()) {
-        case ANSWER, REFUSAL -> answered = pending.remove(frame.id());
+        case RESPONSE, REJECTION -> responded = pending.remove(frame.id());
         case PONG -> {}
         case REQUEST, PING -> close("unexpected request on an outgoing connection");
       }
     }
     // If there is no call, this is a late response to one that has timed out.
-    if (answered != null) {
-      answered.end(frame);
+    if (responded != null) {
+      responded.end(frame);
     }
   }
 
@@ -198,25 +198,26 @@ final class ClientConnection implements ConnectionListener {
     try {
       synchronized (this) {
         pending.values().removeIf(call -> call.isOver(now) && over.add(call));
-        lookForLife(now);
+        checkLiveness(now);
       }
     } finally {
       fail(over, Reason.TIMED_OUT, "the request timed out");
     }
   }
 
-  private void lookForLife(long now) {
+  private void checkLiveness(long now) {
     if (connection == null || endReason != null) {
       return;
     }
     if (connection.movedBytes() != movedBytes) {
       movedBytes = connection.movedBytes();
-      heardNanos = now;
+      receivedNanos = now;
       pingedNanos = now;
     }
     if (pinged && now - pingedNanos > PONG_NANOS) {
       connection.close("the other member did not respond to a ping");
-    } else if (!pinged && now - heardNanos > (pending.isEmpty() ? QUIET_IDLE_NANOS : QUIET_NANOS)) {
+    } else if (!pinged
+        && now - receivedNanos > (pending.isEmpty() ? QUIET_IDLE_NANOS : QUIET_NANOS)) {
       pinged = true;
       pingedNanos = now;
       connection.send(Frame.of(Frame.Kind.PING));

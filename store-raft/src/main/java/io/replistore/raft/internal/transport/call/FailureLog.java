@@ -16,8 +16,8 @@ final class FailureLog {
   private final Ticker ticker;
 
   // All guarded by this.
-  private boolean said;
-  private long saidNanos;
+  private boolean reported;
+  private long reportedNanos;
   private long times;
 
   FailureLog(Ticker ticker) {
@@ -26,12 +26,12 @@ final class FailureLog {
 
   synchronized void failed(int type, Throwable cause) {
     times++;
-    if (said && ticker.nanos() - saidNanos < PAUSE.toNanos()) {
+    if (reported && ticker.nanos() - reportedNanos < PAUSE.toNanos()) {
       return;
     }
     log.error("a request of another member failed type={} times={}", type, times, cause);
-    said = true;
-    saidNanos = ticker.nanos();
+    reported = true;
+    reportedNanos = ticker.nanos();
     times = 0;
   }
 }

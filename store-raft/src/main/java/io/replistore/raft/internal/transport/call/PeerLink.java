@@ -165,12 +165,12 @@ final class PeerLink {
 
     @Override
     public void onEnded(String reason) {
-      boolean isNews;
+      boolean isChange;
       synchronized (PeerLink.this) {
         if (current == connection) {
           current = null;
         }
-        isNews = !closed && (opened || !reason.equals(lastReason));
+        isChange = !closed && (opened || !reason.equals(lastReason));
         lastReason = reason;
         pauseNanos = Math.min(Math.max(PAUSE_NANOS_MIN, pauseNanos * 2), PAUSE_NANOS_MAX);
         retryNanos = ticker.nanos() + (opened ? 0 : pauseNanos);
@@ -179,7 +179,7 @@ final class PeerLink {
         addresses.onMissed(member, there);
       }
       // Do not log the same reason again and again.
-      if (isNews) {
+      if (isChange) {
         log.debug("not connected other={} address={} reason={}", member, there.address(), reason);
       }
     }

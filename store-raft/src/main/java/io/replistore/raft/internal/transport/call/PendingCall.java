@@ -22,11 +22,11 @@ final class PendingCall {
     return deadlineNanos - nanos <= 0;
   }
 
-  void end(Frame answer) {
-    if (answer.kind() == Frame.Kind.ANSWER) {
-      listener.onAnswer(answer.type(), answer.body());
+  void end(Frame response) {
+    if (response.kind() == Frame.Kind.RESPONSE) {
+      listener.onResponse(response.type(), response.body());
     } else {
-      fail(Reason.NOT_SENT, "rejected by the other member: " + Reasons.decode(answer.body()));
+      fail(Reason.NOT_SENT, "rejected by the other member: " + Reasons.decode(response.body()));
     }
   }
 

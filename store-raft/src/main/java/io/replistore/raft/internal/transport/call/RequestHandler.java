@@ -10,7 +10,7 @@ public interface RequestHandler {
    *
    * @return false if it was not handled and must go to {@link #executorOf}
    */
-  default boolean handleAtOnce(int type, byte[] body, Reply reply) {
+  default boolean handleInline(int type, byte[] body, Reply reply) {
     return false;
   }
 
@@ -32,9 +32,9 @@ public interface RequestHandler {
    */
   interface Reply {
     /** Sends a response. */
-    void answer(int type, byte[] body);
+    void respond(int type, byte[] body);
 
     /** Rejects the request unread, for {@code reason}. */
-    void refuse(String reason);
+    void reject(String reason);
   }
 }

@@ -47,13 +47,13 @@ final class ServerConnection implements ConnectionListener {
     switch (frame.kind()) {
       case REQUEST -> onRequest(frame);
       case PING -> send(Frame.of(Frame.Kind.PONG));
-      case PONG, ANSWER, REFUSAL -> close("unexpected response on an incoming connection");
+      case PONG, RESPONSE, REJECTION -> close("unexpected response on an incoming connection");
     }
   }
 
   private void onRequest(Frame frame) {
     FrameReply reply = new FrameReply(frame.id());
-    if (isHandledAtOnce(frame, reply)) {
+    if (isHandledInline(frame, reply)) {
       return;
     }
     begin(frame);
@@ -61,17 +61,17 @@ final class ServerConnection implements ConnectionListener {
       executorOf(frame).execute(() -> handle(frame, reply));
     } catch (RejectedExecutionException e) {
       finish(frame);
-      reply.refuse("too many queued requests");
+      reply.reject("too many queued requests");
     }
   }
 
   /** Only this thread adds ordered requests, so none can slip in after the check. */
-  private boolean isHandledAtOnce(Frame frame, FrameReply reply) {
+  private boolean isHandledInline(Frame frame, FrameReply reply) {
     if (ordered != null && !ordered.isIdle() && handler.isOrdered(frame.type())) {
       return false;
     }
     try {
-      return handler.handleAtOnce(frame.type(), frame.body(), reply);
+      return handler.handleInline(frame.type(), frame.body(), reply);
     } catch (RuntimeException | Error e) {
       fail(frame, e);
       return true;
@@ -150,13 +150,13 @@ final class ServerConnection implements ConnectionListener {
     }
 
     @Override
-    public void answer(int type, byte[] body) {
-      reply(new Frame(Frame.Kind.ANSWER, type, id, body));
+    public void respond(int type, byte[] body) {
+      reply(new Frame(Frame.Kind.RESPONSE, type, id, body));
     }
 
     @Override
-    public void refuse(String reason) {
-      reply(new Frame(Frame.Kind.REFUSAL, 0, id, Reasons.encode(reason)));
+    public void reject(String reason) {
+      reply(new Frame(Frame.Kind.REJECTION, 0, id, Reasons.encode(reason)));
     }
 
     private void reply(Frame frame) {

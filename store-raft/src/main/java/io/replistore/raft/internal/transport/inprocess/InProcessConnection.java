@@ -67,8 +67,8 @@ final class InProcessConnection {
     } else if (called == null || called.isClosed()) {
       end(ConnectFailure.NOT_RUNNING, "nothing listens on the address");
     } else {
-      Optional<String> refusal = Hello.of(from.local(), to).refusedBy(called.local());
-      refusal.ifPresentOrElse(text -> end(Hello.failureOf(text), text), () -> open(called));
+      Optional<String> rejection = Hello.of(from.local(), to).rejectedBy(called.local());
+      rejection.ifPresentOrElse(text -> end(Hello.failureOf(text), text), () -> open(called));
     }
   }
 
@@ -81,11 +81,11 @@ final class InProcessConnection {
     server = called;
     ConnectionListener accepted = called.accept(from.local().name());
     Direction request = new Direction(this, fromAddress(), to.address(), accepted);
-    Direction answer = new Direction(this, to.address(), fromAddress(), caller);
+    Direction response = new Direction(this, to.address(), fromAddress(), caller);
     there = request;
-    back = answer;
-    accepted.onOpen(new Side(answer, request));
-    caller.onOpen(new Side(request, answer));
+    back = response;
+    accepted.onOpen(new Side(response, request));
+    caller.onOpen(new Side(request, response));
   }
 
   /** Continues after a fault has ended. */

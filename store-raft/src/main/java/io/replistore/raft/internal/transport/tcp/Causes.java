@@ -39,7 +39,7 @@ final class Causes {
       return ConnectFailure.NOT_RUNNING;
     } else if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
       return ConnectFailure.REJECTED;
-    } else if (cause instanceof Handshake.RefusedException) {
+    } else if (cause instanceof Handshake.RejectedException) {
       return Hello.failureOf(String.valueOf(cause.getMessage()));
     }
     return ConnectFailure.INCONCLUSIVE;
@@ -54,7 +54,7 @@ final class Causes {
     Throwable cause = unwrap(failure);
     if (cause instanceof OutOfMemoryError) {
       return "this member is out of memory: " + cause.getMessage();
-    } else if (cause instanceof Handshake.RefusedException) {
+    } else if (cause instanceof Handshake.RejectedException) {
       return String.valueOf(cause.getMessage());
     } else if (cause instanceof NotSslRecordException) {
       return "TLS is required, but the other side sent plaintext";

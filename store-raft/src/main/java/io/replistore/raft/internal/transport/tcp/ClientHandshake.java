@@ -25,16 +25,16 @@ final class ClientHandshake extends HandshakeHandler {
 
   @Override
   void onReady(ChannelHandlerContext context) {
-    byte[] greeting = Handshake.encode(Hello.of(port.local(), remote));
-    Pipelines.send(context, framed(greeting), ChannelFutureListener.CLOSE_ON_FAILURE);
+    byte[] handshake = Handshake.encode(Hello.of(port.local(), remote));
+    Pipelines.send(context, framed(handshake), ChannelFutureListener.CLOSE_ON_FAILURE);
   }
 
   @Override
-  void onGreeting(ChannelHandlerContext context, ByteBuffer greeting)
-      throws Handshake.RefusedException {
-    String name = Handshake.decodeAnswer(greeting);
+  void onHandshake(ChannelHandlerContext context, ByteBuffer handshake)
+      throws Handshake.RejectedException {
+    String name = Handshake.decodeResponse(handshake);
     if (!remote.name().isEmpty() && !remote.name().equals(name)) {
-      throw new Handshake.RefusedException(
+      throw new Handshake.RejectedException(
           "another member: " + name + " is here, not " + remote.name());
     }
     succeed(context, port, listener, reason -> {});

@@ -23,7 +23,7 @@ final class ConnectionAcceptor {
         .onAccepted(channel)
         .ifPresent(
             oldest -> {
-              port.refused(oldest, "too many connections are waiting for their handshake");
+              port.rejected(oldest, "too many connections are waiting for their handshake");
               Pipelines.close(oldest);
             });
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));
@@ -56,7 +56,7 @@ final class ConnectionAcceptor {
     try {
       engine = tls.ofClient();
     } catch (RuntimeException e) {
-      port.refused(channel, "our own certificate cannot be used: " + e.getMessage());
+      port.rejected(channel, "our own certificate cannot be used: " + e.getMessage());
       Pipelines.close(channel);
       return;
     }
@@ -69,7 +69,7 @@ final class ConnectionAcceptor {
 
   private void startTls(Channel channel, SSLEngine engine) {
     SslHandler handler = new SslHandler(engine, threads.handshakes());
-    handler.setHandshakeTimeoutMillis(port.limits().greetingTimeout().toMillis());
+    handler.setHandshakeTimeoutMillis(port.limits().handshakeTimeout().toMillis());
     channel.pipeline().addLast(handler);
     Pipelines.plain(channel, port.limits(), new ServerHandshake(port));
     addReadTimeout(channel);

@@ -108,7 +108,7 @@ final class Dialer {
     engine.ifPresent(
         e -> {
           SslHandler handler = new SslHandler(e, threads.handshakes());
-          handler.setHandshakeTimeoutMillis(port.limits().greetingTimeout().toMillis());
+          handler.setHandshakeTimeoutMillis(port.limits().handshakeTimeout().toMillis());
           channel.pipeline().addLast(handler);
         });
     Pipelines.plain(channel, port.limits(), new ClientHandshake(port, to, listener));

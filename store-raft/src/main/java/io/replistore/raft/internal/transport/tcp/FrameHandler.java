@@ -11,19 +11,19 @@ import java.util.function.Consumer;
 final class FrameHandler extends ChannelInboundHandlerAdapter {
   private final TcpPort port;
   private final ConnectionListener listener;
-  private final Consumer<String> refusals;
+  private final Consumer<String> rejections;
   private String reason = "the other side has closed the connection";
   private boolean ended;
 
   /**
    * Creates the handler.
    *
-   * @param refusals notified of invalid frames
+   * @param rejections notified of invalid frames
    */
-  FrameHandler(TcpPort port, ConnectionListener listener, Consumer<String> refusals) {
+  FrameHandler(TcpPort port, ConnectionListener listener, Consumer<String> rejections) {
     this.port = port;
     this.listener = listener;
-    this.refusals = refusals;
+    this.rejections = rejections;
   }
 
   @Override
@@ -46,7 +46,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     String text = Causes.describe(cause);
     port.noteMemory(context.channel(), cause);
     if (!ended && cause instanceof DecoderException) {
-      refusals.accept(text);
+      rejections.accept(text);
     }
     end(context, text);
   }

@@ -24,7 +24,7 @@ final class Handshake {
   private static final int MAGIC = 0x52504c53;
   private static final short VERSION = 1;
   private static final byte ACCEPTED = 0;
-  private static final byte REFUSED = 1;
+  private static final byte REJECTED = 1;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{0,64}");
 
   private Handshake() {}
@@ -33,10 +33,10 @@ final class Handshake {
    * The greeting is invalid, or the other side has rejected us. The message contains nothing
    * secret.
    */
-  static final class RefusedException extends Exception {
+  static final class RejectedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    RefusedException(String message) {
+    RejectedException(String message) {
       super(message);
     }
   }
@@ -55,8 +55,8 @@ final class Handshake {
     return end(out);
   }
 
-  static byte[] refuse(String reason) {
-    ByteBuffer out = begin().put(REFUSED);
+  static byte[] reject(String reason) {
+    ByteBuffer out = begin().put(REJECTED);
     put(out, reason);
     return end(out);
   }
@@ -77,7 +77,7 @@ final class Handshake {
   }
 
   /** Decodes the connecting side's greeting. */
-  static Hello decodeIntroduction(ByteBuffer in) throws RefusedException {
+  static Hello decodeIntroduction(ByteBuffer in) throws RejectedException {
     requireHead(in);
     Hello introduction = new Hello(takeName(in), takeName(in), takeName(in));
     requireEnd(in);
@@ -90,52 +90,52 @@ final class Handshake {
    * @return the name of the member that accepted us
    * @throws RefusedException if it rejected us
    */
-  static String decodeAnswer(ByteBuffer in) throws RefusedException {
+  static String decodeResponse(ByteBuffer in) throws RejectedException {
     requireHead(in);
     if (!in.hasRemaining() || in.get() != ACCEPTED) {
-      throw new RefusedException("rejected by the other member: " + take(in));
+      throw new RejectedException("rejected by the other member: " + take(in));
     }
     String name = takeName(in);
     requireEnd(in);
     return name;
   }
 
-  private static void requireHead(ByteBuffer in) throws RefusedException {
+  private static void requireHead(ByteBuffer in) throws RejectedException {
     if (in.remaining() < Integer.BYTES + Short.BYTES || in.getInt() != MAGIC) {
-      throw new RefusedException("not the member protocol");
+      throw new RejectedException("not the member protocol");
     }
     short version = in.getShort();
     if (version != VERSION) {
-      throw new RefusedException(
+      throw new RejectedException(
           "unsupported protocol version " + version + ", expected " + VERSION);
     }
   }
 
-  private static String takeName(ByteBuffer in) throws RefusedException {
+  private static String takeName(ByteBuffer in) throws RejectedException {
     String name = take(in);
     if (!NAME.matcher(name).matches()) {
-      throw new RefusedException("malformed name in the handshake");
+      throw new RejectedException("malformed name in the handshake");
     }
     return name;
   }
 
-  private static String take(ByteBuffer in) throws RefusedException {
+  private static String take(ByteBuffer in) throws RejectedException {
     int length = in.remaining() < Short.BYTES ? -1 : in.getShort() & 0xffff;
     if (length < 0 || length > in.remaining()) {
-      throw new RefusedException("malformed handshake");
+      throw new RejectedException("malformed handshake");
     }
     ByteBuffer text = in.slice(in.position(), length);
     in.position(in.position() + length);
     try {
       return UTF_8.newDecoder().decode(text).toString();
     } catch (CharacterCodingException e) {
-      throw new RefusedException("malformed handshake");
+      throw new RejectedException("malformed handshake");
     }
   }
 
-  private static void requireEnd(ByteBuffer in) throws RefusedException {
+  private static void requireEnd(ByteBuffer in) throws RejectedException {
     if (in.hasRemaining()) {
-      throw new RefusedException("malformed handshake");
+      throw new RejectedException("malformed handshake");
     }
   }
 }

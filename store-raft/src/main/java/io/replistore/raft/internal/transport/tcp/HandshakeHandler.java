@@ -32,8 +32,8 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   abstract void onReady(ChannelHandlerContext context);
 
   /** The greeting of the other side has arrived. */
-  abstract void onGreeting(ChannelHandlerContext context, ByteBuffer greeting)
-      throws Handshake.RefusedException;
+  abstract void onHandshake(ChannelHandlerContext context, ByteBuffer handshake)
+      throws Handshake.RejectedException;
 
   /** The greeting has failed, and the connection is being closed. */
   abstract void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason);
@@ -45,7 +45,7 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
             .executor()
             .schedule(
                 () -> fail(context, "the handshake timed out"),
-                limits.greetingTimeout().toMillis(),
+                limits.handshakeTimeout().toMillis(),
                 TimeUnit.MILLISECONDS);
     if (context.channel().isActive()) {
       begin(context);
@@ -87,8 +87,8 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     try {
-      onGreeting(context, (ByteBuffer) message);
-    } catch (Handshake.RefusedException e) {
+      onHandshake(context, (ByteBuffer) message);
+    } catch (Handshake.RejectedException e) {
       fail(context, e);
     }
   }
@@ -120,10 +120,10 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Sends a rejection to the other side, and closes the connection. */
-  final void refuse(ChannelHandlerContext context, String reason) {
+  final void reject(ChannelHandlerContext context, String reason) {
     if (finish()) {
       onFailed(context, ConnectFailure.REJECTED, reason);
-      Pipelines.send(context, framed(Handshake.refuse(reason)), ChannelFutureListener.CLOSE);
+      Pipelines.send(context, framed(Handshake.reject(reason)), ChannelFutureListener.CLOSE);
     }
   }
 
@@ -132,10 +132,10 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
       ChannelHandlerContext context,
       TcpPort port,
       ConnectionListener listener,
-      Consumer<String> refusals) {
+      Consumer<String> rejections) {
     if (finish()) {
       context.pipeline().get(LengthDecoder.class).onGreeted();
-      context.pipeline().replace(this, "frames", new FrameHandler(port, listener, refusals));
+      context.pipeline().replace(this, "frames", new FrameHandler(port, listener, rejections));
       listener.onOpen(new TcpConnection(context.channel(), limits));
     }
   }
@@ -151,9 +151,9 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
     return true;
   }
 
-  static ByteBuf framed(byte[] greeting) {
-    return Unpooled.buffer(Integer.BYTES + greeting.length)
-        .writeInt(greeting.length)
-        .writeBytes(greeting);
+  static ByteBuf framed(byte[] handshake) {
+    return Unpooled.buffer(Integer.BYTES + handshake.length)
+        .writeInt(handshake.length)
+        .writeBytes(handshake);
   }
 }

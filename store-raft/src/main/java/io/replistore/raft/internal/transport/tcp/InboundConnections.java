@@ -13,7 +13,7 @@ import java.util.Set;
  */
 final class InboundConnections {
   private final TcpLimits limits;
-  private final Set<Channel> strangers = new LinkedHashSet<>();
+  private final Set<Channel> unidentified = new LinkedHashSet<>();
   private final Set<Channel> greeted = new LinkedHashSet<>();
 
   InboundConnections(TcpLimits limits) {
@@ -22,29 +22,29 @@ final class InboundConnections {
 
   /** Adds a connection; returns the one that has to be closed for it, if any. */
   Optional<Channel> onAccepted(Channel channel) {
-    strangers.add(channel);
-    if (strangers.size() <= limits.strangersMax()) {
+    unidentified.add(channel);
+    if (unidentified.size() <= limits.unidentifiedMax()) {
       return Optional.empty();
     }
-    Channel oldest = strangers.iterator().next();
-    strangers.remove(oldest);
+    Channel oldest = unidentified.iterator().next();
+    unidentified.remove(oldest);
     return Optional.of(oldest);
   }
 
   /** Why no more connections are accepted; empty if they are. */
-  Optional<String> refusal() {
+  Optional<String> rejection() {
     return greeted.size() < limits.connectionsMax()
         ? Optional.empty()
         : Optional.of("there are too many connections");
   }
 
   void onGreeted(Channel channel) {
-    strangers.remove(channel);
+    unidentified.remove(channel);
     greeted.add(channel);
   }
 
   void onClosed(Channel channel) {
-    strangers.remove(channel);
+    unidentified.remove(channel);
     greeted.remove(channel);
   }
 }

@@ -36,11 +36,11 @@ final class Pipelines {
   }
 
   /** Adds all handlers except the one for TLS. */
-  static void plain(Channel channel, TcpLimits limits, HandshakeHandler greeting) {
+  static void plain(Channel channel, TcpLimits limits, HandshakeHandler handshake) {
     channel
         .pipeline()
         .addLast(new FlushConsolidationHandler(FLUSHES_MAX, true))
         .addLast(new LengthDecoder(limits.frameBytesMax()))
-        .addLast(greeting);
+        .addLast(handshake);
   }
 }

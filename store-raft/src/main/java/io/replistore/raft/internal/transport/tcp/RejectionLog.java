@@ -33,8 +33,8 @@ final class RejectionLog {
   private int lines;
 
   private static final class Reason {
-    long saidNanos;
-    boolean said;
+    long reportedNanos;
+    boolean reported;
     long times;
   }
 
@@ -51,17 +51,17 @@ final class RejectionLog {
   }
 
   /** Records a rejected connection. */
-  synchronized void refused(String from, String reason) {
+  synchronized void rejected(String from, String reason) {
     long now = nanos.getAsLong();
     Reason known = reasons.computeIfAbsent(kindOf(reason), kind -> new Reason());
     known.times++;
-    boolean isNews = !known.said || now - known.saidNanos >= PAUSE.toNanos();
-    if (!isNews || !takeLine(now)) {
+    boolean isChange = !known.reported || now - known.reportedNanos >= PAUSE.toNanos();
+    if (!isChange || !takeLine(now)) {
       return;
     }
     sink.accept("connection rejected from=" + from + " times=" + known.times + " reason=" + reason);
-    known.said = true;
-    known.saidNanos = now;
+    known.reported = true;
+    known.reportedNanos = now;
     known.times = 0;
   }
 

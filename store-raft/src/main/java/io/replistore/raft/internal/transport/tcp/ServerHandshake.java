@@ -23,13 +23,13 @@ final class ServerHandshake extends HandshakeHandler {
   }
 
   @Override
-  void onGreeting(ChannelHandlerContext context, ByteBuffer greeting)
-      throws Handshake.RefusedException {
-    Hello introduction = Handshake.decodeIntroduction(greeting);
-    Optional<String> refusal =
-        introduction.refusedBy(port.local()).or(() -> port.callers().refusal());
-    if (refusal.isPresent()) {
-      refuse(context, refusal.get());
+  void onHandshake(ChannelHandlerContext context, ByteBuffer handshake)
+      throws Handshake.RejectedException {
+    Hello introduction = Handshake.decodeIntroduction(handshake);
+    Optional<String> rejection =
+        introduction.rejectedBy(port.local()).or(() -> port.callers().rejection());
+    if (rejection.isPresent()) {
+      reject(context, rejection.get());
       return;
     }
     port.callers().onGreeted(context.channel());
@@ -38,11 +38,11 @@ final class ServerHandshake extends HandshakeHandler {
         framed(Handshake.accept(port.local().name())),
         ChannelFutureListener.CLOSE_ON_FAILURE);
     ConnectionListener listener = port.accept(introduction.from());
-    succeed(context, port, listener, reason -> port.refused(context.channel(), reason));
+    succeed(context, port, listener, reason -> port.rejected(context.channel(), reason));
   }
 
   @Override
   void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
-    port.refused(context.channel(), reason);
+    port.rejected(context.channel(), reason);
   }
 }

@@ -15,7 +15,7 @@ final class TcpConnection implements Connection {
   /** Frames up to this size, such as heartbeats and keep-alives, have extra space reserved. */
   private static final int SHORT_BYTES_MAX = 1 << 10;
 
-  private static final long ROOM_FOR_SHORT_BYTES = 1 << 20;
+  private static final long SPACE_FOR_SHORT_BYTES = 1 << 20;
 
   /** Tells the handler of a connection to close it, and why. */
   record CloseRequest(String reason) {}
@@ -67,8 +67,8 @@ final class TcpConnection implements Connection {
 
   private boolean take(int length) {
     long before = unsent.getAndAdd(length);
-    long room = limits.unsentBytesMax() + (length <= SHORT_BYTES_MAX ? ROOM_FOR_SHORT_BYTES : 0);
-    if (before == 0 || before + length <= room) {
+    long space = limits.unsentBytesMax() + (length <= SHORT_BYTES_MAX ? SPACE_FOR_SHORT_BYTES : 0);
+    if (before == 0 || before + length <= space) {
       return true;
     }
     unsent.addAndGet(-length);

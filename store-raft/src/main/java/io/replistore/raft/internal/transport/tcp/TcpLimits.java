@@ -8,9 +8,9 @@ import java.time.Duration;
  * @param frameBytesMax the maximum frame length
  * @param unsentBytesMax the maximum unsent bytes per connection; further frames are rejected
  * @param connectionsMax the maximum number of incoming connections
- * @param strangersMax how many of them may not have sent their greeting yet; beyond that, the
+ * @param unidentifiedMax how many of them may not have sent their greeting yet; beyond that, the
  *     oldest is closed
- * @param greetingTimeout how long either side may take to identify itself
+ * @param handshakeTimeout how long either side may take to identify itself
  * @param connectTimeout the timeout for connecting
  * @param silenceMax the idle timeout of an incoming connection
  */
@@ -18,8 +18,8 @@ public record TcpLimits(
     int frameBytesMax,
     long unsentBytesMax,
     int connectionsMax,
-    int strangersMax,
-    Duration greetingTimeout,
+    int unidentifiedMax,
+    Duration handshakeTimeout,
     Duration connectTimeout,
     Duration silenceMax) {
   /** The default limits with the given size of frames. */

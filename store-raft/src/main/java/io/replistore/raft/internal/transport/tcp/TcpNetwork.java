@@ -15,7 +15,7 @@ public final class TcpNetwork implements Network {
 
   private final TcpLimits limits;
   private final Optional<Tls> tls;
-  private final Consumer<String> refusals;
+  private final Consumer<String> rejections;
   private final ByteCounts counts = new ByteCounts();
 
   /**
@@ -27,11 +27,11 @@ public final class TcpNetwork implements Network {
     this(limits, tls, log::warn);
   }
 
-  /** As above; {@code refusals} receives the log lines about rejected connections. */
-  TcpNetwork(TcpLimits limits, Optional<Tls> tls, Consumer<String> refusals) {
+  /** As above; {@code rejections} receives the log lines about rejected connections. */
+  TcpNetwork(TcpLimits limits, Optional<Tls> tls, Consumer<String> rejections) {
     this.limits = limits;
     this.tls = tls;
-    this.refusals = refusals;
+    this.rejections = rejections;
   }
 
   @Override
@@ -42,7 +42,7 @@ public final class TcpNetwork implements Network {
   @Override
   public NetworkPort open(LocalMember local, Acceptor acceptor) {
     NettySettings.apply();
-    TcpPort port = new TcpPort(local, limits, tls, counts, acceptor, refusals);
+    TcpPort port = new TcpPort(local, limits, tls, counts, acceptor, rejections);
     try {
       port.listen();
       return port;

@@ -32,7 +32,7 @@ final class TcpPort implements NetworkPort {
   private final Optional<Tls> tls;
   private final ByteCounts counts;
   private final Network.Acceptor acceptor;
-  private final RejectionLog refusals;
+  private final RejectionLog rejections;
   private final TcpThreads threads;
   private final InboundConnections callers;
   private final Dialer dialer;
@@ -44,13 +44,13 @@ final class TcpPort implements NetworkPort {
       Optional<Tls> tls,
       ByteCounts counts,
       Network.Acceptor acceptor,
-      Consumer<String> refusals) {
+      Consumer<String> rejections) {
     this.local = local;
     this.limits = limits;
     this.tls = tls;
     this.counts = counts;
     this.acceptor = acceptor;
-    this.refusals = new RejectionLog(System::nanoTime, refusals);
+    this.rejections = new RejectionLog(System::nanoTime, rejections);
     threads = new TcpThreads(local.name());
     callers = new InboundConnections(limits);
     dialer = new Dialer(this, threads);
@@ -63,7 +63,7 @@ final class TcpPort implements NetworkPort {
     if (address.isUnresolved()) {
       throw new InvalidConfigException("bindHost", host, "cannot be resolved");
     }
-    ConnectionAcceptor answerer = new ConnectionAcceptor(this, threads);
+    ConnectionAcceptor acceptor = new ConnectionAcceptor(this, threads);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads.loop())
@@ -73,18 +73,18 @@ final class TcpPort implements NetworkPort {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    answerer.accept(channel);
+                    acceptor.accept(channel);
                   }
                 })
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw refused(host, address, bound.cause());
+      throw rejected(host, address, bound.cause());
     }
   }
 
   /** The exception for a failure to bind {@code address}, which {@code host} resolved to. */
-  static StoreException refused(String host, InetSocketAddress address, Throwable cause) {
+  static StoreException rejected(String host, InetSocketAddress address, Throwable cause) {
     return cause instanceof BindException && isAllowed(address)
         ? new AddressInUseException(host + ":" + address.getPort())
         : new InvalidConfigException(
@@ -129,20 +129,20 @@ final class TcpPort implements NetworkPort {
   }
 
   /** Logs a rejected incoming connection. */
-  void refused(Channel channel, String reason) {
+  void rejected(Channel channel, String reason) {
     if (!closed && !Hello.isSearch(reason)) {
       String from =
           channel.remoteAddress() instanceof InetSocketAddress address
               ? String.valueOf(address.getAddress().getHostAddress())
               : "unknown";
-      refusals.refused(from, Reasons.clean(reason));
+      rejections.rejected(from, Reasons.clean(reason));
     }
   }
 
   /** Logs it if a connection, in either direction, closes because this member is out of memory. */
   void noteMemory(Channel channel, Throwable cause) {
     if (cause instanceof OutOfMemoryError) {
-      refused(channel, Causes.describe(cause));
+      rejected(channel, Causes.describe(cause));
     }
   }
 

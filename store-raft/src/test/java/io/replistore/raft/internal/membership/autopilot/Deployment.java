@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.health.Fact;
 import io.replistore.core.health.MemberState;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
-import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deployment {
   private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final int CATCH_UP_SECONDS = 3;
   private static final int START_WAIT_SECONDS = 30;
 
@@ -164,7 +164,7 @@ final class Deployment {
     }
     all(one -> one.isMember && one.isUp && !one.isRejected).forEach(this::replicateTo);
     watch.onRound(SECOND, ids(one -> one.isMember), ids(Instance::responds), ids(one -> one.votes));
-    apply(VoterPlanner.next(situation()));
+    apply(VoterPlanner.next(observation()));
   }
 
   private void replicateTo(Instance one) {
@@ -181,10 +181,10 @@ final class Deployment {
     }
   }
 
-  private ClusterObservation situation() {
+  private ClusterObservation observation() {
     return new ClusterObservation(
         wanted,
-        PATIENCE,
+        TIMEOUT,
         100,
         Optional.empty(),
         watch.sinceVotersChanged(),
@@ -198,9 +198,9 @@ final class Deployment {
     return new Known(
         one.id,
         one.votes,
-        Wish.MAY_VOTE,
+        Intent.MAY_VOTE,
         "",
-        watch.answers(one.id),
+        watch.responds(one.id),
         watch.lasting(one.id),
         one.behindFor > 0 ? Progress.BEHIND : Progress.CAUGHT_UP,
         state(one.id.name()) == MemberState.REPLACING_VOTER);
@@ -214,7 +214,7 @@ final class Deployment {
     } else if (step instanceof AutopilotAction.Forget forget) {
       get(forget.member().name()).votes = false;
       get(forget.member().name()).isMember = false;
-    } else if (step instanceof AutopilotAction.TakeIn in) {
+    } else if (step instanceof AutopilotAction.Admit in) {
       get(in.member().name()).isMember = true;
     }
   }

@@ -15,20 +15,20 @@ class FailureDetectorTest {
 
   private final FailureDetector watch = new FailureDetector(SECOND.multipliedBy(2));
 
-  private void round(Duration sinceLast, MemberId... answering) {
-    watch.onRound(sinceLast, List.of(A, B), Set.of(answering), Set.of(A, B));
+  private void round(Duration sinceLast, MemberId... responding) {
+    watch.onRound(sinceLast, List.of(A, B), Set.of(responding), Set.of(A, B));
   }
 
   @Test
-  void lasting_sinceTheFirstAnswerOrSilence_isCounted() {
+  void lasting_sinceTheFirstResponseOrSilence_isCounted() {
     round(SECOND, A, B);
     round(SECOND, A, B);
     round(SECOND, A);
     round(SECOND, A);
 
-    assertThat(watch.answers(A)).isTrue();
+    assertThat(watch.responds(A)).isTrue();
     assertThat(watch.lasting(A)).isEqualTo(SECOND.multipliedBy(3));
-    assertThat(watch.answers(B)).isFalse();
+    assertThat(watch.responds(B)).isFalse();
     assertThat(watch.lasting(B)).isEqualTo(SECOND);
   }
 

@@ -16,26 +16,26 @@ class SettingsRegistryTest {
   private static final MemberTable TABLE =
       MemberTable.EMPTY.begin(
           1,
-          new MemberChange.Found(
+          new MemberChange.Bootstrap(
               List.of(
                   new MemberEntry(MemberId.of("a"), "a:1", true),
                   new MemberEntry(MemberId.of("gone"), "gone:1", true)),
               7));
 
   private final ManualTicker ticker = new ManualTicker();
-  private final SettingsRegistry book = new SettingsRegistry(ticker, Duration.ofSeconds(8));
+  private final SettingsRegistry holder = new SettingsRegistry(ticker, Duration.ofSeconds(8));
 
-  private static MemberSettings wishes(String name, String address) {
+  private static MemberSettings settings(String name, String address) {
     return new MemberSettings(
         MemberId.of(name), address, "", 3, Duration.ofMinutes(15), false, false);
   }
 
   private void come(String... names) {
-    List.of(names).forEach(name -> book.put(wishes(name, name + ":1"), TABLE));
+    List.of(names).forEach(name -> holder.put(settings(name, name + ":1"), TABLE));
   }
 
   private List<String> newcomers(MemberTable table) {
-    return book.newcomers(table).stream().map(one -> one.member().name()).toList();
+    return holder.newcomers(table).stream().map(one -> one.member().name()).toList();
   }
 
   @Test
@@ -48,49 +48,49 @@ class SettingsRegistryTest {
   }
 
   @Test
-  void newcomers_forgottenMember_isOneWhenItTellsAgain() {
+  void newcomers_forgottenMember_isOneWhenItReportsAgain() {
     come("gone", "b");
     MemberTable table =
         TABLE.begin(2, new MemberChange.Forget(MemberId.of("gone"))).settle(2, true);
 
     assertThat(newcomers(table)).as("it may be closed").containsExactly("b");
-    book.put(wishes("gone", "gone:1"), table);
+    holder.put(settings("gone", "gone:1"), table);
     assertThat(newcomers(table)).containsExactly("gone", "b");
   }
 
   @Test
-  void newcomers_oneThatWasTakenInAndForgotten_isNone() {
+  void newcomers_oneThatWasAdmittedAndForgotten_isNone() {
     come("b");
     MemberTable with =
         TABLE.begin(2, new MemberChange.AddLearner(MemberId.of("b"), "b:1")).settle(2, true);
-    book.look(with);
+    holder.check(with);
 
     assertThat(newcomers(with.begin(3, new MemberChange.Forget(MemberId.of("b"))).settle(3, true)))
         .isEmpty();
   }
 
   @Test
-  void newcomers_oneThatTellsNothingMore_isForgotten() {
+  void newcomers_oneThatReportsNothingMore_isForgotten() {
     come("a", "b");
     ticker.advance(Duration.ofSeconds(9));
     come("c");
 
     assertThat(newcomers(TABLE)).containsExactly("c");
-    assertThat(book.of(MemberId.of("a"))).as("a member").isPresent();
+    assertThat(holder.of(MemberId.of("a"))).as("a member").isPresent();
   }
 
   @Test
   void onTried_notReached_isNewsOnceAndComesLast() {
     come("b", "c");
-    MemberSettings b = wishes("b", "b:1");
+    MemberSettings b = settings("b", "b:1");
 
-    assertThat(book.onTried(b, false)).isTrue();
-    assertThat(book.onTried(b, false)).isFalse();
+    assertThat(holder.onTried(b, false)).isTrue();
+    assertThat(holder.onTried(b, false)).isFalse();
     assertThat(newcomers(TABLE)).containsExactly("c", "b");
 
-    assertThat(book.onTried(b, true)).isTrue();
-    assertThat(book.isReached(b.member())).isTrue();
-    book.put(wishes("b", "elsewhere:1"), TABLE);
-    assertThat(book.isReached(b.member())).isFalse();
+    assertThat(holder.onTried(b, true)).isTrue();
+    assertThat(holder.isReached(b.member())).isTrue();
+    holder.put(settings("b", "elsewhere:1"), TABLE);
+    assertThat(holder.isReached(b.member())).isFalse();
   }
 }

@@ -3,10 +3,10 @@ package io.replistore.raft.internal.membership.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
-import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The lines of the table in {@link VoterPlanner}, each with an example. */
 class VoterPlannerTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final Duration LONG = Duration.ofHours(1);
   private static final Duration MINUTES = Duration.ofMinutes(2);
   private static final Duration SECONDS = Duration.ofSeconds(5);
@@ -27,8 +27,8 @@ class VoterPlannerTest {
   private Duration sinceVotersChanged = LONG;
   private Optional<String> obstacle = Optional.empty();
 
-  private void voter(String name, boolean answers, Duration lasting) {
-    add(name, true, answers, lasting, Wish.MAY_VOTE, Progress.CAUGHT_UP);
+  private void voter(String name, boolean responses, Duration lasting) {
+    add(name, true, responses, lasting, Intent.MAY_VOTE, Progress.CAUGHT_UP);
   }
 
   private void voters(String... names) {
@@ -39,13 +39,18 @@ class VoterPlannerTest {
     learner(name, true, MINUTES);
   }
 
-  private void learner(String name, boolean answers, Duration lasting) {
-    add(name, false, answers, lasting, Wish.MAY_VOTE, Progress.CAUGHT_UP);
+  private void learner(String name, boolean responses, Duration lasting) {
+    add(name, false, responses, lasting, Intent.MAY_VOTE, Progress.CAUGHT_UP);
   }
 
   private void add(
-      String name, boolean votes, boolean answers, Duration lasting, Wish wish, Progress progress) {
-    members.add(new Known(id(name), votes, wish, "", answers, lasting, progress, false));
+      String name,
+      boolean votes,
+      boolean responses,
+      Duration lasting,
+      Intent intent,
+      Progress progress) {
+    members.add(new Known(id(name), votes, intent, "", responses, lasting, progress, false));
   }
 
   private static MemberId id(String name) {
@@ -55,7 +60,7 @@ class VoterPlannerTest {
   private AutopilotAction next() {
     return VoterPlanner.next(
         new ClusterObservation(
-            wanted, PATIENCE, learnersMax, obstacle, sinceVotersChanged, members, newcomers));
+            wanted, TIMEOUT, learnersMax, obstacle, sinceVotersChanged, members, newcomers));
   }
 
   private void assertRests(String because) {
@@ -83,7 +88,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_allIsWell_rests() {
+  void next_allIsHealthy_rests() {
     voters("a", "b", "c");
     learner("d");
     assertRests("no change is needed");
@@ -128,7 +133,7 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_tooManyVoters_oneThatAnswersNowAndThenLosesItsVote() {
+  void next_tooManyVoters_oneThatRespondsNowAndThenLosesItsVote() {
     voters("b", "c", "d");
     voter("a", true, SECONDS);
     assertDemotes("a");
@@ -146,7 +151,8 @@ class VoterPlannerTest {
   void next_newMemberAwaitsTheReplacementOfAVoter_waitsTenSecondsInsteadOfThePatience() {
     Duration ten = Duration.ofSeconds(10);
     voters("a", "b");
-    members.add(new Known(id("d"), false, Wish.MAY_VOTE, "", true, ten, Progress.CAUGHT_UP, true));
+    members.add(
+        new Known(id("d"), false, Intent.MAY_VOTE, "", true, ten, Progress.CAUGHT_UP, true));
     voter("c", false, SECONDS);
     assertThat(next()).isInstanceOf(AutopilotAction.Rest.class);
 
@@ -189,11 +195,11 @@ class VoterPlannerTest {
 
   private void inZone(String name, String zone, boolean votes) {
     members.add(
-        new Known(id(name), votes, Wish.MAY_VOTE, zone, true, LONG, Progress.CAUGHT_UP, false));
+        new Known(id(name), votes, Intent.MAY_VOTE, zone, true, LONG, Progress.CAUGHT_UP, false));
   }
 
-  private void closing(String name, boolean answers) {
-    add(name, true, answers, SECONDS, Wish.NEVER_VOTES, Progress.CAUGHT_UP);
+  private void closing(String name, boolean responses) {
+    add(name, true, responses, SECONDS, Intent.NEVER_VOTES, Progress.CAUGHT_UP);
   }
 
   @Test
@@ -212,7 +218,7 @@ class VoterPlannerTest {
     voters("n-0", "n-3");
     closing("n-4", true);
     inZone("n-5", "c", false);
-    add("n-1", false, true, LONG, Wish.MAY_VOTE, Progress.BEHIND);
+    add("n-1", false, true, LONG, Intent.MAY_VOTE, Progress.BEHIND);
     learner("n-2", true, Duration.ZERO);
     assertPromotes("n-2");
 
@@ -251,14 +257,14 @@ class VoterPlannerTest {
     voters("a", "b");
     voter("c", false, LONG);
     learner("d", true, SECONDS);
-    add("e", false, true, LONG, Wish.NEVER_VOTES, Progress.CAUGHT_UP);
-    add("f", false, true, LONG, Wish.MAY_VOTE, Progress.BEHIND);
+    add("e", false, true, LONG, Intent.NEVER_VOTES, Progress.CAUGHT_UP);
+    add("f", false, true, LONG, Intent.MAY_VOTE, Progress.BEHIND);
     assertRests("no learner is ready");
   }
 
   /** Scenario: c is silent, d has its place, then b dies before c is removed. */
   @Test
-  void next_tooFewVotersAnswer_rests() {
+  void next_tooFewVotersResponse_rests() {
     voters("a", "d");
     voter("b", false, SECONDS);
     voter("c", false, LONG);
@@ -308,7 +314,7 @@ class VoterPlannerTest {
   @Test
   void next_voterLeaves_anotherGetsItsVoteFirst() {
     voters("a", "b");
-    add("c", true, true, LONG, Wish.LEAVES, Progress.CAUGHT_UP);
+    add("c", true, true, LONG, Intent.LEAVES, Progress.CAUGHT_UP);
     learner("d", true, SECONDS);
     assertRests("c is leaving");
 
@@ -321,22 +327,22 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_oneOfTwoVotersLeaves_theOtherGoesOnAlone() {
+  void next_oneOfTwoVotersLeaves_theOtherContinuesAlone() {
     voters("a");
-    add("b", true, true, LONG, Wish.LEAVES, Progress.CAUGHT_UP);
+    add("b", true, true, LONG, Intent.LEAVES, Progress.CAUGHT_UP);
     assertForgets("b");
   }
 
   @Test
   void next_onlyVoterLeaves_stays() {
-    add("a", true, true, LONG, Wish.LEAVES, Progress.CAUGHT_UP);
+    add("a", true, true, LONG, Intent.LEAVES, Progress.CAUGHT_UP);
     assertRests("without a");
   }
 
   @Test
   void next_voterNoLongerWantsToVote_onlyIfAnotherDoes() {
     voters("a", "b");
-    add("c", true, true, LONG, Wish.NEVER_VOTES, Progress.CAUGHT_UP);
+    add("c", true, true, LONG, Intent.NEVER_VOTES, Progress.CAUGHT_UP);
     assertRests("c is configured with neverVotes");
 
     learner("d");
@@ -366,7 +372,7 @@ class VoterPlannerTest {
           new Known(
               id(name),
               !name.equals("d"),
-              Wish.MAY_VOTE,
+              Intent.MAY_VOTE,
               zone,
               true,
               LONG,
@@ -387,11 +393,11 @@ class VoterPlannerTest {
   }
 
   @Test
-  void next_newcomer_isTakenInIfThereIsRoom() {
+  void next_newcomer_isAdmittedIfThereIsSpace() {
     voters("a", "b", "c");
     learner("d");
     newcomers.add(new Newcomer(id("e"), "e:1"));
-    assertThat(next()).isEqualTo(new AutopilotAction.TakeIn(id("e"), "e:1", "it wants to join"));
+    assertThat(next()).isEqualTo(new AutopilotAction.Admit(id("e"), "e:1", "it wants to join"));
 
     learnersMax = 1;
     assertRests("no slot for e");
@@ -404,7 +410,7 @@ class VoterPlannerTest {
   @Test
   void next_newcomerWhileAnotherGetsItsFirstCopy_waits() {
     voters("a", "b", "c");
-    add("d", false, true, MINUTES, Wish.MAY_VOTE, Progress.COPYING);
+    add("d", false, true, MINUTES, Intent.MAY_VOTE, Progress.COPYING);
     newcomers.add(new Newcomer(id("e"), "e:1"));
     assertRests("e waits until d has finished its initial sync");
   }

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.membership.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.World.Instance;
 import io.replistore.raft.internal.membership.autopilot.World.Place;
 import java.util.List;
@@ -55,7 +55,7 @@ class VoterPlannerWorldsTest {
 
     world.at(Place.VOTER).stream()
         .filter(one -> one.ordinal() >= world.wanted)
-        .forEach(one -> one.wish = Wish.NEVER_VOTES);
+        .forEach(one -> one.intent = Intent.NEVER_VOTES);
     for (int i = 0; world.at(Place.VOTER).stream().anyMatch(one -> !one.canVote()); i++) {
       assertThat(i).as("-Dreplistore.seed=%s: %s", seed, world).isLessThan(ROUNDS_MAX);
       Optional<AutopilotAction> unused = world.round();
@@ -91,7 +91,7 @@ class VoterPlannerWorldsTest {
   private static void disturb(World world) {
     if (world.random.nextInt(30) == 0 && world.instances.size() < 15) {
       Instance come = world.arrive();
-      come.wish = world.random.nextInt(4) == 0 ? Wish.NEVER_VOTES : Wish.MAY_VOTE;
+      come.intent = world.random.nextInt(4) == 0 ? Intent.NEVER_VOTES : Intent.MAY_VOTE;
     }
     for (Instance one : world.instances.values()) {
       int chance = world.random.nextInt(400);
@@ -101,9 +101,9 @@ class VoterPlannerWorldsTest {
       } else if (chance < 20) {
         one.isUp = !one.isGone;
       } else if (chance == 20 && one.isUp) {
-        one.wish = Wish.LEAVES;
-      } else if (chance == 21 && one.wish != Wish.LEAVES) {
-        one.wish = Wish.NEVER_VOTES;
+        one.intent = Intent.LEAVES;
+      } else if (chance == 21 && one.intent != Intent.LEAVES) {
+        one.intent = Intent.NEVER_VOTES;
       }
     }
   }
@@ -114,7 +114,7 @@ class VoterPlannerWorldsTest {
 
   /** Until nothing was done for longer than anything waits. */
   private static void settle(World world) {
-    long quiet = 3 * World.PATIENCE.dividedBy(World.ROUND);
+    long quiet = 3 * World.TIMEOUT.dividedBy(World.ROUND);
     int rested = 0;
     for (int i = 0; rested < quiet; i++) {
       assertThat(i).as("it comes to an end: %s", world).isLessThan(ROUNDS_MAX);
@@ -129,7 +129,7 @@ class VoterPlannerWorldsTest {
     List<Instance> members =
         world.instances.values().stream().filter(one -> one.place != Place.NONE).toList();
     List<Instance> able =
-        members.stream().filter(one -> one.isUp && one.wish == Wish.MAY_VOTE).toList();
+        members.stream().filter(one -> one.isUp && one.intent == Intent.MAY_VOTE).toList();
     if (able.size() >= world.wanted) {
       assertThat(voters).as("%s", world).hasSize(world.wanted).allMatch(able::contains);
       assertThat(zones(voters)).as("%s", world).isEqualTo(Math.min(world.wanted, zones(able)));

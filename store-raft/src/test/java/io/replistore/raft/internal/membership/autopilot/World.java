@@ -1,10 +1,10 @@
 package io.replistore.raft.internal.membership.autopilot;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Intent;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Known;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Newcomer;
 import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Progress;
-import io.replistore.raft.internal.membership.autopilot.ClusterObservation.Wish;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class World {
   static final Duration ROUND = Duration.ofSeconds(30);
-  static final Duration PATIENCE = Duration.ofMinutes(15);
+  static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   final Random random;
   final int wanted;
@@ -44,7 +44,7 @@ final class World {
   static final class Instance {
     final MemberId id;
     final String zone;
-    Wish wish = Wish.MAY_VOTE;
+    Intent intent = Intent.MAY_VOTE;
     Place place = Place.NONE;
     boolean isUp = true;
 
@@ -59,7 +59,7 @@ final class World {
     }
 
     boolean canVote() {
-      return isUp && copyLeft == 0 && wish == Wish.MAY_VOTE;
+      return isUp && copyLeft == 0 && intent == Intent.MAY_VOTE;
     }
 
     int ordinal() {
@@ -118,7 +118,7 @@ final class World {
         members.stream().map(one -> one.id).toList(),
         ids(members.stream().filter(one -> one.isUp).toList()),
         ids(at(Place.VOTER)));
-    AutopilotAction step = VoterPlanner.next(situation(members));
+    AutopilotAction step = VoterPlanner.next(observation(members));
     if (!(step instanceof AutopilotAction.Rest)) {
       steps++;
       check(step);
@@ -131,16 +131,16 @@ final class World {
     return instances.stream().map(one -> one.id).collect(Collectors.toSet());
   }
 
-  private ClusterObservation situation(List<Instance> members) {
+  private ClusterObservation observation(List<Instance> members) {
     return new ClusterObservation(
         wanted,
-        PATIENCE,
+        TIMEOUT,
         learnersMax,
         Optional.empty(),
         watch.sinceVotersChanged(),
         members.stream().map(this::known).toList(),
         at(Place.NONE).stream()
-            .filter(one -> one.isUp && one.wish != Wish.LEAVES)
+            .filter(one -> one.isUp && one.intent != Intent.LEAVES)
             .map(one -> new Newcomer(one.id, one.id + ":1"))
             .toList());
   }
@@ -149,9 +149,9 @@ final class World {
     return new Known(
         one.id,
         one.isVoter(),
-        one.wish,
+        one.intent,
         one.zone,
-        watch.answers(one.id),
+        watch.responds(one.id),
         watch.lasting(one.id),
         one.copyLeft > 0 ? Progress.COPYING : Progress.CAUGHT_UP,
         false);
@@ -168,7 +168,7 @@ final class World {
       get(demote.member()).place = Place.LEARNER;
     } else if (step instanceof AutopilotAction.Forget forget) {
       get(forget.member()).place = Place.NONE;
-    } else if (step instanceof AutopilotAction.TakeIn in) {
+    } else if (step instanceof AutopilotAction.Admit in) {
       get(in.member()).place = Place.LEARNER;
     }
   }
@@ -180,7 +180,7 @@ final class World {
     if (step instanceof AutopilotAction.Promote promote) {
       Instance learner = get(promote.member());
       require(learner.place == Place.LEARNER && learner.isUp && learner.copyLeft == 0, step);
-      require(learner.wish == Wish.MAY_VOTE, step);
+      require(learner.intent == Intent.MAY_VOTE, step);
       after.add(learner);
       require(after.size() <= wanted + 1, step);
       // The new voter may fail at once. That risk is unavoidable only for a sole voter, and for one
@@ -189,21 +189,21 @@ final class World {
       require(
           survives
               || before.size() == 1
-              || before.stream().anyMatch(one -> one.wish != Wish.MAY_VOTE),
+              || before.stream().anyMatch(one -> one.intent != Intent.MAY_VOTE),
           step);
     } else if (step instanceof AutopilotAction.Demote demote) {
       require(get(demote.member()).isVoter() && before.size() > wanted, step);
       after.remove(get(demote.member()));
     } else if (step instanceof AutopilotAction.Forget forget) {
       Instance gone = get(forget.member());
-      require(gone.place != Place.NONE && (!gone.isUp || gone.wish == Wish.LEAVES), step);
+      require(gone.place != Place.NONE && (!gone.isUp || gone.intent == Intent.LEAVES), step);
       // Removals must not add up: a voter that may return needs a replacement.
       boolean isReplaced =
           before.size() > wanted
               || (before.size() % 2 == 1 && at(Place.LEARNER).stream().anyMatch(Instance::canVote));
-      require(!gone.isVoter() || isReplaced || gone.wish == Wish.LEAVES, step);
+      require(!gone.isVoter() || isReplaced || gone.intent == Intent.LEAVES, step);
       after.remove(gone);
-    } else if (step instanceof AutopilotAction.TakeIn in) {
+    } else if (step instanceof AutopilotAction.Admit in) {
       require(get(in.member()).place == Place.NONE, step);
       require(at(Place.LEARNER).size() < learnersMax, step);
     }
@@ -237,7 +237,7 @@ final class World {
                         + one.place
                         + (one.isUp ? "" : " down")
                         + (one.isGone ? " for good" : "")
-                        + (one.wish == Wish.MAY_VOTE ? "" : " " + one.wish))
+                        + (one.intent == Intent.MAY_VOTE ? "" : " " + one.intent))
             .collect(Collectors.joining(", "));
   }
 }

@@ -22,7 +22,7 @@ class AddressUpdatesTest {
 
   private final Members members = new Members("c", A, Map.of(A, "h:1"));
   private final FakeContext context = new FakeContext(members);
-  private final List<FakeCalls.Call> told = context.calls.calls;
+  private final List<FakeCalls.Call> reported = context.calls.calls;
 
   /** Only a leader writes, so there is none here who could. */
   private final AddressUpdates updates = new AddressUpdates(context.get(), null, null);
@@ -31,11 +31,11 @@ class AddressUpdatesTest {
     List<MemberEntry> founders =
         List.of(new MemberEntry(A, address, true), new MemberEntry(B, "h:2", true));
     members.follow(
-        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 5))));
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 5))));
   }
 
-  private void assertTold(String address) {
-    assertThat(told)
+  private void assertNotified(String address) {
+    assertThat(reported)
         .singleElement()
         .satisfies(
             call -> {
@@ -45,32 +45,32 @@ class AddressUpdatesTest {
   }
 
   @Test
-  void look_memberHasMoved_tellsTheLeader() {
+  void check_memberHasMoved_reportsTheLeader() {
     tableHasThisMemberAt("old:1");
     context.leadership.follow(B, 1);
 
-    updates.look();
+    updates.check();
 
-    assertTold("h:1");
+    assertNotified("h:1");
   }
 
   @Test
-  void look_leaderHasTheAddress_saysNothing() {
+  void check_leaderHasTheAddress_reportsNothing() {
     tableHasThisMemberAt("h:1");
     context.leadership.follow(B, 1);
 
-    updates.look();
+    updates.check();
 
-    assertThat(told).isEmpty();
+    assertThat(reported).isEmpty();
   }
 
   /** The others may have given up this address since the own table was written. */
   @Test
-  void look_nobodyLeads_tellsAllOthers() {
+  void check_nobodyLeads_reportsAllOthers() {
     tableHasThisMemberAt("h:1");
 
-    updates.look();
+    updates.check();
 
-    assertTold("h:1");
+    assertNotified("h:1");
   }
 }

@@ -39,19 +39,19 @@ class MemberChangeDriverTest {
   private final LeaderTracker leadership = new LeaderTracker(A);
   private final ManualTicker ticker = new ManualTicker();
   private final FakeConfiguration configuration = new FakeConfiguration();
-  private final MemberTableHolder book = new MemberTableHolder(MemberTable.EMPTY);
+  private final MemberTableHolder holder = new MemberTableHolder(MemberTable.EMPTY);
   private ClusterVersion commonVersion = ClusterVersion.V0_2;
-  private int handOvers;
+  private int transfers;
   private boolean lacksMemory;
 
   private MemberChangeDriver driver(Members members) {
-    members.follow(book);
+    members.follow(holder);
     MemberChangeDriver driver =
         new MemberChangeDriver(
             new FakeContext(members, leadership, ticker).get(),
             configuration,
             this::commit,
-            () -> ++handOvers > 0,
+            () -> ++transfers > 0,
             table -> OptionalLong.of(7),
             table -> commonVersion);
     Runnable unused = members.addListener(driver::wake);
@@ -70,8 +70,8 @@ class MemberChangeDriverTest {
     if (bound.term() != leadership.view().term()) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
-    MemberTable table = book.table();
-    book.publish(
+    MemberTable table = holder.table();
+    holder.publish(
         bound.command() instanceof Command.BeginMemberChange begin
             ? table.begin(begin.number(), begin.change())
             : settle(table, (Command.SettleMemberChange) bound.command()));
@@ -90,9 +90,9 @@ class MemberChangeDriverTest {
         FOUNDERS.entrySet().stream()
             .map(e -> new MemberEntry(e.getKey(), e.getValue(), true))
             .toList();
-    book.publish(
+    holder.publish(
         MemberTable.EMPTY
-            .begin(1, new MemberChange.Found(founders))
+            .begin(1, new MemberChange.Bootstrap(founders))
             .begin(2, new MemberChange.AddLearner(C, "h:3"))
             .settle(2, true));
     configuration.voters.addAll(Set.of(Incarnation.first(A), Incarnation.first(B)));
@@ -100,25 +100,25 @@ class MemberChangeDriverTest {
   }
 
   private void begin(MemberChange change) {
-    book.publish(book.table().begin(7, change));
+    holder.publish(holder.table().begin(7, change));
   }
 
   private void assertSettled(boolean done) {
-    assertThat(book.table().pending()).isEmpty();
-    assertThat(book.table().settled(7)).contains(new MemberTable.Settled(7, done));
+    assertThat(holder.table().pending()).isEmpty();
+    assertThat(holder.table().settled(7)).contains(new MemberTable.Settled(7, done));
     Set<Incarnation> voters = new HashSet<>();
     Set<Incarnation> learners = new HashSet<>();
-    book.table().members().forEach(m -> (m.voter() ? voters : learners).add(m.present()));
+    holder.table().members().forEach(m -> (m.voter() ? voters : learners).add(m.present()));
     assertThat(configuration.voters).as("the invariant").isEqualTo(voters);
     assertThat(configuration.learners).as("the invariant").isEqualTo(learners);
   }
 
   @Test
-  void wake_firstLeader_foundsTheCluster() {
+  void wake_firstLeader_bootstrapsTheCluster() {
     leadership.lead(1);
     driver().wake();
 
-    assertThat(book.table().members()).extracting(MemberEntry::id).containsExactly(A, B);
+    assertThat(holder.table().members()).extracting(MemberEntry::id).containsExactly(A, B);
     assertThat(configuration.changes).isEmpty();
   }
 
@@ -127,23 +127,23 @@ class MemberChangeDriverTest {
     leadership.lead(1);
     MemberChangeDriver driver = driver();
     driver.wake();
-    assertThat(book.table().version()).isEqualTo(ClusterVersion.V0_2);
+    assertThat(holder.table().version()).isEqualTo(ClusterVersion.V0_2);
 
     commonVersion = ClusterVersion.V0_3;
     driver.wake();
     commonVersion = ClusterVersion.V0_2;
     driver.wake();
 
-    assertThat(book.table().version()).isEqualTo(ClusterVersion.V0_3);
-    assertThat(book.table().founding()).isEqualTo(7);
+    assertThat(holder.table().version()).isEqualTo(ClusterVersion.V0_3);
+    assertThat(holder.table().clusterId()).isEqualTo(7);
   }
 
   @Test
-  void wake_memberThatJoins_foundsNothing() {
+  void wake_memberThatJoins_bootstrapsNothing() {
     leadership.lead(1);
     driver(Members.joining("c", A, "h:1", Map.of(B, "h:2"))).wake();
 
-    assertThat(book.table().isEmpty()).isTrue();
+    assertThat(holder.table().isEmpty()).isTrue();
   }
 
   @Test
@@ -154,7 +154,7 @@ class MemberChangeDriverTest {
     driver().wake();
 
     assertThat(configuration.changes).isEmpty();
-    assertThat(book.table().pending()).isPresent();
+    assertThat(holder.table().pending()).isPresent();
   }
 
   @Test
@@ -164,11 +164,11 @@ class MemberChangeDriverTest {
     MemberChangeDriver driver = driver();
     begin(new MemberChange.Remove(C));
     assertSettled(true);
-    book.publish(book.table().begin(8, new MemberChange.AddLearner(MemberId.of("d"), "h:4")));
+    holder.publish(holder.table().begin(8, new MemberChange.AddLearner(MemberId.of("d"), "h:4")));
 
     driver.wake();
     assertThat(configuration.changes).containsExactly("-c?", "+d?");
-    assertThat(book.table().settled(8)).isPresent();
+    assertThat(holder.table().settled(8)).isPresent();
   }
 
   @Test
@@ -230,7 +230,7 @@ class MemberChangeDriverTest {
 
     assertThat(configuration.changes).containsExactly("-b");
     assertSettled(true);
-    assertThat(book.table().removed()).containsExactly(B);
+    assertThat(holder.table().removed()).containsExactly(B);
   }
 
   @Test
@@ -254,20 +254,20 @@ class MemberChangeDriverTest {
 
     assertThat(configuration.changes).containsExactly("-b");
     assertSettled(true);
-    assertThat(book.table().removed()).isEmpty();
+    assertThat(holder.table().removed()).isEmpty();
   }
 
   @Test
-  void wake_removeItself_handsOverAndGoesByItselfOnlyIfThatIsInVain() {
+  void wake_removeItself_transfersAndGoesByItselfOnlyIfThatIsFutile() {
     found();
     leadership.lead(1);
     MemberChangeDriver unused = driver();
     begin(new MemberChange.Remove(A));
-    assertThat(handOvers).isEqualTo(1);
+    assertThat(transfers).isEqualTo(1);
     assertThat(configuration.changes).isEmpty();
 
     ticker.advance(Duration.ofSeconds(10));
-    assertThat(handOvers).isEqualTo(3);
+    assertThat(transfers).isEqualTo(3);
     assertThat(configuration.changes).containsExactly("-a");
   }
 
@@ -281,7 +281,7 @@ class MemberChangeDriverTest {
     ticker.advance(Duration.ofSeconds(10));
 
     assertThat(configuration.changes).isEmpty();
-    assertThat(book.table().pending()).isPresent();
+    assertThat(holder.table().pending()).isPresent();
   }
 
   @Test
@@ -291,7 +291,7 @@ class MemberChangeDriverTest {
     MemberChangeDriver unused = driver();
     configuration.results.addAll(List.of(Result.BUSY, Result.LOST));
     begin(new MemberChange.Remove(B));
-    assertThat(book.table().pending()).isPresent();
+    assertThat(holder.table().pending()).isPresent();
 
     ticker.advance(Duration.ofSeconds(1));
     assertThat(configuration.changes).containsExactly("-b", "-b", "-b");
@@ -306,7 +306,7 @@ class MemberChangeDriverTest {
     configuration.voters.remove(Incarnation.first(B));
     lacksMemory = true;
     begin(new MemberChange.Remove(B));
-    assertThat(book.table().pending()).isPresent();
+    assertThat(holder.table().pending()).isPresent();
 
     ticker.advance(Duration.ofSeconds(1));
     assertSettled(true);

@@ -53,7 +53,7 @@ class MemberChangeRequestsTest {
             new MemberEntry(B, "h:2", true),
             new MemberEntry(C, "h:3", true));
     members.follow(
-        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 0))));
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 0))));
   }
 
   private CompletableFuture<List<Member>> remove(MemberId id) {
@@ -67,7 +67,7 @@ class MemberChangeRequestsTest {
   }
 
   @Test
-  void close_wasRemovedAsAskedFor_isDone() {
+  void close_wasRemovedAsRequested_isDone() {
     context.leadership.follow(B, 1);
     CompletableFuture<List<Member>> removed = remove(A);
     assertThat(removed).isNotDone();
@@ -78,7 +78,7 @@ class MemberChangeRequestsTest {
   }
 
   @Test
-  void close_anotherChangeWasAskedFor_mayBeDoneOrNot() {
+  void close_anotherChangeWasRequested_mayBeDoneOrNot() {
     context.leadership.follow(B, 1);
     CompletableFuture<List<Member>> removed = remove(C);
 
@@ -91,7 +91,7 @@ class MemberChangeRequestsTest {
   }
 
   @Test
-  void close_nobodyWasAskedYet_isNotDone() {
+  void close_nobodyWasRequestedYet_isNotDone() {
     CompletableFuture<List<Member>> removed = remove(C);
 
     learnThatItWasRemoved();
@@ -125,7 +125,7 @@ class MemberChangeRequestsTest {
     }
 
     @Override
-    public boolean handOver() {
+    public boolean transfer() {
       return false;
     }
   }

@@ -82,21 +82,21 @@ class MembershipLeaderTest {
     }
 
     @Override
-    public boolean handOver() {
+    public boolean transfer() {
       throw new AssertionError("not asked for");
     }
   }
 
-  private final MemberTableHolder book =
+  private final MemberTableHolder holder =
       new MemberTableHolder(
           MemberTable.EMPTY
-              .begin(1, new MemberChange.Found(List.of(new MemberEntry(A, "h:1", true))))
+              .begin(1, new MemberChange.Bootstrap(List.of(new MemberEntry(A, "h:1", true))))
               .begin(2, new MemberChange.AddLearner(B, "h:2"))
               .settle(2, true));
 
   @BeforeEach
   void lead() {
-    members.follow(book);
+    members.follow(holder);
     context.leadership.lead(1);
   }
 
@@ -104,25 +104,25 @@ class MembershipLeaderTest {
   private CompletableFuture<MemberTable> promote(long index) {
     CompletableFuture<MemberTable> promoted =
         leader.change(new Request(3, new MemberChange.Promote(B)), Duration.ofSeconds(5));
-    answerAll(index);
+    respondAll(index);
     return promoted;
   }
 
-  private void answerAll(long index) {
+  private void respondAll(long index) {
     // It is asked once for its progress, and once whether it will be there to vote.
-    for (int asked = 0; asked < calls.calls.size(); asked++) {
-      answer(asked, index);
+    for (int requested = 0; requested < calls.calls.size(); requested++) {
+      respond(requested, index);
     }
   }
 
-  private void answer(int asked, long index) {
+  private void respond(int requested, long index) {
     byte[] response =
         HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
     calls
         .calls
-        .get(asked)
-        .answer()
-        .complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(response)));
+        .get(requested)
+        .response()
+        .complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
   }
 
   @Test
@@ -132,13 +132,13 @@ class MembershipLeaderTest {
   }
 
   @Test
-  void promote_hasLess_isRefused() {
+  void promote_hasLess_isRejected() {
     assertThat(promote(89)).isCompletedExceptionally();
     assertThat(port.proposals).isEmpty();
   }
 
   @Test
-  void promote_isBeingSentASnapshot_isRefused() {
+  void promote_isBeingSentASnapshot_isRejected() {
     sendsSnapshot = true;
 
     assertThat(promote(99))
@@ -149,7 +149,7 @@ class MembershipLeaderTest {
   }
 
   private void publish(MemberTable table) {
-    book.publish(table);
+    holder.publish(table);
     leader.onTable(table);
   }
 
@@ -157,21 +157,21 @@ class MembershipLeaderTest {
   @Test
   void promote_leaderMakesAnotherChangeByItself_waitsForIt() {
     long own = ChangeNumbers.ofLeader();
-    publish(book.table().begin(own, new MemberChange.Renew(B, 7)));
+    publish(holder.table().begin(own, new MemberChange.Renew(B, 7)));
     CompletableFuture<MemberTable> promoted = promote(90);
     assertThat(port.proposals).isEmpty();
 
-    publish(book.table().settle(own, true));
-    answerAll(90);
+    publish(holder.table().settle(own, true));
+    respondAll(90);
 
     assertThat(promoted).isNotDone();
     assertThat(port.proposals).hasSize(1);
   }
 
   @Test
-  void promote_anotherChangeWasAskedFor_isRefused() {
+  void promote_anotherChangeWasRequested_isRejected() {
     long other = ChangeNumbers.ofApplication();
-    publish(book.table().begin(other, new MemberChange.Remove(B)));
+    publish(holder.table().begin(other, new MemberChange.Remove(B)));
 
     assertThat(promote(90))
         .failsWithin(Duration.ZERO)
@@ -181,7 +181,7 @@ class MembershipLeaderTest {
 
   /** Of the four that are left, this member and two others suffice; the last one may be slow. */
   @Test
-  void remove_majorityAnswers_isBegunWithoutTheRest() {
+  void remove_majorityResponses_isBegunWithoutTheRest() {
     found("a", "b", "c", "d", "e");
 
     CompletableFuture<MemberTable> removed = remove("e");
@@ -189,9 +189,9 @@ class MembershipLeaderTest {
     assertThat(calls.calls)
         .hasSize(3)
         .allMatch(call -> call.timeout().equals(Duration.ofSeconds(2)));
-    answer(0, COMMITTED);
+    respond(0, COMMITTED);
     assertThat(port.proposals).isEmpty();
-    answer(1, COMMITTED);
+    respond(1, COMMITTED);
     assertThat(port.proposals).hasSize(1);
     assertThat(removed).isNotDone();
   }
@@ -201,7 +201,7 @@ class MembershipLeaderTest {
         Stream.of(voters)
             .map(name -> new MemberEntry(MemberId.of(name), name + ":1", true))
             .toList();
-    publish(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders)));
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders)));
   }
 
   private CompletableFuture<MemberTable> remove(String name) {
@@ -211,12 +211,12 @@ class MembershipLeaderTest {
 
   /** It answers, but nothing could be committed with it. */
   @Test
-  void remove_majorityNeedsAVoterThatHasLostItsData_isRefused() {
+  void remove_majorityNeedsAVoterThatHasLostItsData_isRejected() {
     found("a", "b", "c");
     withoutData.add(B);
 
     CompletableFuture<MemberTable> removed = remove("c");
-    answerAll(0);
+    respondAll(0);
 
     assertThat(removed)
         .failsWithin(Duration.ZERO)
@@ -226,19 +226,19 @@ class MembershipLeaderTest {
   }
 
   /** The leader has taken in d where b was, which votes. */
-  private CompletableFuture<MemberTable> takeInWhereBWas() {
+  private CompletableFuture<MemberTable> admitWhereBWas() {
     List<MemberEntry> founders =
         List.of(new MemberEntry(A, "h:1", true), new MemberEntry(B, "h:2", true));
-    publish(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders, 5)));
-    return leader.takeIn(D_AT_B);
+    publish(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders, 5)));
+    return leader.admit(D_AT_B);
   }
 
-  private void answerOf(MemberId asked, boolean isThere) {
+  private void respondOf(MemberId requested, boolean isThere) {
     for (FakeCalls.Call call : List.copyOf(calls.calls)) {
-      if (call.target().equals(asked) && isThere) {
-        answer(calls.calls.indexOf(call), COMMITTED);
-      } else if (call.target().equals(asked)) {
-        call.answer().completeExceptionally(new TimeoutException());
+      if (call.target().equals(requested) && isThere) {
+        respond(calls.calls.indexOf(call), COMMITTED);
+      } else if (call.target().equals(requested)) {
+        call.response().completeExceptionally(new TimeoutException());
       }
     }
   }
@@ -252,22 +252,22 @@ class MembershipLeaderTest {
   }
 
   @Test
-  void takeIn_silentVoterHadTheAddress_losesItAndKeepsItsVote() {
-    CompletableFuture<MemberTable> taken = takeInWhereBWas();
-    answerOf(B, false);
+  void admit_silentVoterHadTheAddress_losesItAndKeepsItsVote() {
+    CompletableFuture<MemberTable> taken = admitWhereBWas();
+    respondOf(B, false);
     assertThat(port.proposals).as("nobody knows yet that it is not there").isEmpty();
-    answerOf(D, true);
+    respondOf(D, true);
 
-    publish(book.table().begin(ChangeNumbers.ofLeader(), proposed()));
-    assertThat(book.table().get(B)).contains(new MemberEntry(B, "b.invalid.:1", true));
+    publish(holder.table().begin(ChangeNumbers.ofLeader(), proposed()));
+    assertThat(holder.table().get(B)).contains(new MemberEntry(B, "b.invalid.:1", true));
     assertThat(taken).isNotDone();
   }
 
   @Test
-  void takeIn_voterWithTheAddressAnswers_isRefused() {
-    CompletableFuture<MemberTable> taken = takeInWhereBWas();
-    answerOf(B, true);
-    answerOf(D, true);
+  void admit_voterWithTheAddressResponses_isRejected() {
+    CompletableFuture<MemberTable> taken = admitWhereBWas();
+    respondOf(B, true);
+    respondOf(D, true);
 
     assertThat(taken)
         .failsWithin(Duration.ZERO)
@@ -277,10 +277,10 @@ class MembershipLeaderTest {
   }
 
   @Test
-  void takeIn_newcomerDoesNotAnswer_isRefused() {
-    CompletableFuture<MemberTable> taken = takeInWhereBWas();
-    answerOf(B, false);
-    answerOf(D, false);
+  void admit_newcomerDoesNotRespond_isRejected() {
+    CompletableFuture<MemberTable> taken = admitWhereBWas();
+    respondOf(B, false);
+    respondOf(D, false);
 
     assertThat(taken).isCompletedExceptionally();
     assertThat(port.proposals).isEmpty();

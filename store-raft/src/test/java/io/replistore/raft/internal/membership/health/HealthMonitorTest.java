@@ -80,9 +80,12 @@ class HealthMonitorTest {
             id -> false,
             Set::of,
             () -> {});
-    byte[] answer = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 5), false), true);
-    assertThat(reports.ask(B)).isNotDone();
-    fake.calls.last().answer().complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(answer)));
+    byte[] response = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 5), false), true);
+    assertThat(reports.query(B)).isNotDone();
+    fake.calls
+        .last()
+        .response()
+        .complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
 
     assertThat(monitor.health().members())
         .extracting(MemberHealth::lag)

@@ -39,22 +39,22 @@ class MemberReportsTest {
             new MemberEntry(C, "h:3", true),
             new MemberEntry(D, "h:4", false));
     members.follow(
-        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(founders))));
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(founders))));
   }
 
-  private void answer(MemberId id) {
-    assertThat(reports.ask(id)).isNotDone();
+  private void respond(MemberId id) {
+    assertThat(reports.query(id)).isNotDone();
     byte[] response = HealthCodec.encode(new ReportResponse(FakeHealth.report(7, 7), false), true);
     context
         .calls
         .last()
-        .answer()
-        .complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(response)));
+        .response()
+        .complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
   }
 
   @Test
-  void isServing_answers_unlessItVotesAndHasLostItsData() {
-    List.of(B, C, D).forEach(this::answer);
+  void isServing_responds_unlessItVotesAndHasLostItsData() {
+    List.of(B, C, D).forEach(this::respond);
 
     assertThat(reports.isServing(B)).isFalse();
     assertThat(reports.isServing(C)).isTrue();
@@ -62,12 +62,12 @@ class MemberReportsTest {
   }
 
   @Test
-  void isServing_lastQuestionHasNoAnswer_isFalse() {
+  void isServing_lastQuestionHasNoResponse_isFalse() {
     assertThat(reports.isServing(C)).isFalse();
-    answer(C);
+    respond(C);
 
-    assertThat(reports.ask(C)).isNotDone();
-    context.calls.last().answer().completeExceptionally(new TimeoutException());
+    assertThat(reports.query(C)).isNotDone();
+    context.calls.last().response().completeExceptionally(new TimeoutException());
 
     assertThat(reports.isServing(C)).isFalse();
   }

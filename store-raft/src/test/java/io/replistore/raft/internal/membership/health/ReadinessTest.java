@@ -58,15 +58,15 @@ class ReadinessTest {
   }
 
   private void responds(MemberId id, ReportResponse response) {
-    CompletableFuture<?> unused = reports.ask(id);
+    CompletableFuture<?> unused = reports.query(id);
     RpcCodec.Payload payload = new RpcCodec.Payload(HealthCodec.encode(response, true));
-    context.calls.last().answer().complete(new RpcCodec.Answer.Done(payload));
+    context.calls.last().response().complete(new RpcCodec.Response.Done(payload));
   }
 
   private void timesOut(MemberId... ids) {
     for (MemberId id : ids) {
-      CompletableFuture<?> unused = reports.ask(id);
-      context.calls.last().answer().completeExceptionally(new IllegalStateException("timed out"));
+      CompletableFuture<?> unused = reports.query(id);
+      context.calls.last().response().completeExceptionally(new IllegalStateException("timed out"));
     }
   }
 
@@ -103,7 +103,7 @@ class ReadinessTest {
                 Stream.of(otherVoters).map(id -> new MemberEntry(id, id + ":1", true)))
             .toList();
     members.follow(
-        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Found(entries, 7))));
+        new MemberTableHolder(MemberTable.EMPTY.begin(1, new MemberChange.Bootstrap(entries, 7))));
   }
 
   private void leaderCanLose(int voters, MemberId... heldBy) {
@@ -309,7 +309,7 @@ class ReadinessTest {
     MemberTable before =
         MemberTable.EMPTY.begin(
             1,
-            new MemberChange.Found(
+            new MemberChange.Bootstrap(
                 Stream.of(A, B, C).map(id -> new MemberEntry(id, id + ":1", true)).toList(), 7));
     members.follow(new MemberTableHolder(before));
     leaderCanLose(0);
@@ -355,7 +355,7 @@ class ReadinessTest {
   }
 
   @Test
-  void state_newLearnerWhileAutopilotIsHeld_doesNotWaitInVain() {
+  void state_newLearnerWhileAutopilotIsHeld_doesNotWaitFutile() {
     table(false, A, C, D);
     leaderCanLose(0, A);
     serve();

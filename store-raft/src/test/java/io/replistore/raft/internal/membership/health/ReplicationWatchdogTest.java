@@ -26,7 +26,7 @@ class ReplicationWatchdogTest {
   private static final MemberId B = MemberId.of("b");
 
   /** Ten election timeouts. */
-  private static final Duration PATIENCE = FakeContext.ELECTION_TIMEOUT.multipliedBy(10);
+  private static final Duration TIMEOUT = FakeContext.ELECTION_TIMEOUT.multipliedBy(10);
 
   private final FakeContext context =
       new FakeContext(new Members("c", A, Map.of(A, "h:1", B, "h:2")));
@@ -66,7 +66,7 @@ class ReplicationWatchdogTest {
     }
 
     @Override
-    public boolean handOver() {
+    public boolean transfer() {
       acts.add("hand over");
       return true;
     }
@@ -79,141 +79,141 @@ class ReplicationWatchdogTest {
 
   /** The member says that it is at {@code index}, then {@code time} passes. */
   private void report(long index, Duration time) {
-    var unused = reports.ask(B);
+    var unused = reports.query(B);
     byte[] response =
         HealthCodec.encode(new ReportResponse(FakeHealth.report(index, index), false), true);
-    calls.last().answer().complete(new RpcCodec.Answer.Done(new RpcCodec.Payload(response)));
-    watchdog.look();
+    calls.last().response().complete(new RpcCodec.Response.Done(new RpcCodec.Payload(response)));
+    watchdog.check();
     ticker.advance(time);
   }
 
   @Test
-  void look_behindAndStandsStill_isRestartedTwiceThenLeadershipGoes() {
-    report(49, PATIENCE);
-    report(50, PATIENCE);
+  void check_behindAndStalls_isRestartedTwiceThenLeadershipGoes() {
+    report(49, TIMEOUT);
+    report(50, TIMEOUT);
     assertThat(acts).isEmpty();
-    report(50, PATIENCE);
+    report(50, TIMEOUT);
     assertThat(acts).containsExactly("restart b");
     assertThat(watchdog.isStalled(B)).isTrue();
-    report(50, PATIENCE);
-    report(50, PATIENCE);
+    report(50, TIMEOUT);
+    report(50, TIMEOUT);
     assertThat(acts).containsExactly("restart b", "restart b", "hand over");
   }
 
   /** Nothing is committed without it, so it is not behind with that. */
   @Test
-  void look_lacksWhatIsNotCommitted_isRestarted() {
-    report(100, PATIENCE);
+  void check_lacksWhatIsNotCommitted_isRestarted() {
+    report(100, TIMEOUT);
     missing = 101;
-    report(100, PATIENCE);
-    report(100, PATIENCE);
+    report(100, TIMEOUT);
+    report(100, TIMEOUT);
     assertThat(acts).containsExactly("restart b");
   }
 
   /** Another leader would need it as well, and perhaps nobody else could lead. */
   @Test
-  void look_lacksWhatIsNotCommittedForLong_leadershipStays() {
-    report(100, PATIENCE);
+  void check_lacksWhatIsNotCommittedForLong_leadershipStays() {
+    report(100, TIMEOUT);
     missing = 101;
     for (int i = 0; i < 5; i++) {
-      report(100, PATIENCE);
+      report(100, TIMEOUT);
     }
     assertThat(acts).hasSize(4).containsOnly("restart b");
   }
 
   @Test
-  void look_hasNeverFollowedThisLeader_isRestartedAgainAndAgain() {
+  void check_hasNeverFollowedThisLeader_isRestartedAgainAndAgain() {
     for (int i = 0; i < 10; i++) {
-      report(50, PATIENCE);
+      report(50, TIMEOUT);
     }
     assertThat(acts).hasSize(9).containsOnly("restart b");
     assertThat(watchdog.isStalled(B)).isTrue();
   }
 
   @Test
-  void look_cameBackWithoutItsData_isLeftAlone() {
+  void check_cameBackWithoutItsData_isLeftAlone() {
     withoutData = Set.of(B);
     for (int i = 0; i < 5; i++) {
-      report(0, PATIENCE);
+      report(0, TIMEOUT);
     }
     assertThat(acts).isEmpty();
   }
 
   @Test
-  void look_movesAgain_isForgotten() {
-    report(50, PATIENCE);
-    report(50, PATIENCE);
-    report(51, PATIENCE);
+  void check_movesAgain_isForgotten() {
+    report(50, TIMEOUT);
+    report(50, TIMEOUT);
+    report(51, TIMEOUT);
     assertThat(watchdog.isStalled(B)).isFalse();
-    report(52, PATIENCE);
-    report(53, PATIENCE);
+    report(52, TIMEOUT);
+    report(53, TIMEOUT);
     assertThat(acts).containsExactly("restart b");
   }
 
   @Test
-  void look_slowButMoves_isLeftAlone() {
+  void check_slowButMoves_isLeftAlone() {
     for (int i = 0; i < 20; i++) {
       committed += 1_000;
-      report(50 + i, PATIENCE);
+      report(50 + i, TIMEOUT);
     }
     assertThat(acts).isEmpty();
   }
 
   @Test
-  void look_reachedWhatTheLeaderHadThen_isLeftAlone() {
-    report(100, PATIENCE);
+  void check_reachedWhatTheLeaderHadThen_isLeftAlone() {
+    report(100, TIMEOUT);
     committed = 200;
     report(100, Duration.ofSeconds(1));
-    report(200, PATIENCE);
-    report(200, PATIENCE);
+    report(200, TIMEOUT);
+    report(200, TIMEOUT);
     assertThat(acts).isEmpty();
   }
 
   @Test
-  void look_silentMember_isNoCaseForIt() {
-    report(50, PATIENCE);
-    var unused = reports.ask(B);
-    calls.last().answer().completeExceptionally(new IOException("nobody there"));
-    watchdog.look();
-    ticker.advance(PATIENCE.multipliedBy(3));
-    watchdog.look();
+  void check_silentMember_isNoCaseForIt() {
+    report(50, TIMEOUT);
+    var unused = reports.query(B);
+    calls.last().response().completeExceptionally(new IOException("nobody there"));
+    watchdog.check();
+    ticker.advance(TIMEOUT.multipliedBy(3));
+    watchdog.check();
     assertThat(acts).isEmpty();
   }
 
   @Test
-  void look_memberGetsASnapshot_mayTakeItsTime() {
+  void check_memberGetsASnapshot_mayTakeItsTime() {
     sendsSnapshot = true;
-    report(50, PATIENCE);
-    report(50, PATIENCE);
-    report(50, PATIENCE);
+    report(50, TIMEOUT);
+    report(50, TIMEOUT);
+    report(50, TIMEOUT);
     assertThat(acts).isEmpty();
   }
 
   @Test
-  void look_diskOfTheLeaderStandsStill_anotherOneLeads() {
+  void check_diskOfTheLeaderStalls_anotherOneLeads() {
     durable = 99;
-    report(100, PATIENCE);
+    report(100, TIMEOUT);
     assertThat(acts).isEmpty();
-    report(100, PATIENCE);
+    report(100, TIMEOUT);
     assertThat(acts).containsExactly("hand over");
   }
 
   @Test
-  void look_diskOfTheLeaderIsSlowButMoves_itStays() {
+  void check_diskOfTheLeaderIsSlowButMoves_itStays() {
     for (int i = 0; i < 20; i++) {
       committed += 1_000;
       durable = 50 + i;
-      report(committed, PATIENCE);
+      report(committed, TIMEOUT);
     }
     assertThat(acts).isEmpty();
   }
 
   @Test
-  void look_leadsNoMore_forgetsAll() {
-    report(50, PATIENCE);
-    report(50, PATIENCE);
+  void check_leadsNoMore_forgetsAll() {
+    report(50, TIMEOUT);
+    report(50, TIMEOUT);
     leadership.follow(B, 2);
-    watchdog.look();
+    watchdog.check();
     assertThat(watchdog.isStalled(B)).isFalse();
     assertThat(acts).hasSize(1);
   }

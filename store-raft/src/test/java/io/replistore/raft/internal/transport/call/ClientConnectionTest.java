@@ -84,7 +84,7 @@ class ClientConnectionTest {
     CallListener listener =
         new CallListener() {
           @Override
-          public void onAnswer(int type, byte[] body) {}
+          public void onResponse(int type, byte[] body) {}
 
           @Override
           public Duration moreTime() {
@@ -109,12 +109,12 @@ class ClientConnectionTest {
 
   /** Nobody else knows the others any more. */
   @Test
-  void sweepAndOnClosed_listenerThrows_othersAreToldToo() throws CallFailedException {
+  void sweepAndOnClosed_listenerThrows_othersAreNotifiedToo() throws CallFailedException {
     List<CallFailedException.Reason> failures = new ArrayList<>();
     CallListener listener =
         new CallListener() {
           @Override
-          public void onAnswer(int type, byte[] body) {}
+          public void onResponse(int type, byte[] body) {}
 
           @Override
           public void onFailure(CallFailedException failure) {
@@ -146,7 +146,7 @@ class ClientConnectionTest {
   }
 
   @Test
-  void sweep_noAnswerButALargeFrameStillMoves_staysOpen() {
+  void sweep_noResponseButALargeFrameStillMoves_staysOpen() {
     ClientConnection connection = open();
 
     pass(connection, 60, 1 << 10);
@@ -158,9 +158,9 @@ class ClientConnectionTest {
 
   /** One that is paused leaves many of them without an answer. */
   @Test
-  void call_requestWasSent_isNotKeptUntilTheAnswer() throws CallFailedException {
+  void call_requestWasSent_isNotKeptUntilTheResponse() throws CallFailedException {
     ClientConnection connection = open();
-    WeakReference<byte[]> request = callWithoutAnswer(connection);
+    WeakReference<byte[]> request = callWithoutResponse(connection);
 
     await()
         .until(
@@ -171,7 +171,7 @@ class ClientConnectionTest {
     assertThat(connection.hasPending()).isTrue();
   }
 
-  private WeakReference<byte[]> callWithoutAnswer(ClientConnection connection)
+  private WeakReference<byte[]> callWithoutResponse(ClientConnection connection)
       throws CallFailedException {
     byte[] body = new byte[1 << 20];
     connection.call(

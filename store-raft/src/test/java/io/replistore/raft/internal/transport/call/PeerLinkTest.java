@@ -35,7 +35,7 @@ class PeerLinkTest {
   }
 
   @Test
-  void endIfIdle_callWaits_goesOn() throws CallFailedException {
+  void endIfIdle_callWaits_continues() throws CallFailedException {
     call();
 
     assertThat(link.endIfIdle()).isFalse();
@@ -44,7 +44,7 @@ class PeerLinkTest {
 
   /** Otherwise it would wait for ever: nobody looks after a link that has ended. */
   @Test
-  void endIfIdle_callComesLater_isRefusedAsNotSent() {
+  void endIfIdle_callComesLater_isRejectedAsNotSent() {
     assertThat(link.endIfIdle()).isTrue();
 
     assertThatExceptionOfType(CallFailedException.class)

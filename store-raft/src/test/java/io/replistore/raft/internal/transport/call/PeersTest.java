@@ -64,11 +64,11 @@ class PeersTest {
   /** Answers a request with itself, when it may. */
   private static final class Handler implements RequestHandler {
     final Queue<String> handled = new ConcurrentLinkedQueue<>();
-    final AtomicInteger asked = new AtomicInteger();
+    final AtomicInteger requested = new AtomicInteger();
     final Queue<Reply> held = new ConcurrentLinkedQueue<>();
     volatile CountDownLatch gate = new CountDownLatch(0);
     volatile boolean holding;
-    volatile boolean atOnce;
+    volatile boolean inline;
     private final Executor executor;
 
     Handler(Executor executor) {
@@ -76,16 +76,16 @@ class PeersTest {
     }
 
     @Override
-    public boolean handleAtOnce(int type, byte[] body, Reply reply) {
-      if (atOnce) {
+    public boolean handleInline(int type, byte[] body, Reply reply) {
+      if (inline) {
         handle(type, body, reply);
       }
-      return atOnce;
+      return inline;
     }
 
     @Override
     public Executor executorOf(int type, byte[] body) {
-      asked.incrementAndGet();
+      requested.incrementAndGet();
       return executor;
     }
 
@@ -105,8 +105,8 @@ class PeersTest {
       if (holding) {
         held.add(reply);
       } else {
-        reply.answer(type, body);
-        reply.answer(type, body);
+        reply.respond(type, body);
+        reply.respond(type, body);
       }
     }
   }
@@ -116,7 +116,7 @@ class PeersTest {
     final Queue<Object> ends = new ConcurrentLinkedQueue<>();
 
     @Override
-    public void onAnswer(int type, byte[] body) {
+    public void onResponse(int type, byte[] body) {
       ends.add(new String(body, UTF_8));
     }
 
@@ -150,7 +150,7 @@ class PeersTest {
   }
 
   @Test
-  void call_memberIsThere_isAnsweredOnce() throws Exception {
+  void call_memberIsThere_getsAResponseOnce() throws Exception {
     Handler theirs = new Handler(pool);
     start("b", theirs);
 
@@ -185,10 +185,10 @@ class PeersTest {
     theirs.gate = new CountDownLatch(1);
     start("b", theirs);
     Outcome first = call("b", ORDERED, "first", LONG);
-    await().until(() -> theirs.asked.get() == 1);
-    theirs.atOnce = true;
+    await().until(() -> theirs.requested.get() == 1);
+    theirs.inline = true;
     Outcome second = call("b", ORDERED, "second", LONG);
-    await().until(() -> theirs.asked.get() == 2);
+    await().until(() -> theirs.requested.get() == 2);
     theirs.gate.countDown();
 
     assertThat(first.end()).isEqualTo("first");
@@ -225,7 +225,7 @@ class PeersTest {
   }
 
   @Test
-  void call_noAnswer_timesOutOnceAndALateAnswerIsDropped() throws Exception {
+  void call_noResponse_timesOutOnceAndALateResponseIsDropped() throws Exception {
     Handler theirs = new Handler(pool);
     theirs.holding = true;
     start("b", theirs);
@@ -237,7 +237,7 @@ class PeersTest {
     assertThat(late.end()).isEqualTo(Reason.TIMED_OUT);
 
     theirs.holding = false;
-    theirs.held.element().answer(PLAIN, new byte[] {'x'});
+    theirs.held.element().respond(PLAIN, new byte[] {'x'});
     assertThat(call("b", PLAIN, "y", LONG).end()).isEqualTo("y");
     assertThat(late.ends).containsExactly(Reason.TIMED_OUT);
   }
@@ -255,12 +255,12 @@ class PeersTest {
     theirs.holding = false;
     assertThat(call("b", PLAIN, "y", LONG).end()).isEqualTo("y");
     // Over a connection that is gone: nothing happens.
-    theirs.held.element().answer(PLAIN, new byte[] {'x'});
+    theirs.held.element().respond(PLAIN, new byte[] {'x'});
     assertThat(lost.ends).containsExactly(Reason.LOST);
   }
 
   @Test
-  void call_otherMemberStandsStill_connectionIsGivenUp() throws Exception {
+  void call_otherMemberStalls_connectionIsGivenUp() throws Exception {
     start("b", new Handler(pool));
     assertThat(call("b", PLAIN, "x", LONG).end()).isEqualTo("x");
     network.freeze("b:1");
@@ -286,7 +286,7 @@ class PeersTest {
       network.loop().runAndWait(() -> {});
     }
     assertThat(outcome.ends).isEmpty();
-    theirs.held.element().answer(PLAIN, new byte[] {'x'});
+    theirs.held.element().respond(PLAIN, new byte[] {'x'});
     assertThat(outcome.end()).isEqualTo("x");
   }
 
@@ -307,7 +307,7 @@ class PeersTest {
   }
 
   @Test
-  void call_executorTakesNothing_isRefusedAsNotSent() throws Exception {
+  void call_executorTakesNothing_isRejectedAsNotSent() throws Exception {
     start(
         "b",
         new Handler(
@@ -320,22 +320,22 @@ class PeersTest {
   }
 
   @Test
-  void call_moreThanMayWait_isRefusedAsOverloaded() throws Exception {
+  void call_moreThanMayWait_isRejectedAsOverloaded() throws Exception {
     network.freeze("b:1");
     byte[] large = new byte[8 << 20];
     List<Outcome> waiting = new ArrayList<>();
-    CallFailedException refused = null;
-    while (refused == null && waiting.size() < 100) {
+    CallFailedException rejected = null;
+    while (rejected == null && waiting.size() < 100) {
       Outcome outcome = new Outcome();
       try {
         a.call("b", PLAIN, large, LONG, outcome);
         waiting.add(outcome);
       } catch (CallFailedException e) {
-        refused = e;
+        rejected = e;
       }
     }
-    assertThat(refused).isNotNull();
-    assertThat(refused.reason()).isEqualTo(Reason.OVERLOADED);
+    assertThat(rejected).isNotNull();
+    assertThat(rejected.reason()).isEqualTo(Reason.OVERLOADED);
     assertThat(waiting).hasSize(3);
   }
 
@@ -356,7 +356,7 @@ class PeersTest {
   }
 
   @Test
-  void open_anotherClusterOrMember_isRefused() throws Exception {
+  void open_anotherClusterOrMember_isRejected() throws Exception {
     others.put(
         "b",
         Peers.open(

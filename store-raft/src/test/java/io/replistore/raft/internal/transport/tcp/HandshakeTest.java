@@ -19,7 +19,7 @@ class HandshakeTest {
         .isEqualTo("52504c53" + "0001" + "00066f7264657273" + "000161" + "000162");
     assertThat(HexFormat.of().formatHex(Handshake.accept("b")))
         .isEqualTo("52504c530001" + "00000162");
-    assertThat(HexFormat.of().formatHex(Handshake.refuse("no")))
+    assertThat(HexFormat.of().formatHex(Handshake.reject("no")))
         .isEqualTo("52504c530001" + "0100026e6f");
   }
 
@@ -27,14 +27,14 @@ class HandshakeTest {
   void decode_encoded_isTheSame() throws Exception {
     assertThat(Handshake.decodeIntroduction(ByteBuffer.wrap(Handshake.encode(INTRODUCTION))))
         .isEqualTo(INTRODUCTION);
-    assertThat(Handshake.decodeAnswer(ByteBuffer.wrap(Handshake.accept("b")))).isEqualTo("b");
-    assertThatThrownBy(() -> Handshake.decodeAnswer(ByteBuffer.wrap(Handshake.refuse("full"))))
-        .isInstanceOf(Handshake.RefusedException.class)
+    assertThat(Handshake.decodeResponse(ByteBuffer.wrap(Handshake.accept("b")))).isEqualTo("b");
+    assertThatThrownBy(() -> Handshake.decodeResponse(ByteBuffer.wrap(Handshake.reject("full"))))
+        .isInstanceOf(Handshake.RejectedException.class)
         .hasMessageContaining("full");
   }
 
   @Test
-  void decode_anotherVersion_isRefusedAsSuch() {
+  void decode_anotherVersion_isRejectedAsSuch() {
     byte[] later = Handshake.encode(INTRODUCTION);
     later[5] = 2;
 
@@ -43,7 +43,7 @@ class HandshakeTest {
   }
 
   @Test
-  void decode_mutated_isAnIntroductionOrRefused() {
+  void decode_mutated_isAnIntroductionOrRejected() {
     Random random = new Random(1);
     for (int i = 0; i < 50_000; i++) {
       byte[] bytes = Handshake.encode(INTRODUCTION);
@@ -52,7 +52,7 @@ class HandshakeTest {
       try {
         Hello read = Handshake.decodeIntroduction(in);
         assertThat(read.toString()).matches("[\\w=\\[\\], .-]+");
-      } catch (Handshake.RefusedException e) {
+      } catch (Handshake.RejectedException e) {
         assertThat(e).hasMessageNotContaining(new String(bytes, ISO_8859_1));
       }
     }

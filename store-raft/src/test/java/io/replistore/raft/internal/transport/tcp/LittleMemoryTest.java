@@ -53,13 +53,13 @@ class LittleMemoryTest {
 
   @Test
   @Tag("slow")
-  void call_valueIsLargerThanDirectMemory_isAnswered() throws Exception {
+  void call_valueIsLargerThanDirectMemory_getsAResponse() throws Exception {
     assertThat(run("1m", "plain", "tls")).contains("plain: whole").contains("tls: whole");
   }
 
   /** Less than it takes to send anything. */
   @Test
-  void call_noMemoryToSend_endsAtOnceAndIsSaid() throws Exception {
+  void call_noMemoryToSend_endsAtOnceAndIsReported() throws Exception {
     assertThat(run("16k", "plain"))
         .contains("plain: this member is out of memory")
         .contains("refused: connection rejected from=127.0.0.1 times=1 reason=this member is out");
@@ -73,7 +73,7 @@ class LittleMemoryTest {
       for (String kind : kinds) {
         try (TcpEnds ends = new TcpEnds()) {
           System.out.println(kind + ": " + call(ends, kind));
-          ends.refusals.forEach(line -> System.out.println("refused: " + line));
+          ends.rejections.forEach(line -> System.out.println("refused: " + line));
         }
       }
     }
@@ -88,8 +88,10 @@ class LittleMemoryTest {
       ends.open("a", address, tls, limits);
       Peers caller = ends.open("b", "localhost:" + TcpEnds.freePort(), tls, limits);
       String value = "x".repeat(VALUE_CHARS);
-      String answer = TcpEnds.call(caller, address, value);
-      return answer.equals(value) ? "whole" : answer.substring(0, Math.min(100, answer.length()));
+      String response = TcpEnds.call(caller, address, value);
+      return response.equals(value)
+          ? "whole"
+          : response.substring(0, Math.min(100, response.length()));
     }
   }
 }

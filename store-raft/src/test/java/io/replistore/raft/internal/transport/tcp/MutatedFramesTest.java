@@ -26,12 +26,12 @@ class MutatedFramesTest {
           512,
           TcpEnds.LIMITS.unsentBytesMax(),
           TcpEnds.LIMITS.connectionsMax(),
-          TcpEnds.LIMITS.strangersMax(),
-          TcpEnds.LIMITS.greetingTimeout(),
+          TcpEnds.LIMITS.unidentifiedMax(),
+          TcpEnds.LIMITS.handshakeTimeout(),
           TcpEnds.LIMITS.connectTimeout(),
           TcpEnds.LIMITS.silenceMax());
 
-  private final List<String> refusals = new ArrayList<>();
+  private final List<String> rejections = new ArrayList<>();
   private int frames;
   private int ends;
 
@@ -42,7 +42,7 @@ class MutatedFramesTest {
           Optional.empty(),
           new ByteCounts(),
           from -> new Counter(),
-          refusals::add);
+          rejections::add);
 
   private final class Counter implements ConnectionListener {
     @Override
@@ -63,7 +63,7 @@ class MutatedFramesTest {
   void read_mutated_isAFrameOrTheEnd() {
     Random random = new Random(1);
     List<Hostile.Body> bodies = Hostile.bodies();
-    byte[] greeting = Hostile.greeting("test", "b", "a");
+    byte[] handshake = Hostile.handshake("test", "b", "a");
     EmbeddedChannel channel = newChannel();
     int channels = 1;
     for (int i = 0; i < ROUNDS; i++) {
@@ -75,7 +75,7 @@ class MutatedFramesTest {
       byte[] bytes =
           isGreeted
               ? Hostile.request(i, bodies.get(random.nextInt(bodies.size())))
-              : greeting.clone();
+              : handshake.clone();
       if (random.nextInt(5) == 0) {
         bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
       }
@@ -85,7 +85,7 @@ class MutatedFramesTest {
     assertThat(frames).isGreaterThan(ROUNDS / 10);
     assertThat(ends).isGreaterThan(ROUNDS / 100);
     assertThat(channels).isGreaterThan(ends);
-    assertThat(refusals).isNotEmpty().hasSizeLessThan(ROUNDS / 100);
+    assertThat(rejections).isNotEmpty().hasSizeLessThan(ROUNDS / 100);
   }
 
   private EmbeddedChannel newChannel() {

@@ -12,36 +12,36 @@ class RejectionLogTest {
   private final RejectionLog log = new RejectionLog(() -> nanos, lines::add);
 
   @Test
-  void refused_sameReasonOften_isSaidOnceInAWhileWithItsCount() {
+  void rejected_sameReasonOften_isReportedOnceInAWhileWithItsCount() {
     for (int i = 0; i < 1_000; i++) {
-      log.refused("10.0.0.9", "no certificate");
+      log.rejected("10.0.0.9", "no certificate");
     }
     assertThat(lines)
         .containsExactly("connection rejected from=10.0.0.9 times=1 reason=no certificate");
     nanos += RejectionLog.PAUSE.toNanos();
-    log.refused("10.0.0.8", "no certificate");
+    log.rejected("10.0.0.8", "no certificate");
 
     assertThat(lines.get(1))
         .isEqualTo("connection rejected from=10.0.0.8 times=1000 reason=no certificate");
   }
 
   @Test
-  void refused_detailDiffers_isTheSameReason() {
-    log.refused("10.0.0.9", "another cluster: x1, not test");
-    log.refused("10.0.0.9", "another cluster: x2, not test");
-    log.refused("10.0.0.9", "no TLS, but TLS is needed");
+  void rejected_detailDiffers_isTheSameReason() {
+    log.rejected("10.0.0.9", "another cluster: x1, not test");
+    log.rejected("10.0.0.9", "another cluster: x2, not test");
+    log.rejected("10.0.0.9", "no TLS, but TLS is needed");
 
     assertThat(lines).hasSize(2);
   }
 
   @Test
-  void refused_manyReasons_areBoundedInAll() {
+  void rejected_manyReasons_areBoundedInAll() {
     for (int i = 0; i < 1_000; i++) {
-      log.refused("10.0.0.9", "reason " + i);
+      log.rejected("10.0.0.9", "reason " + i);
     }
     assertThat(lines).hasSize(RejectionLog.LINES_MAX);
     nanos += RejectionLog.PAUSE.toNanos();
-    log.refused("10.0.0.9", "another reason");
+    log.rejected("10.0.0.9", "another reason");
 
     assertThat(lines).last().asString().endsWith("reason=another reason");
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class TcpConnectionTest {
   private final String there = "127.0.0.1:" + TcpEnds.freePort();
-  private final List<String> answers = new CopyOnWriteArrayList<>();
+  private final List<String> responses = new CopyOnWriteArrayList<>();
 
   /** Entries of the log are sent by that thread and by others, in turns. */
   @Test
@@ -34,12 +34,12 @@ class TcpConnectionTest {
       send(peers, "first");
       isSent.complete(null);
 
-      await().until(() -> answers.size() == 2);
-      assertThat(answers).containsExactly("first", "second");
+      await().until(() -> responses.size() == 2);
+      assertThat(responses).containsExactly("first", "second");
     }
   }
 
   private void send(Peers from, String text) {
-    CompletableFuture<Void> unused = TcpEnds.send(from, there, text).thenAccept(answers::add);
+    CompletableFuture<Void> unused = TcpEnds.send(from, there, text).thenAccept(responses::add);
   }
 }

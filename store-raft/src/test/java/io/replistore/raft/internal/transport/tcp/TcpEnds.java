@@ -36,7 +36,7 @@ final class TcpEnds implements AutoCloseable {
           Duration.ofSeconds(40));
 
   /** What was said about connections that were refused. */
-  final Queue<String> refusals = new ConcurrentLinkedQueue<>();
+  final Queue<String> rejections = new ConcurrentLinkedQueue<>();
 
   private final SystemTicker ticker = new SystemTicker("test-clock");
   private final List<AutoCloseable> opened = new ArrayList<>();
@@ -46,7 +46,7 @@ final class TcpEnds implements AutoCloseable {
     Optional<Tls> engines = tls.map(config -> new ContextTls(config::sslContext));
     int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     LocalMember local = new LocalMember("test", name, address, "127.0.0.1", port);
-    TcpNetwork network = new TcpNetwork(limits, engines, refusals::add);
+    TcpNetwork network = new TcpNetwork(limits, engines, rejections::add);
     AddressBook anybodyThere = there -> Optional.of(new RemoteMember(there, ""));
     Peers peers = Peers.open(network, local, anybodyThere, new Echo(), ticker);
     opened.add(peers);
@@ -72,7 +72,7 @@ final class TcpEnds implements AutoCloseable {
     CallListener listener =
         new CallListener() {
           @Override
-          public void onAnswer(int type, byte[] body) {
+          public void onResponse(int type, byte[] body) {
             end.complete(new String(body, UTF_8));
           }
 
@@ -90,10 +90,10 @@ final class TcpEnds implements AutoCloseable {
   }
 
   /** Waits until something that holds {@code text} was said about a refusal. */
-  void awaitRefusal(String text) {
+  void awaitRejection(String text) {
     await()
         .pollInterval(Duration.ofMillis(2))
-        .untilAsserted(() -> assertThat(refusals).anyMatch(line -> line.contains(text)));
+        .untilAsserted(() -> assertThat(rejections).anyMatch(line -> line.contains(text)));
   }
 
   @Override
@@ -121,7 +121,7 @@ final class TcpEnds implements AutoCloseable {
 
     @Override
     public void handle(int type, byte[] body, Reply reply) {
-      reply.answer(type, body);
+      reply.respond(type, body);
     }
   }
 }

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 /** Why an address cannot be listened on, as a machine says it that speaks German. */
 class TcpPortTest {
   @Test
-  void refused_portIsTaken_isInUse() throws IOException {
+  void rejected_portIsTaken_isInUse() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      StoreException refusal =
-          refused("127.0.0.1", taken.getLocalPort(), "Die Adresse wird bereits verwendet");
+      StoreException rejection =
+          rejected("127.0.0.1", taken.getLocalPort(), "Die Adresse wird bereits verwendet");
 
-      assertThat(refusal)
+      assertThat(rejection)
           .isInstanceOfSatisfying(
               AddressInUseException.class,
               e -> assertThat(e.address()).isEqualTo("127.0.0.1:" + taken.getLocalPort()));
@@ -28,16 +28,16 @@ class TcpPortTest {
   }
 
   @Test
-  void refused_addressOfAnotherMachine_isAWrongOption() {
+  void rejected_addressOfAnotherMachine_isAWrongOption() {
     String reason = "Die angeforderte Adresse kann nicht zugewiesen werden";
 
-    assertThat(refused("192.0.2.1", 7400, reason))
+    assertThat(rejected("192.0.2.1", 7400, reason))
         .isInstanceOfSatisfying(
             InvalidConfigException.class,
             e -> assertThat(e.reason()).contains("cannot be listened on", reason));
   }
 
-  private static StoreException refused(String host, int port, String reason) {
-    return TcpPort.refused(host, new InetSocketAddress(host, port), new BindException(reason));
+  private static StoreException rejected(String host, int port, String reason) {
+    return TcpPort.rejected(host, new InetSocketAddress(host, port), new BindException(reason));
   }
 }

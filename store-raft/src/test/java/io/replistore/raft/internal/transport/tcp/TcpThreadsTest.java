@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class TcpThreadsTest {
   @Test
-  void close_interrupted_goesOnWaitingForItsThreads() throws Exception {
+  void close_interrupted_continuesWaitingForItsThreads() throws Exception {
     TcpThreads threads = new TcpThreads("a");
     CountDownLatch busy = new CountDownLatch(1);
     threads

@@ -41,30 +41,30 @@ class TlsTest {
   }
 
   @Test
-  void call_bothOfTheAuthority_isAnswered() {
+  void call_bothOfTheAuthority_getsAResponse() {
     ends.open("a", address, MEMBER);
     Peers caller = caller(MEMBER);
 
     assertThat(TcpEnds.call(caller, address, "x")).isEqualTo("x");
     assertThat(TcpEnds.call(caller, "127.0.0.1:" + port, "y")).isEqualTo("y");
-    assertThat(ends.refusals).isEmpty();
+    assertThat(ends.rejections).isEmpty();
   }
 
   @Test
-  void call_withCertificateOfAnotherAuthority_isRefused() {
+  void call_withCertificateOfAnotherAuthority_isRejected() {
     ends.open("a", address, MEMBER);
     Peers other = caller(Optional.of(TestCertificates.config("stranger", "ca")));
     Peers forger = caller(Optional.of(TestCertificates.config("forger", "ca")));
 
     assertThat(TcpEnds.call(other, address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("TLS failed, Empty client certificate chain");
+    ends.awaitRejection("TLS failed, Empty client certificate chain");
     assertThat(TcpEnds.call(forger, address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("TLS failed, Path does not chain");
+    ends.awaitRejection("TLS failed, Path does not chain");
     assertStillServes();
   }
 
   @Test
-  void call_withRevokedCertificate_isRefused() {
+  void call_withRevokedCertificate_isRejected() {
     TlsConfig withList =
         TlsConfig.pemFiles(
             TestCertificates.file("member.pem"),
@@ -75,12 +75,12 @@ class TlsTest {
 
     Peers revoked = caller(Optional.of(TestCertificates.config("renewed", "ca")));
     assertThat(TcpEnds.call(revoked, address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("CN=renewed is revoked");
+    ends.awaitRejection("CN=renewed is revoked");
     assertStillServes();
   }
 
   @Test
-  void call_certificateIsNotAccepted_isRefusedByBothSides() {
+  void call_certificateIsNotAccepted_isRejectedByBothSides() {
     TlsConfig own = TestCertificates.config("member", "ca");
     TlsConfig choosy =
         own.trustOnly(shown -> shown.getSubjectX500Principal().getName().equals("CN=member"));
@@ -88,7 +88,7 @@ class TlsTest {
 
     Peers other = caller(Optional.of(TestCertificates.config("renewed", "ca")));
     assertThat(TcpEnds.call(other, address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("CN=renewed is not accepted by the application");
+    ends.awaitRejection("CN=renewed is not accepted by the application");
     assertStillServes();
     assertThat(TcpEnds.call(caller(Optional.of(own.trustOnly(shown -> false))), address, "x"))
         .contains("CN=member is not accepted by the application");
@@ -105,14 +105,14 @@ class TlsTest {
 
   /** As authorities issue them for web servers. */
   @Test
-  void call_certificateIsForServersOnly_isRefusedAndSaysWhatItNeeds() {
+  void call_certificateIsForServersOnly_isRejectedAndReportsWhatItNeeds() {
     ends.open("a", address, Optional.of(TestCertificates.config("member", "server-ca")));
 
     assertThat(
             TcpEnds.call(
                 caller(Optional.of(TestCertificates.config("server", "ca"))), address, "x"))
         .isNotEqualTo("x");
-    ends.awaitRefusal("extendedKeyUsage=serverAuth,clientAuth");
+    ends.awaitRejection("extendedKeyUsage=serverAuth,clientAuth");
   }
 
   private void assertStillServes() {
@@ -130,7 +130,7 @@ class TlsTest {
   }
 
   @Test
-  void connect_withoutCertificate_isRefused() throws Exception {
+  void connect_withoutCertificate_isRejected() throws Exception {
     ends.open("a", address, MEMBER);
     try (SSLSocket socket = withoutCertificate()) {
       socket.startHandshake();
@@ -140,7 +140,7 @@ class TlsTest {
     } catch (IOException e) {
       // Refused in the handshake.
     }
-    ends.awaitRefusal("TLS failed, Empty client certificate chain");
+    ends.awaitRejection("TLS failed, Empty client certificate chain");
     assertStillServes();
   }
 
@@ -173,25 +173,25 @@ class TlsTest {
   }
 
   @Test
-  void call_plaintextToTls_isRefused() {
+  void call_plaintextToTls_isRejected() {
     ends.open("a", address, MEMBER);
 
     assertThat(TcpEnds.call(caller(Optional.empty()), address, "x")).contains("closed");
-    ends.awaitRefusal("TLS is required");
+    ends.awaitRejection("TLS is required");
     assertStillServes();
   }
 
   @Test
-  void call_tlsToPlaintext_isRefused() {
+  void call_tlsToPlaintext_isRejected() {
     ends.open("a", address, Optional.empty());
 
     assertThat(TcpEnds.call(caller(MEMBER), address, "x")).isNotEqualTo("x");
-    ends.awaitRefusal("not the member protocol");
+    ends.awaitRejection("not the member protocol");
     assertThat(TcpEnds.call(caller(Optional.empty()), address, "still")).isEqualTo("still");
   }
 
   @Test
-  void connect_cipherSuiteThatIsNotTaken_isRefused() throws Exception {
+  void connect_cipherSuiteThatIsNotTaken_isRejected() throws Exception {
     ends.open("a", address, MEMBER);
     try (SSLSocket socket = withoutCertificate()) {
       socket.setEnabledProtocols(new String[] {"TLSv1.2"});
@@ -200,7 +200,7 @@ class TlsTest {
     } catch (IOException e) {
       // As it should be: this suite does not notice changes.
     }
-    ends.awaitRefusal("TLS failed, no cipher suites in common");
+    ends.awaitRejection("TLS failed, no cipher suites in common");
   }
 
   @Test

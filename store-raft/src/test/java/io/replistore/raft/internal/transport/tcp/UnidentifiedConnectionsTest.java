@@ -22,7 +22,7 @@ class UnidentifiedConnectionsTest {
   private static final int IDLE = 400;
 
   /** Fewer than the system lets wait: it would make the next one try again after a second. */
-  private static final int AT_ONCE = 100;
+  private static final int IMMEDIATE = 100;
 
   private final TcpEnds ends = new TcpEnds();
   private final int port = TcpEnds.freePort();
@@ -59,39 +59,39 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_anotherCluster_isToldAndLogged() throws IOException {
+  void connect_anotherCluster_isNotifiedAndLogged() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
-      socket.getOutputStream().write(Hostile.greeting("billing", "x", "a"));
-      String answer = new String(Hostile.read(new DataInputStream(socket.getInputStream())));
+      socket.getOutputStream().write(Hostile.handshake("billing", "x", "a"));
+      String response = new String(Hostile.read(new DataInputStream(socket.getInputStream())));
 
-      assertThat(answer).endsWith("another cluster: billing, not test, from member x");
+      assertThat(response).endsWith("another cluster: billing, not test, from member x");
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("another cluster: billing, not test, from member x");
+    ends.awaitRejection("another cluster: billing, not test, from member x");
     assertStillServes();
   }
 
   @Test
-  void connect_asksForTheCluster_isToldItsName() throws IOException {
+  void connect_requestsTheCluster_isNotifiedItsName() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
-      socket.getOutputStream().write(Hostile.greeting("", "x", ""));
-      String answer = new String(Hostile.read(new DataInputStream(socket.getInputStream())));
+      socket.getOutputStream().write(Hostile.handshake("", "x", ""));
+      String response = new String(Hostile.read(new DataInputStream(socket.getInputStream())));
 
-      assertThat(Hello.clusterIn(answer)).contains("test");
+      assertThat(Hello.clusterIn(response)).contains("test");
       assertThat(isClosed(socket)).isTrue();
     }
     assertStillServes();
-    assertThat(ends.refusals).isEmpty();
+    assertThat(ends.rejections).isEmpty();
   }
 
   /** Members look for each other wherever they may be. */
   @Test
-  void connect_meansAnotherMember_isToldWhoIsThere() throws IOException {
+  void connect_meansAnotherMember_isNotifiedWhoIsThere() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
-      socket.getOutputStream().write(Hostile.greeting("test", "x", "c"));
+      socket.getOutputStream().write(Hostile.handshake("test", "x", "c"));
       assertThat(new String(Hostile.read(new DataInputStream(socket.getInputStream()))))
           .endsWith("another member: a is here, not c");
     }
@@ -103,33 +103,33 @@ class UnidentifiedConnectionsTest {
   void connect_nameBreaksLines_isMalformed() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
-      socket.getOutputStream().write(Hostile.greeting("a\n2026 ERROR", "x", "a"));
+      socket.getOutputStream().write(Hostile.handshake("a\n2026 ERROR", "x", "a"));
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("malformed name");
-    assertThat(ends.refusals).noneMatch(line -> line.contains("\n"));
+    ends.awaitRejection("malformed name");
+    assertThat(ends.rejections).noneMatch(line -> line.contains("\n"));
   }
 
   @Test
-  void connect_anotherProtocol_isCutOff() throws IOException {
+  void connect_anotherProtocol_isPartitioned() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
       socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes());
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("not the member protocol");
+    ends.awaitRejection("not the member protocol");
     assertStillServes();
   }
 
   @Test
-  void connect_saysNothing_isCutOffInTime() throws IOException {
+  void connect_reportsNothing_isPartitionedInTime() throws IOException {
     TcpLimits limits = TcpEnds.LIMITS;
     open(
         new TcpLimits(
             limits.frameBytesMax(),
             limits.unsentBytesMax(),
             limits.connectionsMax(),
-            limits.strangersMax(),
+            limits.unidentifiedMax(),
             Duration.ofMillis(50),
             limits.connectTimeout(),
             limits.silenceMax()));
@@ -137,25 +137,25 @@ class UnidentifiedConnectionsTest {
       socket.getOutputStream().write(0);
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("the handshake timed out");
+    ends.awaitRejection("the handshake timed out");
   }
 
   @Test
-  void connect_hundredsSayNothing_membersStillGetThrough() throws IOException {
+  void connect_hundredsReportNothing_membersStillGetThrough() throws IOException {
     open(TcpEnds.LIMITS);
     List<Socket> idle = new ArrayList<>();
     try {
       for (int i = 0; i < IDLE; i++) {
         idle.add(connect());
-        if (i % AT_ONCE == 0) {
+        if (i % IMMEDIATE == 0) {
           assertStillServes();
         }
       }
       assertStillServes();
-      ends.awaitRefusal("too many connections are waiting for their handshake");
+      ends.awaitRejection("too many connections are waiting for their handshake");
       // The first ones had to go; nothing was said about each.
       assertThat(isClosed(idle.get(0))).isTrue();
-      assertThat(ends.refusals).hasSizeLessThan(IDLE / 10);
+      assertThat(ends.rejections).hasSizeLessThan(IDLE / 10);
     } finally {
       for (Socket socket : idle) {
         socket.close();
@@ -164,12 +164,12 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void connect_moreThanMayBe_isRefusedUntilOneGoes() throws IOException {
+  void connect_moreThanMayBe_isRejectedUntilOneGoes() throws IOException {
     open(TcpEnds.LIMITS);
     List<Socket> greeted = new ArrayList<>();
     for (int i = 0; i < TcpEnds.LIMITS.connectionsMax(); i++) {
       Socket socket = connect();
-      socket.getOutputStream().write(Hostile.greeting("test", "x", "a"));
+      socket.getOutputStream().write(Hostile.handshake("test", "x", "a"));
       assertThat(Hostile.read(new DataInputStream(socket.getInputStream()))[6]).isZero();
       greeted.add(socket);
     }
@@ -185,12 +185,12 @@ class UnidentifiedConnectionsTest {
   void send_frameThatIsTooLong_isCutOffBeforeItIsKept() throws IOException {
     open(TcpEnds.LIMITS);
     try (Socket socket = connect()) {
-      socket.getOutputStream().write(Hostile.greeting("test", "x", "a"));
+      socket.getOutputStream().write(Hostile.handshake("test", "x", "a"));
       assertThat(Hostile.read(new DataInputStream(socket.getInputStream()))[6]).isZero();
       socket.getOutputStream().write(new byte[] {0x40, 0, 0, 0, 1, 0, 1, 0});
       assertThat(isClosed(socket)).isTrue();
     }
-    ends.awaitRefusal("length of 1073741824 bytes");
+    ends.awaitRejection("length of 1073741824 bytes");
     assertStillServes();
   }
 
@@ -206,7 +206,7 @@ class UnidentifiedConnectionsTest {
   }
 
   @Test
-  void send_anything_memberGoesOn() throws IOException {
+  void send_anything_memberContinues() throws IOException {
     open(TcpEnds.LIMITS);
     Random random = new Random(1);
     for (int i = 0; i < 500; i++) {
@@ -220,11 +220,11 @@ class UnidentifiedConnectionsTest {
       try (Socket socket = connect()) {
         socket.getOutputStream().write(bytes);
       }
-      if (i % AT_ONCE == 0) {
+      if (i % IMMEDIATE == 0) {
         assertStillServes();
       }
     }
     assertStillServes();
-    assertThat(ends.refusals).hasSizeLessThan(100);
+    assertThat(ends.rejections).hasSizeLessThan(100);
   }
 }
