@@ -25,6 +25,10 @@
       <groupId>io.replistore</groupId>
       <artifactId>store-raft-kernel</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+    </dependency>
     <!-- Nullness annotations, for the compiler only: provided keeps them out of a consumer's tree. -->
     <dependency>
       <groupId>org.jspecify</groupId>

@@ -13,12 +13,6 @@
     <dependency>
       <groupId>io.replistore</groupId>
       <artifactId>store-core</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 </project>
