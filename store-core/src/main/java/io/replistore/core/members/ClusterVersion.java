@@ -1,9 +1,12 @@
 package io.replistore.core.members;
 
 /**
- * The newest release that all members are known to run. It is part of the {@link MemberTable} and
- * never decreases. The leader raises it once every member has reported that release; from then on,
- * older releases reject the data.
+ * The release that a peer, or every member, is known to run. {@link #supports} is the only way to
+ * find out what may be stored or sent. A peer reports its version in its message header.
+ *
+ * <p>The cluster's version is part of the {@link MemberTable} and never decreases. The leader
+ * raises it once every member has reported that release; from then on, older releases reject the
+ * data.
  */
 public enum ClusterVersion {
   /** Some member may run 0.1.0. */
@@ -22,8 +25,24 @@ public enum ClusterVersion {
     this.format = format;
   }
 
-  /** Something that may be stored or sent only if all members can read it. */
+  /** Something that may be stored or sent only if all its readers support it. */
   public enum Feature {
+    /** The header that describes the sender of each request and response. */
+    MESSAGE_HEADERS(V0_2),
+    /** Rolling back a batch that was written to storage in parts and did not complete. */
+    BATCHES_IN_PARTS(V0_2),
+    /** The alarm {@code NO_BACKUP} in health reports. */
+    BACKUP_ALARM(V0_2),
+    /** More than one learner. */
+    MULTIPLE_LEARNERS(V0_2),
+    /** Incarnation numbers, with which a member rejoins after losing its data. */
+    INCARNATIONS(V0_2),
+    /** The member change that records a new address. */
+    ADDRESS_CHANGES(V0_2),
+    /** Autopilot, and its member changes: demoting, forgetting and pausing. */
+    AUTOPILOT(V0_2),
+    /** Health reports with alarms and states by name. */
+    EXTENDED_HEALTH(V0_3),
     /** The requests with which members compare hashes of their data. */
     CORRUPTION_CHECK(V0_3),
     /** Commands that carry a {@link io.replistore.api.WriteCondition}. */
@@ -36,7 +55,7 @@ public enum ClusterVersion {
     }
   }
 
-  /** Whether all members support {@code feature}. */
+  /** Whether this version supports {@code feature}. */
   public boolean supports(Feature feature) {
     return !isBefore(feature.since);
   }

@@ -9,6 +9,7 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.MembershipChangeInProgressException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.QuorumAtRiskException;
+import io.replistore.core.members.ClusterVersion.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -179,7 +180,8 @@ public record MemberTable(
       return bootstrap(bootstrap).map(bootstrapped -> bootstrapped.over(number, true)).orElse(this);
     }
     if (change instanceof MemberChange.Hold hold) {
-      Optional<MemberId> by = Optional.of(hold.by()).filter(id -> hold.isHeld() && clusterId != 0);
+      Optional<MemberId> by =
+          Optional.of(hold.by()).filter(id -> hold.isHeld() && version.supports(Feature.AUTOPILOT));
       return new MemberTable(members, removed, pending, settled, clusterId, by, replaced, version)
           .over(number, true);
     }
@@ -221,7 +223,10 @@ public record MemberTable(
     if (change instanceof MemberChange.AddLearner add) {
       checkFree(add.id(), add.address());
       long learners = members.stream().filter(member -> !member.voter()).count();
-      int max = clusterId == 0 ? LEARNERS_MAX_WITH_OLDER_RELEASES : LEARNERS_MAX;
+      int max =
+          version.supports(Feature.MULTIPLE_LEARNERS)
+              ? LEARNERS_MAX
+              : LEARNERS_MAX_WITH_OLDER_RELEASES;
       if (learners >= max) {
         throw new LimitExceededException("learnersMax", learners + 1, max);
       }

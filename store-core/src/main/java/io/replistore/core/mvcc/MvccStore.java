@@ -10,6 +10,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.cache.ReadCache;
 import io.replistore.core.mvcc.cache.WriteCache;
@@ -249,13 +250,11 @@ public final class MvccStore implements AutoCloseable {
     return partBytesMax;
   }
 
-  /**
-   * Whether a batch may be written in parts. Release 0.1.0 does not roll back the parts of an
-   * incomplete batch, and it can open the directory until the cluster has a cluster ID.
-   */
+  /** Whether every release that can open this directory rolls back an incomplete batch. */
   boolean mayWriteParts() {
     byte[] members = storage.get(Table.META, MembersCodec.key());
-    return members == null || MembersCodec.decode(members).clusterId() != 0;
+    return members == null
+        || MembersCodec.decode(members).version().supports(Feature.BATCHES_IN_PARTS);
   }
 
   /**

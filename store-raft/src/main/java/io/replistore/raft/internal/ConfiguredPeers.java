@@ -3,6 +3,7 @@ package io.replistore.raft.internal;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
@@ -101,7 +102,9 @@ final class ConfiguredPeers {
     MemberTable table = members.table();
     List<MemberId> missing = compare(table);
     warnIfLasting(missing, table);
-    if (!context.leadership().view().isLeading() || table.clusterId() == 0 || !isGrowing()) {
+    if (!context.leadership().view().isLeading()
+        || !table.version().supports(Feature.AUTOPILOT)
+        || !isGrowing()) {
       return;
     }
     missing.forEach(this::probe);

@@ -18,6 +18,7 @@ import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.health.DataCheck;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.mvcc.CommitListener;
@@ -294,9 +295,9 @@ public final class LocalState implements AutoCloseable {
     if (quotaAlarm.update(meta)) {
       alarms.add(Alarm.NO_SPACE);
     }
-    // Members of 0.1.0 do not know this alarm and could not decode the report.
     MemberTable table = members().table();
-    if ((table.isEmpty() || table.clusterId() != 0) && lacksBackup.getAsBoolean()) {
+    if ((table.isEmpty() || table.version().supports(Feature.BACKUP_ALARM))
+        && lacksBackup.getAsBoolean()) {
       alarms.add(Alarm.NO_BACKUP);
     }
     if (dataCheck.isDisputed()) {

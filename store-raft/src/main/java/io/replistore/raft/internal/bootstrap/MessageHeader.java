@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.bootstrap;
 
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.internal.wire.HessianReader;
 import java.nio.ByteBuffer;
@@ -9,18 +10,18 @@ import java.util.Arrays;
  * The header that describes the sender in each request and response between members:
  *
  * <pre>
- * version (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it reads extended
- * health reports, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing;
+ * format (1), flags (1): 1 the cluster ID is certain, 2 it has entries, 4 it runs at
+ * least 0.3.0, 8 it is configured as a peer, 16 it needs a leader, 32 it is preparing;
  * cluster ID (8); incarnation (4): 0 until the bootstrap decision is made; base (8)
  * </pre>
  *
- * <p>Older releases neither send nor understand it.
+ * <p>Release 0.1.0 neither sends nor understands it, and 0.2.0 ignores the flags from 4 up.
  *
  * @param clusterId the sender's cluster ID
  * @param hasEntries whether it has log entries
  * @param incarnation the number of its {@link Incarnation}
  * @param base identifies the backup that its cluster was restored from; 0 if it started empty
- * @param readsExtendedHealth false for 0.2.0, which ignores this flag and rejects longer reports
+ * @param version the release that it runs
  * @param isConfiguredAsPeer whether it is configured as one of several initial members
  * @param needsLeader whether it has no data and cannot wait any longer for unreachable members
  * @param isPreparing whether it has no data and is not ready to bootstrap yet
@@ -30,23 +31,23 @@ public record MessageHeader(
     boolean hasEntries,
     int incarnation,
     long base,
-    boolean readsExtendedHealth,
+    ClusterVersion version,
     boolean isConfiguredAsPeer,
     boolean needsLeader,
     boolean isPreparing) {
   public static final int LENGTH = 22;
 
-  private static final byte VERSION = 1;
+  private static final byte FORMAT = 1;
   private static final int CERTAIN = 1;
   private static final int HAS_ENTRIES = 2;
-  private static final int EXTENDED_HEALTH = 4;
+  private static final int SINCE_0_3 = 4;
   private static final int CONFIGURED_AS_PEER = 8;
   private static final int NEEDS_LEADER = 16;
   private static final int PREPARING = 32;
 
   /** A header as 0.2.0 sends it. */
   public MessageHeader(ClusterId clusterId, boolean hasEntries, int incarnation, long base) {
-    this(clusterId, hasEntries, incarnation, base, false, false, false, false);
+    this(clusterId, hasEntries, incarnation, base, ClusterVersion.V0_2, false, false, false);
   }
 
   /** This header serialized, followed by {@code message}. */
@@ -54,12 +55,12 @@ public record MessageHeader(
     int flags =
         (clusterId.isCertain() ? CERTAIN : 0)
             | (hasEntries ? HAS_ENTRIES : 0)
-            | (readsExtendedHealth ? EXTENDED_HEALTH : 0)
+            | (version.isBefore(ClusterVersion.V0_3) ? 0 : SINCE_0_3)
             | (isConfiguredAsPeer ? CONFIGURED_AS_PEER : 0)
             | (needsLeader ? NEEDS_LEADER : 0)
             | (isPreparing ? PREPARING : 0);
     return ByteBuffer.allocate(LENGTH + message.length)
-        .put(VERSION)
+        .put(FORMAT)
         .put((byte) flags)
         .putLong(clusterId.id())
         .putInt(incarnation)
@@ -78,7 +79,7 @@ public record MessageHeader(
       throw HessianReader.malformed("header");
     }
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    HessianReader.requireVersion("a message between members", in.get(), VERSION);
+    HessianReader.requireVersion("a message between members", in.get(), FORMAT);
     int flags = in.get();
     ClusterId clusterId = new ClusterId(in.getLong(), (flags & CERTAIN) != 0);
     return new MessageHeader(
@@ -86,7 +87,7 @@ public record MessageHeader(
         (flags & HAS_ENTRIES) != 0,
         in.getInt(),
         in.getLong(),
-        (flags & EXTENDED_HEALTH) != 0,
+        (flags & SINCE_0_3) != 0 ? ClusterVersion.V0_3 : ClusterVersion.V0_2,
         (flags & CONFIGURED_AS_PEER) != 0,
         (flags & NEEDS_LEADER) != 0,
         (flags & PREPARING) != 0);

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
@@ -49,19 +50,18 @@ public final class PeerIdentities {
   /**
    * The result of the last request to a member.
    *
-   * @param kind the kind of response
-   * @param header its header, if it runs this release
+   * @param isReachable whether it responded
+   * @param header its header, or {@link #NO_HEADER}
    * @param nanos when the request ended
    */
-  private record Response(Kind kind, MessageHeader header, long nanos) {}
-
-  private enum Kind {
-    HEADER,
-    OLDER_RELEASE,
-    NONE
+  private record Response(boolean isReachable, MessageHeader header, long nanos) {
+    boolean hasHeader() {
+      return header.version().supports(Feature.MESSAGE_HEADERS);
+    }
   }
 
-  private static final MessageHeader NO_HEADER = new MessageHeader(ClusterId.NONE, false, 0, 0);
+  private static final MessageHeader NO_HEADER =
+      new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.V0_1, false, false, false);
 
   public PeerIdentities(Members members, ClusterIdGuard guard, Ticker ticker) {
     this.members = members;
@@ -95,7 +95,7 @@ public final class PeerIdentities {
         guard.hasEntries(),
         incarnation,
         status.base(),
-        true,
+        ClusterVersion.CURRENT,
         members.isConfiguredAsPeer(),
         status.needsLeader(),
         status.isPreparing());
@@ -112,7 +112,7 @@ public final class PeerIdentities {
    * @return why the two members must not communicate; empty if they may
    */
   public Optional<String> onHeader(MemberId id, MessageHeader header) {
-    remember(id, Kind.HEADER, header);
+    remember(id, true, header);
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
       undecided.onHeader(id, header);
@@ -155,7 +155,7 @@ public final class PeerIdentities {
 
   /** Called when a member does not understand headers. */
   public void onOlderRelease(MemberId id) {
-    remember(id, Kind.OLDER_RELEASE, NO_HEADER);
+    remember(id, true, NO_HEADER);
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
       undecided.onOlderRelease(id);
@@ -164,15 +164,15 @@ public final class PeerIdentities {
 
   /** Called when a member does not respond. */
   public void onSilence(MemberId id) {
-    remember(id, Kind.NONE, NO_HEADER);
+    remember(id, false, NO_HEADER);
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
       undecided.onSilence(id);
     }
   }
 
-  private void remember(MemberId id, Kind kind, MessageHeader header) {
-    responses.put(id, new Response(kind, header, ticker.nanos()));
+  private void remember(MemberId id, boolean isReachable, MessageHeader header) {
+    responses.put(id, new Response(isReachable, header, ticker.nanos()));
   }
 
   /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
@@ -182,9 +182,7 @@ public final class PeerIdentities {
 
   /** A member's header, if it responded to the last request. */
   public Optional<MessageHeader> header(MemberId id) {
-    return Optional.ofNullable(responses.get(id))
-        .filter(response -> response.kind() == Kind.HEADER)
-        .map(Response::header);
+    return Optional.ofNullable(responses.get(id)).filter(Response::hasHeader).map(Response::header);
   }
 
   /** A member's last reported incarnation; empty if it is unreachable or has not decided yet. */
@@ -207,9 +205,12 @@ public final class PeerIdentities {
         && incarnation(id).orElse(0) > Incarnation.FIRST;
   }
 
-  public boolean runsOlderRelease(MemberId id) {
+  /** Whether a member responded to the last request, with a release that lacks {@code feature}. */
+  public boolean lacks(MemberId id, Feature feature) {
     Response response = responses.get(id);
-    return response != null && response.kind() == Kind.OLDER_RELEASE;
+    return response != null
+        && response.isReachable()
+        && !response.header().version().supports(feature);
   }
 
   private String describe(MemberId id, MessageHeader header) {
@@ -305,7 +306,7 @@ public final class PeerIdentities {
 
   private boolean isSilent(MemberId id) {
     Response response = responses.get(id);
-    return response != null && response.kind() == Kind.NONE;
+    return response != null && !response.isReachable();
   }
 
   /** Describes a member with a different cluster ID; empty if there is none. */
@@ -313,9 +314,7 @@ public final class PeerIdentities {
     MessageHeader own = own();
     for (MemberId id : members.others()) {
       Response response = responses.get(id);
-      if (response != null
-          && response.kind() == Kind.HEADER
-          && own.isOtherClusterThan(response.header())) {
+      if (response != null && response.hasHeader() && own.isOtherClusterThan(response.header())) {
         return Optional.of(describe(id, response.header()));
       }
     }
@@ -336,15 +335,14 @@ public final class PeerIdentities {
    */
   public boolean mayVoteForEmpty(MemberId candidate) {
     long now = ticker.nanos();
-    if (runsOlderRelease(candidate)) {
+    if (lacks(candidate, Feature.MESSAGE_HEADERS)) {
       emptyCandidates.put(candidate, now);
     }
     emptyCandidates.values().removeIf(since -> now - since > CANDIDACY_TTL.toNanos());
     return guard.hasEntries()
         || members.others().stream()
-            .noneMatch(
-                id ->
-                    mayHaveData(id) && !(runsOlderRelease(id) && emptyCandidates.containsKey(id)));
+            .filter(this::mayHaveData)
+            .allMatch(id -> lacks(id, Feature.MESSAGE_HEADERS) && emptyCandidates.containsKey(id));
   }
 
   /**
@@ -353,7 +351,7 @@ public final class PeerIdentities {
   public boolean mayHaveData(MemberId id) {
     Response response = responses.get(id);
     return response != null
-        && (response.kind() == Kind.OLDER_RELEASE || response.header().hasEntries());
+        && (response.hasHeader() ? response.header().hasEntries() : response.isReachable());
   }
 
   /**
@@ -368,7 +366,7 @@ public final class PeerIdentities {
       boolean isReady =
           response != null
               && (isNew || response.nanos() - leadingSinceNanos >= 0)
-              && (response.kind() == Kind.HEADER || (isNew && response.kind() == Kind.NONE))
+              && (response.hasHeader() || (isNew && !response.isReachable()))
               && !own().isOtherClusterThan(response.header());
       if (!isReady) {
         return OptionalLong.empty();
@@ -385,8 +383,7 @@ public final class PeerIdentities {
     for (MemberId id : members.others()) {
       Response response = responses.get(id);
       if (response == null
-          || response.kind() != Kind.HEADER
-          || !response.header().readsExtendedHealth()
+          || response.header().version().isBefore(ClusterVersion.V0_3)
           || (!table.isEmpty() && response.nanos() - leadingSinceNanos < 0)) {
         return ClusterVersion.V0_2;
       }

@@ -11,6 +11,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
@@ -155,7 +156,7 @@ public final class LeaderService {
       RpcCodec.Question question, @Nullable MessageHeader requester) {
     byte[] payload = question.payload().bytes();
     Duration timeout = Duration.ofMillis(Math.max(1, question.timeoutMillis()));
-    boolean isExtended = requester != null && requester.readsExtendedHealth();
+    boolean isExtended = requester != null && requester.version().supports(Feature.EXTENDED_HEALTH);
     return switch (question.kind()) {
       case PROPOSE -> {
         requireOrdinary(payload);

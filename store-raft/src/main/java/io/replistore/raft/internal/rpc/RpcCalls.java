@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.bootstrap.HeaderProbe;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
@@ -60,7 +61,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(question(target, kind, payload, timeout), timeout, null, false);
     // Reports are polled continuously and always try the header, which detects an upgrade.
-    call.send(kind != RpcCodec.Kind.REPORT && others.runsOlderRelease(target));
+    call.send(kind != RpcCodec.Kind.REPORT && others.lacks(target, Feature.MESSAGE_HEADERS));
     return call.future;
   }
 
@@ -241,7 +242,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
     private void onMissedResponse() {
       if (address == null
           && (question.kind() == RpcCodec.Kind.REPORT
-              || others.runsOlderRelease(question.target()))) {
+              || others.lacks(question.target(), Feature.MESSAGE_HEADERS))) {
         others.onSilence(question.target());
       }
     }

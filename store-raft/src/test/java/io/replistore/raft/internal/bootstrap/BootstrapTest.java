@@ -3,6 +3,7 @@ package io.replistore.raft.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
@@ -110,7 +111,8 @@ class BootstrapTest {
 
   @Test
   void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
-    MessageHeader sent = new MessageHeader(ClusterId.NONE, false, 0, 0, true, true, true, false);
+    MessageHeader sent =
+        new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.CURRENT, true, true, false);
     majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
     assertThat(decisions).isEmpty();
     ticker.advance(BootstrapPolicy.WAIT_MIN);

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.bootstrap.BootstrapPolicy.Rule;
@@ -141,7 +142,7 @@ class BootstrapWorldsTest {
           false,
           incarnation,
           status.base(),
-          true,
+          ClusterVersion.CURRENT,
           true,
           status.needsLeader(),
           start == null && status.isPreparing());

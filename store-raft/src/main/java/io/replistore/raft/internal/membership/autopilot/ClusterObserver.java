@@ -3,6 +3,7 @@ package io.replistore.raft.internal.membership.autopilot;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.health.MemberState;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.raft.RaftStoreConfig;
@@ -146,7 +147,7 @@ final class ClusterObserver {
     if (table.isEmpty()) {
       return Optional.of("the cluster is bootstrapping");
     }
-    if (table.clusterId() == 0) {
+    if (!table.version().supports(Feature.AUTOPILOT)) {
       return Optional.of("some members may run an older release");
     }
     if (table.heldBy().isPresent()) {

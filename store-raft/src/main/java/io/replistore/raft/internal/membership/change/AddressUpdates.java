@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.membership.change;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -44,8 +45,7 @@ public final class AddressUpdates {
     listeners().forEach(to -> news.forEach((id, address) -> report(to, id, address)));
     if (context.leadership().view().isLeading()) {
       newcomers().forEach(to -> report(to, members.self(), members.selfAddress()));
-      // Older releases do not know this change. A cluster ID proves that none is left.
-      if (members.table().clusterId() != 0) {
+      if (members.table().version().supports(Feature.ADDRESS_CHANGES)) {
         write();
       }
     }

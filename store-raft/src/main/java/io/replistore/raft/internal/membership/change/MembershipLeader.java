@@ -13,6 +13,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -227,7 +228,8 @@ public final class MembershipLeader {
   /** Queries a new member's incarnation. A member that is not running yet is renewed later. */
   private CompletableFuture<MemberChange> complete(
       MemberTable table, MemberChange change, Duration responseTimeout) {
-    if (!(change instanceof MemberChange.AddLearner add) || table.clusterId() == 0) {
+    if (!(change instanceof MemberChange.AddLearner add)
+        || !table.version().supports(Feature.INCARNATIONS)) {
       return CompletableFuture.completedFuture(change);
     }
     return query(add, responseTimeout)
@@ -270,11 +272,11 @@ public final class MembershipLeader {
       return checkReady(promote.id(), responseTimeout)
           .thenCompose(ready -> checkQuorum(promote.id(), true, responseTimeout));
     }
-    boolean isNew =
+    boolean needsAutopilot =
         change instanceof MemberChange.Demote
             || change instanceof MemberChange.Forget
             || change instanceof MemberChange.Hold;
-    if (isNew && table.clusterId() == 0) {
+    if (needsAutopilot && !table.version().supports(Feature.AUTOPILOT)) {
       return CompletableFuture.failedFuture(
           new UnavailableException(
               "some members may run an older release that does not support this change"));

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.membership.change;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.LearnerNotReadyException;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
@@ -55,7 +56,7 @@ public final class RejoinCoordinator {
   public void check() {
     MemberTable table = context.members().table();
     if (!context.leadership().view().isLeading()
-        || table.clusterId() == 0
+        || !table.version().supports(Feature.INCARNATIONS)
         || table.pending().isPresent()) {
       return;
     }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.membership.health;
 
 import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.Member;
+import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -39,7 +40,7 @@ final class ReplacementGate {
   private boolean applies() {
     return config.voters().isPresent()
         && !config.neverVotes()
-        && members.table().clusterId() != 0 // otherwise the leader may run 0.1.0
+        && members.table().version().supports(Feature.AUTOPILOT)
         && (!members.isVoter() || members.voters().size() % 2 == 0);
   }
 
