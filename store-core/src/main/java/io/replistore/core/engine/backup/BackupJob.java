@@ -48,6 +48,9 @@ final class BackupJob implements ScheduledBackups {
   /** The longest wait for the corruption check; also at most a quarter of the schedule. */
   private static final Duration CHECK_WAIT_MAX = Duration.ofMinutes(15);
 
+  /** The same while the cluster has no backup, as after a recovery: any is better than none. */
+  private static final Duration FIRST_CHECK_WAIT_MAX = Duration.ofMinutes(1);
+
   /** Lets the task that requested the check finish before the next one starts. */
   private static final Duration WAKE_DELAY = Duration.ofMillis(10);
 
@@ -198,8 +201,9 @@ final class BackupJob implements ScheduledBackups {
   private boolean isChecked() {
     if (check == null) {
       check = maker.dataCheck().compare();
+      Duration waitMax = progress.newest().isPresent() ? CHECK_WAIT_MAX : FIRST_CHECK_WAIT_MAX;
       checkDeadlineNanos =
-          ticker.nanos() + Math.min(CHECK_WAIT_MAX.toNanos(), schedule.every().toNanos() / 4);
+          ticker.nanos() + Math.min(waitMax.toNanos(), schedule.every().toNanos() / 4);
       if (!check.isDone()) {
         CompletableFuture<?> unused = check.thenRun(() -> ticker.schedule(WAKE_DELAY, this::wake));
       }
