@@ -429,7 +429,7 @@ final class MemberAssembly implements AutoCloseable {
     if (!node.isRemoved()) {
       log.error(
           state.serving().isRepairing()
-              ? "store suspended until it is repaired store={} member={}"
+              ? "store suspended for self-repair; intervene only if it does not resume store={} member={}"
               : "store stopped store={} member={}",
           members.cluster(),
           members.self(),

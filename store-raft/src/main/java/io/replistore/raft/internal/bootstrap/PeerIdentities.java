@@ -273,7 +273,7 @@ public final class PeerIdentities {
       return Optional.of(
           "this member has no data and is waiting for a leader to admit it; "
               + (informed.isEmpty()
-                  ? "start the members that have data, or see RaftRecovery if they are lost"
+                  ? "start the members that have data, or see the disaster recovery guide (RaftRecovery) if they are lost"
                   : "if this persists, check the log of a member that has data: " + informed));
     }
     List<MemberId> voters = members.voters();
@@ -287,7 +287,7 @@ public final class PeerIdentities {
         silent.isEmpty()
             ? "a majority of the cluster has lost its data: "
                 + lost
-                + " restarted with empty directories. Bring back one of the original directories, or see RaftRecovery"
+                + " restarted with empty directories. Bring back one of the original directories, or see the disaster recovery guide (RaftRecovery)"
                 + howToForce()
             : "no quorum: "
                 + silent

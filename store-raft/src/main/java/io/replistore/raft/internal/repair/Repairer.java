@@ -9,6 +9,7 @@ import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.ServingState;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Ticker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.repair.RepairPolicy.Action;
 import io.replistore.raft.internal.repair.RepairPolicy.Decision;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,9 +154,12 @@ public final class Repairer implements AutoCloseable {
   public void start() {
     isStarted = true;
     if (serving.isRepairing()) {
-      CompletableFuture.runAsync(this::repair, thread)
-          .completeOnTimeout(null, config.requestTimeout().toMillis(), TimeUnit.MILLISECONDS)
-          .join();
+      // Not completeOnTimeout: the JDK's timer thread never ends, and pins our class loader.
+      CompletableFuture<Void> over = CompletableFuture.runAsync(this::repair, thread).copy();
+      Ticker.Timer timer =
+          state.ticker().schedule(config.requestTimeout(), () -> over.complete(null));
+      over.join();
+      timer.cancel();
     }
   }
 
