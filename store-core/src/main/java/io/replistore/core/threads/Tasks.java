@@ -1,5 +1,6 @@
 package io.replistore.core.threads;
 
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -57,7 +58,7 @@ public final class Tasks {
     } catch (RejectedExecutionException e) {
       whenEnded.run();
     } catch (OutOfMemoryError e) {
-      ticker.schedule(RETRY_DELAY, () -> executeOrRetry(executor, ticker, once, whenEnded));
+      ticker.schedule(Backoff.jittered(RETRY_DELAY), () -> executeOrRetry(executor, ticker, once, whenEnded));
     }
   }
 

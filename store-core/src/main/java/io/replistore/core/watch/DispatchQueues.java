@@ -1,6 +1,7 @@
 package io.replistore.core.watch;
 
 import io.replistore.core.threads.StackInspector;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.IdentityHashMap;
@@ -177,10 +178,10 @@ final class DispatchQueues {
       }
     }
 
-    /** Runs {@code action} after {@link #RETRY_DELAY}. */
+    /** Runs {@code action} within {@link #RETRY_DELAY}. */
     void later(Runnable action) {
       try {
-        ticker.schedule(RETRY_DELAY, action);
+        ticker.schedule(Backoff.jittered(RETRY_DELAY), action);
       } catch (RejectedExecutionException e) {
         log.debug("the ticker stopped before the watchers; they will end when the hub is closed");
       }

@@ -29,8 +29,8 @@ final class ProgressSweep {
   private final Runnable afterwards;
   private final ReentrantLock lock = new ReentrantLock();
   // Guarded by lock, all below.
-  private final Map<HubWatcher, Deadline> deadlines = new HashMap<>();
-  private final NavigableSet<Deadline> order = new TreeSet<>(Deadline::compare);
+  private final Map<HubWatcher, Due> deadlines = new HashMap<>();
+  private final NavigableSet<Due> order = new TreeSet<>(Due::compare);
   private long sequence;
   private Ticker.@Nullable Timer timer;
   private long timerNanos;
@@ -41,9 +41,9 @@ final class ProgressSweep {
     this.afterwards = afterwards;
   }
 
-  private record Deadline(long nanos, long sequence, HubWatcher watcher) {
+  private record Due(long nanos, long sequence, HubWatcher watcher) {
     /** Compares by difference, because ticker readings may overflow. */
-    static int compare(Deadline a, Deadline b) {
+    static int compare(Due a, Due b) {
       int byTime = Long.signum(a.nanos - b.nanos);
       return byTime != 0 ? byTime : Long.compare(a.sequence, b.sequence);
     }
@@ -64,7 +64,7 @@ final class ProgressSweep {
   void remove(HubWatcher watcher) {
     lock.lock();
     try {
-      Deadline deadline = deadlines.remove(watcher);
+      Due deadline = deadlines.remove(watcher);
       if (deadline != null) {
         order.remove(deadline);
         setTimer();
@@ -105,7 +105,7 @@ final class ProgressSweep {
   }
 
   private void put(HubWatcher watcher, long nanos) {
-    Deadline deadline = new Deadline(nanos, sequence++, watcher);
+    Due deadline = new Due(nanos, sequence++, watcher);
     deadlines.put(watcher, deadline);
     order.add(deadline);
   }

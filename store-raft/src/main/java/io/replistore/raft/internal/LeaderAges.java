@@ -1,7 +1,7 @@
 package io.replistore.raft.internal;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
@@ -33,11 +33,11 @@ final class LeaderAges implements AutoCloseable {
   private void onLeadership(LeaderTracker.View view) {
     MemberId leader = view.leader();
     if (leader != null && !leader.equals(context.members().self())) {
-      fetchLater(leader, view, new RetryDelay());
+      fetchLater(leader, view, new Backoff());
     }
   }
 
-  private void fetchLater(MemberId leader, LeaderTracker.View view, RetryDelay delay) {
+  private void fetchLater(MemberId leader, LeaderTracker.View view, Backoff delay) {
     if (!closed && view.equals(context.leadership().view())) {
       context
           .ticker()
@@ -48,7 +48,7 @@ final class LeaderAges implements AutoCloseable {
   }
 
   /** Retries until the leader responds. Older releases respond without ages, or with an error. */
-  private void fetch(MemberId leader, LeaderTracker.View view, RetryDelay delay) {
+  private void fetch(MemberId leader, LeaderTracker.View view, Backoff delay) {
     if (closed) {
       return;
     }

@@ -15,13 +15,14 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.recipes.request.Backoff;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.FenceKey;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.time.Deadline;
 import java.util.List;
 import java.util.Optional;
 
@@ -129,7 +130,7 @@ final class BarrierRounds {
    * @throws SessionLostException if the session has ended
    */
   Member join(BoundSession session, Bytes key, Deadline deadline) {
-    Backoff backoff = new Backoff();
+    ConflictRetry retry = new ConflictRetry();
     Revision known = session.gate().revision();
     TxnResult joined = putUnlessReady(session, known, key, deadline);
     while (!joined.succeeded()) {
@@ -138,7 +139,7 @@ final class BarrierRounds {
         deleteReadyOf(joined, deadline);
       }
       session.gate().isAt(gate);
-      backoff.failed();
+      retry.failed();
       known = gate;
       joined = putUnlessReady(session, known, key, deadline);
     }
@@ -159,7 +160,7 @@ final class BarrierRounds {
           .then(Op.range(waiting, RangeOptions::countOnly))
           .orElse(session.gate().check())
           .orElse(Op.range(waiting, RangeOptions::countOnly), Op.get(ready))
-          .commit(o -> o.timeout(deadline.forRequest(store)));
+          .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     } catch (LeaseNotFoundException e) {
       throw session.leaseNotFound();
     }
@@ -208,7 +209,7 @@ final class BarrierRounds {
             .when(all)
             .then(Op.put(ready, Bytes.empty()))
             .orElse(Op.get(member.key()))
-            .commit(o -> o.timeout(deadline.forRequest(store)));
+            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     if (!begun.succeeded() && begun.range(0).first() == null) {
       throw lostBefore(member.session());
     }
@@ -220,7 +221,7 @@ final class BarrierRounds {
         .kv()
         .range(
             waiting,
-            o -> o.keysOnly().maxCreateRevision(revision).timeout(deadline.forRequest(store)))
+            o -> o.keysOnly().maxCreateRevision(revision).timeout(BlockingWaits.requestTimeout(deadline, store)))
         .keyValues();
   }
 
@@ -236,7 +237,7 @@ final class BarrierRounds {
             .txn()
             .when(member.isThere())
             .then(Op.get(ready))
-            .commit(o -> o.timeout(deadline.forRequest(store)));
+            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     if (!now.succeeded()) {
       throw lostBefore(member.session());
     }
@@ -253,7 +254,7 @@ final class BarrierRounds {
             .txn()
             .when(Compare.notExists(ready))
             .then(Op.delete(member.key()))
-            .commit(o -> o.timeout(deadline.forRequest(store)));
+            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     return gone.succeeded() ? Optional.empty() : progress(member, deadline).begun();
   }
 
@@ -266,7 +267,7 @@ final class BarrierRounds {
             .when(member.isThere(), Compare.notExists(below(key)), Compare.notExists(above(key)))
             .then(Op.delete(key), Op.delete(ready))
             .orElse(Op.nested(TxnRequest.when(member.isThere()).then(Op.delete(key))))
-            .commit(o -> o.timeout(deadline.forRequest(store)));
+            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     if (left.succeeded()) {
       return Departure.LAST;
     }
@@ -292,7 +293,7 @@ final class BarrierRounds {
             .txn()
             .when(Compare.createRevision(ready).isEqualTo(begun))
             .then(Op.range(waiting, RangeOptions::countOnly))
-            .commit(o -> o.timeout(deadline.forRequest(store)));
+            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     return new Others(now.succeeded() ? now.range(0).count() : 0, now.revision());
   }
 }

@@ -7,7 +7,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.session.RecipeKeys;
@@ -65,6 +65,6 @@ public final class StoreBarrier implements SharedBarrier {
   @Override
   public boolean await(Duration timeout) {
     return EventWait.awaitKey(
-        store, key, Optional::isEmpty, Deadline.in(timeout, sessions.context().ticker()));
+        store, key, Optional::isEmpty, BlockingWaits.deadline(timeout, sessions.context().ticker()));
   }
 }

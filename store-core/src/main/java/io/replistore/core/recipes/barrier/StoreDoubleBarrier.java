@@ -13,12 +13,13 @@ import io.replistore.core.recipes.barrier.BarrierRounds.Departure;
 import io.replistore.core.recipes.barrier.BarrierRounds.Member;
 import io.replistore.core.recipes.barrier.BarrierRounds.Others;
 import io.replistore.core.recipes.barrier.BarrierRounds.Progress;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.recipes.session.SessionLease;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
   }
 
   private Deadline deadline(Duration timeout) {
-    return Deadline.in(timeout, sessions.context().ticker());
+    return BlockingWaits.deadline(timeout, sessions.context().ticker());
   }
 
   @Override
@@ -195,7 +196,7 @@ public final class StoreDoubleBarrier implements DoubleBarrier {
                   events -> left.addAndGet(-deletes(events)) <= 0,
                   deadline);
       if (end == EventWait.End.TIME_OVER) {
-        Deadline.checkLeader(sessions.part());
+        BlockingWaits.checkLeader(sessions.part());
       }
       if (end != EventWait.End.MISSED) {
         return end == EventWait.End.HAPPENED;

@@ -18,7 +18,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.recipes.request.Backoff;
+import io.replistore.core.recipes.request.ConflictRetry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ final class ConfigUpdater<T> {
   }
 
   ConfigVersion<T> make(Consumer<ConfigEdit> change) {
-    Backoff backoff = Backoff.ofTransactions(LockSupport::parkNanos);
+    ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);
     for (int attempt = 1; ; attempt++) {
       RangeResult before = store.kv().range(KeyRange.prefix(prefix));
       Edit edit = new Edit(ConfigContent.of(prefix, before.keyValues()));
@@ -61,7 +61,7 @@ final class ConfigUpdater<T> {
       if (attempt == ATTEMPTS_MAX) {
         throw new ConflictException(attempt);
       }
-      backoff.pause();
+      retry.pause();
     }
   }
 

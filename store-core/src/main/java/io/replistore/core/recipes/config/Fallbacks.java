@@ -14,7 +14,7 @@ import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.util.List;
 import java.util.TreeMap;
@@ -85,7 +85,7 @@ final class Fallbacks {
   private final class Update {
     private final ConfigState<?> state;
     private final ConfigContent content;
-    private final RetryDelay delay = new RetryDelay();
+    private final Backoff delay = new Backoff();
     private volatile boolean hasWarned;
 
     Update(ConfigState<?> state, ConfigContent content) {

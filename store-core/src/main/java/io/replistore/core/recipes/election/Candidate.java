@@ -21,7 +21,7 @@ import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.threads.CoalescingTask;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.NeverBlocks;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ final class Candidate implements Candidacy {
   private final Bytes value;
   private final CandidateListener listener;
   private final SerialTasks tasks;
-  private final RetryDelay attempts = new RetryDelay();
+  private final Backoff attempts = new Backoff();
 
   private final ReentrantLock lock = new ReentrantLock();
   // Guarded by lock, down to "office"; the last two are also read without it.

@@ -5,10 +5,11 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.error.AcquireTimeoutException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +38,7 @@ final class Acquirer {
     try {
       acquisition.enterAndWait(RequestTimeouts.until(deadline, acquisition.session().part()));
       if (!await(acquisition)) {
-        Deadline.checkLeader(acquisition.session().part());
+        BlockingWaits.checkLeader(acquisition.session().part());
         throw new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition));
       }
     } finally {

@@ -14,7 +14,7 @@ import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
 import io.replistore.core.recipes.session.PendingDeletion;
 import io.replistore.core.recipes.session.SessionLease;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   private volatile boolean isBehind;
 
   private final LossSignal loss;
-  private final RetryDelay checks = new RetryDelay();
+  private final Backoff checks = new Backoff();
   private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
   private final AtomicReference<State> state = new AtomicReference<>(State.ENTERING);
 

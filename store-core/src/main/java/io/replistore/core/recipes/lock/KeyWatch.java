@@ -12,7 +12,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class KeyWatch implements WatchHandler {
   private final Bytes key;
   private final Revision created;
   private final Consumer<LossReason> onGone;
-  private final RetryDelay retries = new RetryDelay();
+  private final Backoff retries = new Backoff();
   private final AtomicBoolean ended = new AtomicBoolean();
   private volatile @Nullable Watcher watcher;
 

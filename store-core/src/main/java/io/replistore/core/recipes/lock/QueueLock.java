@@ -4,10 +4,11 @@ import io.replistore.api.Bytes;
 import io.replistore.api.coordination.FencedLock;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ public record QueueLock(
     implements FencedLock {
   @Override
   public HeldLock lock(Duration timeout) {
-    Deadline deadline = Deadline.in(timeout, sessions.context().ticker());
+    Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     sessions.checkPermitted("lock");
     Acquisition acquisition = newPlace(sessions.now(deadline), Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "lock " + name);

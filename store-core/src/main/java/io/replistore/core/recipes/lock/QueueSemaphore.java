@@ -9,10 +9,11 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
 import io.replistore.api.kv.GetOptions;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class QueueSemaphore implements FencedSemaphore {
 
   @Override
   public HeldPermits acquire(int wanted, Duration timeout) {
-    Deadline deadline = Deadline.in(timeout, sessions.context().ticker());
+    Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
     prepare("acquire", wanted, Optional.of(deadline));
     Acquisition acquisition = newPlace(sessions.now(deadline), wanted, Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "semaphore " + name);
@@ -76,7 +77,7 @@ public final class QueueSemaphore implements FencedSemaphore {
     // Older releases store the number in a key of its own. The local read is cheap, but may be
     // stale.
     if (legacyMismatch(GetOptions::serializable).isPresent()) {
-      Optional<Duration> timeout = deadline.map(until -> until.forRequest(sessions.part()));
+      Optional<Duration> timeout = deadline.map(until -> BlockingWaits.requestTimeout(until, sessions.part()));
       Optional<String> stored = legacyMismatch(o -> timeout.map(o::timeout).orElse(o));
       if (stored.isPresent()) {
         throw new PermitsMismatchException(Integer.toString(permits), stored.get());

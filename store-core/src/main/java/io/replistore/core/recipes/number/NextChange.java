@@ -7,8 +7,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.core.recipes.number.NumberCell.Seen;
-import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.EventWait;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
@@ -66,7 +66,7 @@ final class NextChange {
                   first.set(events.get(0).keyValue());
                   return true;
                 },
-                Deadline.in(TIMEOUT, ticker));
+                Deadline.after(TIMEOUT, ticker));
     KeyValue found = first.get();
     if (found == null) {
       throw new UnavailableException("the history of the key is no longer readable");

@@ -12,7 +12,7 @@ import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
-import io.replistore.core.recipes.request.Backoff;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.time.Ticker;
@@ -89,7 +89,7 @@ final class NumberCell {
    * written.
    */
   Outcome update(ToLongFunction<Seen> step) {
-    Backoff backoff = new Backoff();
+    ConflictRetry retry = new ConflictRetry();
     Seen seen = read();
     while (true) {
       long number = step.applyAsLong(seen);
@@ -100,14 +100,14 @@ final class NumberCell {
       if (outcome.done()) {
         return outcome;
       }
-      backoff.failed();
-      seen = next(outcome, backoff);
+      retry.failed();
+      seen = next(outcome, retry);
     }
   }
 
   /** The state to retry from after {@code rejected}. */
-  Seen next(Outcome rejected, Backoff backoff) {
-    return rejected.now().filter(now -> backoff.isImmediate()).orElseGet(this::read);
+  Seen next(Outcome rejected, ConflictRetry retry) {
+    return rejected.now().filter(now -> retry.isImmediate()).orElseGet(this::read);
   }
 
   /** Sets {@code number} if the cell is unchanged since {@code seen}. */

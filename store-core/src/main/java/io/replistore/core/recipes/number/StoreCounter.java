@@ -5,7 +5,7 @@ import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.SharedCounter;
 import io.replistore.core.recipes.number.NumberCell.Outcome;
 import io.replistore.core.recipes.number.NumberCell.Seen;
-import io.replistore.core.recipes.request.Backoff;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.function.LongUnaryOperator;
@@ -38,15 +38,15 @@ public final class StoreCounter implements SharedCounter {
   @Override
   public CounterSwap compareAndSet(long expected, long update) {
     sessions.checkPermitted("compareAndSet");
-    Backoff backoff = new Backoff();
+    ConflictRetry retry = new ConflictRetry();
     Seen seen = cell.read();
     while (seen.number() == expected) {
       Outcome outcome = cell.replace(seen, update);
       if (outcome.done()) {
         return new CounterSwap(true, value(outcome));
       }
-      backoff.failed();
-      seen = cell.next(outcome, backoff);
+      retry.failed();
+      seen = cell.next(outcome, retry);
     }
     return new CounterSwap(false, value(seen));
   }

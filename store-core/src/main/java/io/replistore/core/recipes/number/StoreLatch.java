@@ -6,7 +6,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.KeyNotFoundException;
 import io.replistore.core.recipes.number.NumberCell.MarkedNumber;
 import io.replistore.core.recipes.number.NumberCell.Seen;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
@@ -64,6 +64,6 @@ public final class StoreLatch implements SharedLatch {
         store,
         cell.key(),
         entry -> entry.filter(there -> MarkedNumber.of(there).number() <= 0).isPresent(),
-        Deadline.in(timeout, sessions.context().ticker()));
+        BlockingWaits.deadline(timeout, sessions.context().ticker()));
   }
 }

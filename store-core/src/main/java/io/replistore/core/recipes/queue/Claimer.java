@@ -11,7 +11,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
-import io.replistore.core.recipes.request.Backoff;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.ReserveAccess;
@@ -90,7 +90,7 @@ final class Claimer {
    * finds it. It also writes the gate, so the first request has no effect if it arrives later.
    */
   private TxnResult commit(Op... also) {
-    Backoff backoff = new Backoff();
+    ConflictRetry retry = new ConflictRetry();
     while (true) {
       Revision gate = session.gate().revision();
       TxnResult result = commit(gate, also);
@@ -98,7 +98,7 @@ final class Claimer {
         return result;
       }
       session.gate().isAt(FenceKey.of(result));
-      backoff.failed();
+      retry.failed();
     }
   }
 

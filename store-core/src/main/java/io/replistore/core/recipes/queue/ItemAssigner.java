@@ -2,7 +2,7 @@ package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Revision;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
-import io.replistore.core.recipes.request.AbsoluteTimer;
+import io.replistore.core.time.AbsoluteTimer;
 import io.replistore.core.time.Nanos;
 import io.replistore.core.time.Ticker;
 import java.util.HashMap;

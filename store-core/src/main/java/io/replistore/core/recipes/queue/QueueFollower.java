@@ -11,8 +11,8 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
 import io.replistore.core.recipes.request.BlockingWaits;
-import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
@@ -154,7 +154,7 @@ final class QueueFollower {
   boolean awaitRevision(ConsumerThreads threads, Revision revision, Duration timeout) {
     Condition news = monitor.newCondition();
     await(threads, news, () -> watcher).requestProgress();
-    Deadline deadline = Deadline.in(timeout, storage.ticker());
+    Deadline deadline = BlockingWaits.deadline(timeout, storage.ticker());
     Ticker.Timer timer = deadline.whenOver(() -> monitor.run(news::signal));
     try {
       return await(threads, news, () -> hasCome(revision, news, deadline));
@@ -219,7 +219,7 @@ final class QueueFollower {
       }
     }
     if (!isRead) {
-      Deadline.checkLeader(store);
+      BlockingWaits.checkLeader(store);
     }
     return isRead;
   }
@@ -230,7 +230,7 @@ final class QueueFollower {
     unfinished = null; // start over after a failure
     try {
       QueueScan current = begun == null ? new QueueScan(storage, newest(timing)) : begun;
-      if (current.resume(timing.next().map(time -> Deadline.in(time, storage.ticker())))) {
+      if (current.resume(timing.next().map(time -> BlockingWaits.deadline(time, storage.ticker())))) {
         follow(current.index(), current.revision());
         return true;
       }

@@ -3,7 +3,7 @@ package io.replistore.core.recipes.queue;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.time.Deadline;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;

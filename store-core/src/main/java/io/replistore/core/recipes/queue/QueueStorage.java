@@ -16,11 +16,11 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
-import io.replistore.core.recipes.request.Backoff;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +119,7 @@ public final class QueueStorage {
 
   /** All bounded adds write the same key, so each detects a concurrent one. */
   private Revision putWithinBounds(String mark, Bytes value) {
-    Backoff backoff = new Backoff();
+    ConflictRetry retry = new ConflictRetry();
     while (true) {
       TxnResult seen =
           store()
@@ -142,7 +142,7 @@ public final class QueueStorage {
       if (put.succeeded()) {
         return put.revision();
       }
-      backoff.failed();
+      retry.failed();
     }
   }
 
@@ -189,7 +189,7 @@ public final class QueueStorage {
                 KeyRange.single(keys.claim(mark)),
                 since.next(),
                 events -> noteDelete(events, end),
-                Deadline.in(HISTORY_TIMEOUT, ticker()));
+                Deadline.after(HISTORY_TIMEOUT, ticker()));
     return end.get();
   }
 

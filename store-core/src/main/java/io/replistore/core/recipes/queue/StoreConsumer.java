@@ -9,10 +9,11 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
-import io.replistore.core.recipes.request.Backoff;
-import io.replistore.core.recipes.request.Deadline;
+import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -32,7 +33,7 @@ final class StoreConsumer implements QueueConsumer {
 
   @Override
   public Optional<Claim> take(Duration timeout) {
-    Deadline deadline = Deadline.in(timeout, storage.ticker());
+    Deadline deadline = BlockingWaits.deadline(timeout, storage.ticker());
     storage.sessions().checkPermitted("take");
     BoundSession session = checked(storage.sessions().now(deadline));
     RequestTimeouts timing = RequestTimeouts.until(deadline, storage.store());
@@ -92,7 +93,7 @@ final class StoreConsumer implements QueueConsumer {
 
   @Override
   public Optional<QueueItem> peek() {
-    Backoff backoff = new Backoff();
+    ConflictRetry retry = new ConflictRetry();
     while (true) {
       awaitNewest();
       Optional<Item> first = follower.check(threads, index -> index.first(now()));
@@ -103,7 +104,7 @@ final class StoreConsumer implements QueueConsumer {
       if (value.exists()) {
         return value.find().map(entry -> item(entry, first.get()));
       }
-      backoff.failed(); // it was completed meanwhile
+      retry.failed(); // it was completed meanwhile
     }
   }
 

@@ -20,7 +20,7 @@ import io.replistore.core.recipes.registry.RegistrationState.Content;
 import io.replistore.core.recipes.registry.RegistrationState.Desired;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.threads.NeverBlocks;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class Reconciler {
   private final Listener listener;
   private final Supplier<ServiceInstance> wanted;
   private final RegistrationState state;
-  private final RetryDelay delay = new RetryDelay();
+  private final Backoff delay = new Backoff();
   private volatile Ticker.@Nullable Timer retry;
 
   /** Notified when the state of the key changes. Called on any thread of the store. */

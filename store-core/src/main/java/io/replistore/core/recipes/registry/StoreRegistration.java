@@ -20,7 +20,7 @@ import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.threads.ListenerNotifier;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +46,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   private final RegistryContext context;
   private final Bytes key;
   private final Reconciler reconciler;
-  private final RetryDelay watchDelay = new RetryDelay();
+  private final Backoff watchDelay = new Backoff();
   private final List<StateNotifier> listeners = new CopyOnWriteArrayList<>();
 
   private final ReentrantLock lock = new ReentrantLock();

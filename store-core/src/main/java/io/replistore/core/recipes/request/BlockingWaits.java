@@ -1,8 +1,12 @@
 package io.replistore.core.recipes.request;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.DeadlineExceededException;
+import io.replistore.api.error.InvalidDurationException;
+import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +17,53 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Waits for futures and locks on the caller's thread. */
 public final class BlockingWaits {
+  private static final Duration TIMEOUT_MAX = Duration.ofDays(365);
+
+  /**
+   * With a leader, a request gets at least this long even if the caller's timeout is shorter. The
+   * response normally arrives within milliseconds, and only it reveals the true state. A busy
+   * machine can pause for a second.
+   */
+  private static final Duration RESPONSE_TIME_MIN = Duration.ofSeconds(2);
+
+  /** The longest timeout that a request can have. */
+  private static final Duration REQUEST_MAX = Duration.ofDays(1);
+
   private BlockingWaits() {}
+
+  /** The deadline for a caller's {@code timeout}; throws if that is not positive, or too long. */
+  public static Deadline deadline(Duration timeout, Ticker ticker) {
+    if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(TIMEOUT_MAX) > 0) {
+      throw new InvalidDurationException("timeout", timeout, TIMEOUT_MAX);
+    }
+    return Deadline.after(timeout, ticker);
+  }
+
+  /**
+   * The timeout for a request to {@code store} that is sent now. Without a leader, there is no
+   * point in waiting beyond the deadline.
+   */
+  public static Duration requestTimeout(Deadline deadline, ReplicatedStore store) {
+    long leastNanos = store.cluster().leader().isEmpty() ? 1 : RESPONSE_TIME_MIN.toNanos();
+    return Duration.ofNanos(
+        Math.min(Math.max(deadline.leftNanos(), leastNanos), REQUEST_MAX.toNanos()));
+  }
+
+  /**
+   * Throws if {@code store} has no leader at the end of a wait, because it is then unknown whether
+   * the awaited event happened.
+   */
+  public static void checkLeader(ReplicatedStore store) {
+    if (store.cluster().leader().isEmpty()) {
+      throw new NoLeaderException();
+    }
+  }
+
+  private static UnavailableException noResponse(Deadline deadline, ReplicatedStore store) {
+    return store.cluster().leader().isEmpty()
+        ? new NoLeaderException()
+        : new DeadlineExceededException(deadline.timeout());
+  }
 
   /**
    * Returns the result of {@code future}, or throws its failure. An interrupt ends the wait, but
@@ -38,8 +88,8 @@ public final class BlockingWaits {
     CompletableFuture<T> own = future.copy();
     Ticker.Timer timer =
         ticker.schedule(
-            deadline.forRequest(store),
-            () -> own.completeExceptionally(deadline.noResponse(store)));
+            requestTimeout(deadline, store),
+            () -> own.completeExceptionally(noResponse(deadline, store)));
     try {
       return result(own);
     } finally {

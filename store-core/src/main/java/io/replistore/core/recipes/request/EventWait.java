@@ -14,6 +14,7 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public final class EventWait {
                   events -> events.stream().map(EventWait::after).anyMatch(isWanted),
                   deadline);
       if (end == End.TIME_OVER) {
-        Deadline.checkLeader(store);
+        BlockingWaits.checkLeader(store);
       }
       if (end != End.MISSED) {
         return end == End.HAPPENED;
@@ -70,7 +71,7 @@ public final class EventWait {
   }
 
   private static GetResult check(ReplicatedStore store, Bytes key, Deadline deadline) {
-    return store.kv().get(key, o -> o.timeout(deadline.forRequest(store)));
+    return store.kv().get(key, o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
   }
 
   /** Whether the key was created after {@code seen}, which means it was absent at some point. */

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.request;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,6 @@ public interface RequestTimeouts {
 
   /** Timeouts that end at {@code deadline}. */
   static RequestTimeouts until(Deadline deadline, ReplicatedStore store) {
-    return () -> Optional.of(deadline.forRequest(store));
+    return () -> Optional.of(BlockingWaits.requestTimeout(deadline, store));
   }
 }

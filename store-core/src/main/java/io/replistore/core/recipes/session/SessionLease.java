@@ -11,8 +11,8 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeKeys.Tickets;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Nanos;
-import io.replistore.core.time.RetryDelay;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
@@ -187,7 +187,7 @@ public final class SessionLease {
     } else if (cause instanceof LeaseNotFoundException) {
       end(LossReason.EXPIRED);
     } else if (RequestFailures.mayPass(cause)) {
-      renewIn(RetryDelay.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
+      renewIn(Backoff.jittered(ttl.dividedBy(RETRIES_PER_TTL)));
     } else {
       end(LossReason.STORE_CLOSED);
     }

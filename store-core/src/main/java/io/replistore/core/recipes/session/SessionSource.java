@@ -6,8 +6,8 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.recipes.request.BlockingWaits;
-import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.RequestFailures;
+import io.replistore.core.time.Deadline;
 import java.util.concurrent.CompletableFuture;
 
 /** Supplies a recipe with the session to use next. */

@@ -8,7 +8,7 @@ import io.replistore.api.stm.StmCommit;
 import io.replistore.api.stm.StmFunction;
 import io.replistore.api.stm.StmOptions;
 import io.replistore.api.stm.StmResult;
-import io.replistore.core.recipes.request.Backoff;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.stm.IsolatedReader.KnownState;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -41,7 +41,7 @@ public final class StoreStm implements Stm {
       UnaryOperator<StmOptions> options, StmFunction<T, X> function) throws X {
     StmOptions chosen = options.apply(StmOptions.DEFAULT);
     KnownState known = KnownState.NOTHING;
-    Backoff backoff = Backoff.ofTransactions(parking);
+    ConflictRetry retry = ConflictRetry.ofTransactions(parking);
     for (int number = 1; ; number++) {
       StmTransaction attempt = new StmTransaction(store, chosen.isolation(), keysMax, known);
       Optional<T> value = runOnce(attempt, function);
@@ -54,8 +54,8 @@ public final class StoreStm implements Stm {
       if (number == chosen.attemptsMax()) {
         throw new ConflictException(number);
       }
-      backoff.pause();
-      known = backoff.isImmediate() ? attempt.learned() : KnownState.NOTHING;
+      retry.pause();
+      known = retry.isImmediate() ? attempt.learned() : KnownState.NOTHING;
     }
   }
 

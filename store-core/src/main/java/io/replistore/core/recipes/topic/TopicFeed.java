@@ -23,7 +23,7 @@ import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,7 +47,7 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
   private final Codec<T> codec;
   private final RecipeContext context;
   private final TopicListener<T> listener;
-  private final RetryDelay retryDelay = new RetryDelay();
+  private final Backoff retryDelay = new Backoff();
 
   /** The revision from which to look for the next message. Written by the delivering thread. */
   private volatile Revision next;

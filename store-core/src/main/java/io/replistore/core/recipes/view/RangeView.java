@@ -13,7 +13,7 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.request.RequestFailures;
-import io.replistore.core.time.RetryDelay;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class RangeView implements LiveView {
   private Ticker.@Nullable Timer retry;
 
   /** The delays between attempts to read the range. */
-  private final RetryDelay retryDelay = new RetryDelay();
+  private final Backoff retryDelay = new Backoff();
 
   /** A view that does nothing before {@link #start}; {@code onEnd} is called when it has ended. */
   public RangeView(

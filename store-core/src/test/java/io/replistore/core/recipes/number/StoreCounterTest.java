@@ -17,7 +17,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.InMemoryStore;
-import io.replistore.core.recipes.request.Backoff;
+import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.time.ManualTicker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,8 +90,8 @@ class StoreCounterTest {
     assertThatThrownBy(() -> counter.updateAndGet(this::whileAnotherAdds))
         .isInstanceOfSatisfying(
             ContendedException.class,
-            e -> assertThat(e.attempts()).isEqualTo(Backoff.ATTEMPTS_MAX));
-    assertThat(counter.get().value()).isEqualTo(Backoff.ATTEMPTS_MAX);
+            e -> assertThat(e.attempts()).isEqualTo(ConflictRetry.ATTEMPTS_MAX));
+    assertThat(counter.get().value()).isEqualTo(ConflictRetry.ATTEMPTS_MAX);
   }
 
   private long whileAnotherAdds(long value) {

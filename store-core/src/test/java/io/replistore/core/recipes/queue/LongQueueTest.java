@@ -16,8 +16,8 @@ import io.replistore.core.recipes.OtherProcess;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.RecipeContract;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
-import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.request.RequestTimeouts;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,7 +171,7 @@ class LongQueueTest extends QueueFixture {
         follower.monitor(),
         new ConsumerThreads(),
         part.sessions().now(),
-        Deadline.in(TIMEOUT, clock));
+        Deadline.after(TIMEOUT, clock));
   }
 
   @Test

@@ -24,10 +24,10 @@ import io.replistore.core.recipes.RecipeContract;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueFixture.Taking;
-import io.replistore.core.recipes.request.Deadline;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,7 +207,7 @@ class WaitingConsumersTest {
     ItemAssigner turns = new ItemAssigner(index, fixture.clock, () -> {});
     List<QueueWaiter> two = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      Deadline deadline = Deadline.in(Duration.ofHours(1), fixture.clock);
+      Deadline deadline = Deadline.after(Duration.ofHours(1), fixture.clock);
       two.add(
           new QueueWaiter(
               storage, follower.monitor(), new ConsumerThreads(), sessions.now(), deadline));

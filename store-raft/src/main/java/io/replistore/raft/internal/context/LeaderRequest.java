@@ -2,6 +2,7 @@ package io.replistore.raft.internal.context;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
@@ -17,7 +18,7 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
   private final MemberClock timing;
   private final long deadlineNanos;
   private final CompletableFuture<T> future = new CompletableFuture<>();
-  private volatile Duration retryDelay = Duration.ZERO;
+  private final Backoff backoff = Retries.backoff();
 
   protected LeaderRequest(MemberContext context, long deadlineNanos) {
     this.leadership = context.leadership();
@@ -87,8 +88,7 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
       return;
     }
     onRetry(cause);
-    retryDelay = Retries.longer(retryDelay);
-    timing.retries().after(retryDelay, leadership.changeFrom(requested), this::attempt);
+    timing.retries().after(backoff.next(), leadership.changeFrom(requested), this::attempt);
   }
 
   /** Completes the request unless it is already complete. */

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.context;
 
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -24,10 +25,9 @@ public final class Retries {
     this.executor = executor;
   }
 
-  /** The delay before the next attempt, if the last one was {@code delay}. */
-  public static Duration longer(Duration delay) {
-    Duration doubled = delay.isZero() ? SHORTEST : delay.multipliedBy(2);
-    return doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
+  /** A new backoff for the attempts of a request to the leader. */
+  public static Backoff backoff() {
+    return new Backoff(SHORTEST, LONGEST);
   }
 
   /**

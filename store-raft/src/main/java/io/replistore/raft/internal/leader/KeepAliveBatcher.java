@@ -2,8 +2,8 @@ package io.replistore.raft.internal.leader;
 
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.core.time.RetryDelay;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.Deadlines;
@@ -156,7 +156,7 @@ final class KeepAliveBatcher {
       timing
           .ticker()
           .schedule(
-              RetryDelay.jittered(RETRY_DELAY),
+              Backoff.jittered(RETRY_DELAY),
               () -> batcher.addTogether(() -> retries.forEach(batcher::add)));
     }
   }

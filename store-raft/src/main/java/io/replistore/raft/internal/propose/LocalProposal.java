@@ -7,6 +7,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
+import io.replistore.core.time.Backoff;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -42,7 +43,7 @@ final class LocalProposal extends PendingProposal {
   // Only changed between attempts, which are made one after the other.
   private volatile RequestId origin;
   private volatile byte[] bytes;
-  private volatile Duration retryDelay = Duration.ZERO;
+  private final Backoff backoff = Retries.backoff();
 
   /**
    * Encodes the command.
@@ -113,9 +114,8 @@ final class LocalProposal extends PendingProposal {
       giveUp(rejected, RaftProposer.stopped(rejected));
       return;
     }
-    retryDelay = Retries.longer(retryDelay);
     LeaderTracker leadership = proposer.leadership();
-    proposer.retries().after(retryDelay, leadership.changeFrom(leadership.view()), this::attempt);
+    proposer.retries().after(backoff.next(), leadership.changeFrom(leadership.view()), this::attempt);
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.replistore.raft.internal.read;
 
+import io.replistore.core.time.Backoff;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Retries;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ final class ReadIndexRounds {
   // All guarded by this.
   private final List<Round> underWay = new ArrayList<>();
   private boolean isRetrying;
-  private Duration retryDelay = Duration.ZERO;
+  private final Backoff backoff = Retries.backoff();
 
   /** A round; compared by identity. */
   private static final class Round {
@@ -143,7 +143,7 @@ final class ReadIndexRounds {
       Round ended, boolean success, LeaderTracker.View requested) {
     underWay.remove(ended);
     if (success) {
-      retryDelay = Duration.ZERO;
+      backoff.reset();
     }
     if (reads.count() == 0 || isUnderWay() || isRetrying) {
       return null;
@@ -151,8 +151,7 @@ final class ReadIndexRounds {
     if (success) {
       return newRound();
     }
-    retryDelay = Retries.longer(retryDelay);
-    retryBy(() -> retries.after(retryDelay, leadership.changeFrom(requested), this::retry));
+    retryBy(() -> retries.after(backoff.next(), leadership.changeFrom(requested), this::retry));
     return null;
   }
 

@@ -1,13 +1,14 @@
 package io.replistore.raft.internal.transport.call;
 
+import io.replistore.core.time.Backoff;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Frame;
 import io.replistore.raft.internal.transport.NetworkPort;
 import io.replistore.raft.internal.transport.RemoteMember;
 import io.replistore.raft.internal.transport.call.CallFailedException.Reason;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +19,8 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerLink {
   private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
-  private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+  private static final Duration RECONNECT_MIN = Duration.ofMillis(20);
+  private static final Duration RECONNECT_MAX = Duration.ofSeconds(1);
 
   private final NetworkPort port;
   private final String member;
@@ -35,7 +36,7 @@ final class PeerLink {
 
   private String failureReason = "";
   private boolean hasConnected;
-  private long pauseNanos;
+  private final Backoff backoff = new Backoff(RECONNECT_MIN, RECONNECT_MAX);
   private long retryNanos;
   private boolean closed;
 
@@ -87,7 +88,7 @@ final class PeerLink {
 
   /** The member has connected to us, so the next attempt need not wait. */
   synchronized void onSignOfLife() {
-    pauseNanos = 0;
+    backoff.reset();
     retryNanos = ticker.nanos();
   }
 
@@ -142,7 +143,7 @@ final class PeerLink {
         opened = true;
         hasConnected = true;
         failure = ConnectFailure.INCONCLUSIVE;
-        pauseNanos = 0;
+        backoff.reset();
       }
       addresses.onReached(member, there);
       log.debug("connected other={} address={}", member, there.address());
@@ -172,7 +173,7 @@ final class PeerLink {
         }
         isChange = !closed && (opened || !reason.equals(lastReason));
         lastReason = reason;
-        pauseNanos = Math.min(Math.max(PAUSE_NANOS_MIN, pauseNanos * 2), PAUSE_NANOS_MAX);
+        long pauseNanos = backoff.next().toNanos();
         retryNanos = ticker.nanos() + (opened ? 0 : pauseNanos);
       }
       if (!opened) {

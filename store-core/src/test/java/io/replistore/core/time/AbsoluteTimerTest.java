@@ -1,9 +1,7 @@
-package io.replistore.core.recipes.request;
+package io.replistore.core.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.core.time.ManualTicker;
-import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -58,7 +56,7 @@ class AbsoluteTimerTest {
 
   @Test
   void deadline_isOverBeforeTheTimerIsSet_rings() {
-    Deadline deadline = Deadline.in(SECOND, clock);
+    Deadline deadline = Deadline.after(SECOND, clock);
     clock.advance(SECOND);
 
     Ticker.Timer timer = deadline.whenOver(rung::incrementAndGet);

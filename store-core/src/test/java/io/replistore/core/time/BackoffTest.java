@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RetryDelayTest {
+class BackoffTest {
   @Test
   void next_doublesUpToFiveSeconds_andStaysInTheUpperHalfOfItsLimit() {
-    RetryDelay delay = new RetryDelay();
+    Backoff delay = new Backoff();
     for (int round = 0; round < 100; round++) {
       for (long millis : new long[] {100, 200, 400, 800, 1_600, 3_200, 5_000, 5_000}) {
         Duration limit = Duration.ofMillis(millis);
@@ -21,7 +21,7 @@ class RetryDelayTest {
 
   @Test
   void next_manyFailTogether_retryAtDifferentTimes() {
-    assertThat(Stream.generate(() -> new RetryDelay().next().toMillis()).limit(1_000).distinct())
+    assertThat(Stream.generate(() -> new Backoff().next().toMillis()).limit(1_000).distinct())
         .hasSizeGreaterThan(25);
   }
 }

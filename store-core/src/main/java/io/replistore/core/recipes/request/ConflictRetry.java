@@ -2,37 +2,35 @@ package io.replistore.core.recipes.request;
 
 import io.replistore.api.error.ContendedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.time.Backoff;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Backoff between attempts of a conflicting write. The first few retries are immediate: in each
+ * The retry policy for conflicting writes. The first few retries are immediate: in each
  * round one contender succeeds, and the others have just received the current state. With more
  * contenders than that, each pauses for a random time below a limit that doubles. Pauses use real
  * time, not the store's clock, because with a manual clock the pausing thread may be the one that
  * advances it.
  */
-public final class Backoff {
+public final class ConflictRetry {
   public static final int ATTEMPTS_MAX = 100;
 
   /** The number of conflicts that are retried immediately. */
   static final int IMMEDIATE = 8;
 
-  private final long longestNanos;
+  private final Backoff backoff;
   private final LongConsumer parking;
-  private long limitNanos;
   private int conflicts;
 
-  private Backoff(Duration first, Duration longest, LongConsumer parking) {
-    this.limitNanos = first.toNanos();
-    this.longestNanos = longest.toNanos();
+  private ConflictRetry(Duration first, Duration longest, LongConsumer parking) {
+    this.backoff = new Backoff(first, longest);
     this.parking = parking;
   }
 
   /** For a single-key update, which takes one request. */
-  public Backoff() {
+  public ConflictRetry() {
     this(Duration.ofNanos(100_000), Duration.ofMillis(20), LockSupport::parkNanos);
   }
 
@@ -41,8 +39,8 @@ public final class Backoff {
    *
    * @param parking parks the thread for the given nanoseconds
    */
-  public static Backoff ofTransactions(LongConsumer parking) {
-    return new Backoff(Duration.ofMillis(1), Duration.ofMillis(128), parking);
+  public static ConflictRetry ofTransactions(LongConsumer parking) {
+    return new ConflictRetry(Duration.ofMillis(1), Duration.ofMillis(128), parking);
   }
 
   /**
@@ -64,8 +62,7 @@ public final class Backoff {
   public void pause() {
     conflicts++;
     if (!isImmediate()) {
-      parking.accept(ThreadLocalRandom.current().nextLong(limitNanos));
-      limitNanos = Math.min(2 * limitNanos, longestNanos);
+      parking.accept(backoff.nextWithFullJitter().toNanos());
     }
     if (Thread.currentThread().isInterrupted()) {
       throw new UnavailableException("interrupted before retrying");

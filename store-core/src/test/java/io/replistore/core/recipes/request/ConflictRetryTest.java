@@ -9,21 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class BackoffTest {
+class ConflictRetryTest {
   private final List<Long> pauses = new ArrayList<>();
-  private final Backoff backoff = Backoff.ofTransactions(pauses::add);
+  private final ConflictRetry retry = ConflictRetry.ofTransactions(pauses::add);
 
   @Test
   void pause_notAfterTheFirstConflicts_thenTheLimitDoublesToItsMaximum() {
-    for (int i = 0; i < Backoff.IMMEDIATE; i++) {
-      backoff.pause();
-      assertThat(backoff.isImmediate()).isTrue();
+    for (int i = 0; i < ConflictRetry.IMMEDIATE; i++) {
+      retry.pause();
+      assertThat(retry.isImmediate()).isTrue();
     }
     assertThat(pauses).isEmpty();
 
     for (int i = 0; i < 1_000; i++) {
-      backoff.pause();
-      assertThat(backoff.isImmediate()).isFalse();
+      retry.pause();
+      assertThat(retry.isImmediate()).isFalse();
     }
 
     for (int i = 0; i < 8; i++) {
@@ -37,7 +37,7 @@ class BackoffTest {
   void pause_interrupted_isUnavailableAndTheFlagStays() {
     Thread.currentThread().interrupt();
 
-    assertThatThrownBy(backoff::pause).isInstanceOf(UnavailableException.class);
+    assertThatThrownBy(retry::pause).isInstanceOf(UnavailableException.class);
     assertThat(Thread.interrupted()).isTrue();
   }
 }

@@ -1,6 +1,5 @@
-package io.replistore.core.recipes.request;
+package io.replistore.core.time;
 
-import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
