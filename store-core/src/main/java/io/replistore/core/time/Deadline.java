@@ -1,10 +1,14 @@
 package io.replistore.core.time;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** The point in time at which a timeout ends. A timeout that is too long to add means "never". */
 public final class Deadline {
+  /** Orders deadlines of the same clock, the earliest first. */
+  public static final Comparator<Deadline> ORDER = Comparator.comparingLong(Deadline::nanos);
+
   private static final Ticker REAL_TIME =
       new Ticker() {
         @Override

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.maintenance.StoreHash;
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -84,11 +85,11 @@ final class Convergence {
 
   /** Waits until all running members have the same content. */
   void converged() {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    Deadline deadline = Deadline.inRealTime(timeout);
     List<StoreHash> unused =
         await(
             "the members did not converge",
-            () -> tryConverge(Duration.ofNanos(Math.max(1, deadline - System.nanoTime()))));
+            () -> tryConverge(Duration.ofNanos(Math.max(1, deadline.leftNanos()))));
   }
 
   private Optional<List<StoreHash>> tryConverge(Duration left) {
@@ -120,10 +121,10 @@ final class Convergence {
   }
 
   private <T> T await(String failure, Supplier<Optional<T>> check) {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    Deadline deadline = Deadline.inRealTime(timeout);
     Optional<T> found = check.get();
     while (found.isEmpty()) {
-      if (deadline - System.nanoTime() <= 0) {
+      if (deadline.isOver()) {
         throw new AssertionError(failure + " within " + timeout + ": " + describe());
       }
       pauseAWhile();

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.context;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
 import java.time.Duration;
@@ -16,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 public abstract class LeaderRequest<T> implements OpenRequests.Request {
   private final LeaderTracker leadership;
   private final MemberClock timing;
-  private final long deadlineNanos;
+  private final Deadline deadline;
   private final CompletableFuture<T> future = new CompletableFuture<>();
   private final Backoff backoff = Retries.backoff();
 
-  protected LeaderRequest(MemberContext context, long deadlineNanos) {
+  protected LeaderRequest(MemberContext context, Deadline deadline) {
     this.leadership = context.leadership();
     this.timing = context.timing();
-    this.deadlineNanos = deadlineNanos;
+    this.deadline = deadline;
   }
 
   /** Why no further attempt may be made, or null. */
@@ -60,7 +61,7 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
     }
     LeaderTracker.View view = leadership.view();
     MemberId leader = view.leader();
-    Duration left = timing.deadlines().left(deadlineNanos);
+    Duration left = deadline.left();
     if (view.isLeading()) {
       awaitResponse(here(left), view);
     } else if (leader != null && leadership.isFollowing()) {
@@ -102,7 +103,7 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
 
   @Override
   public final long deadlineNanos() {
-    return deadlineNanos;
+    return deadline.nanos();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -26,6 +27,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.RepeatedTimer;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -301,7 +303,7 @@ public final class JRaftNode implements AutoCloseable {
     CountDownLatch ended = new CountDownLatch(1);
     inbox.close();
     node.shutdown(status -> ended.countDown());
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(JOIN_SECONDS_MAX);
+    Deadline deadline = Deadline.inRealTime(Duration.ofSeconds(JOIN_SECONDS_MAX));
     boolean interrupted = false;
     boolean isOver = false;
     while (!isOver) {
@@ -309,9 +311,9 @@ public final class JRaftNode implements AutoCloseable {
       // uses.
       try {
         isOver = true;
-        if (!ended.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+        if (!ended.await(deadline.leftNanos(), TimeUnit.NANOSECONDS)
             || (callbacks instanceof ExecutorService threads
-                && !threads.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS))) {
+                && !threads.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS))) {
           log.error("the Raft node did not shut down in time node={}", node.getNodeId());
         }
       } catch (InterruptedException e) {

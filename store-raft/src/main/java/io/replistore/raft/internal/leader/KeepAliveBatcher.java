@@ -3,10 +3,10 @@ package io.replistore.raft.internal.leader;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.time.Backoff;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.propose.Batcher;
@@ -61,7 +61,7 @@ final class KeepAliveBatcher {
     this.timing = requests.context().timing();
     this.querySingly = querySingly;
     this.renewHere = renewHere;
-    this.open = new OpenRequests<>(timing.ticker(), Deadlines.GRACE);
+    this.open = new OpenRequests<>(timing.ticker(), MemberClock.GRACE);
     this.batcher =
         new Batcher<>(
             () -> Batcher.PipelineDepth.SEVERAL,
@@ -78,7 +78,7 @@ final class KeepAliveBatcher {
 
   /** Renews a lease; fails like {@link LeaderRequests#query}. */
   CompletableFuture<Outcome> keepAlive(LeaseId id, Duration timeout) {
-    KeepAlive keepAlive = new KeepAlive(id, timing.deadlines().after(timeout));
+    KeepAlive keepAlive = new KeepAlive(id, timing.deadline(timeout));
     open.add(keepAlive);
     batcher.add(keepAlive);
     return keepAlive.outcome;
@@ -104,13 +104,13 @@ final class KeepAliveBatcher {
   private CompletableFuture<?> sendSingly(List<KeepAlive> batch) {
     return CompletableFuture.allOf(
         batch.stream()
-            .map(one -> querySingly.apply(one.id, left(one.deadlineNanos)).whenComplete(one::end))
+            .map(one -> querySingly.apply(one.id, one.deadline.left()).whenComplete(one::end))
             .toArray(CompletableFuture<?>[]::new));
   }
 
   private CompletableFuture<?> sendBatch(List<KeepAlive> batch) {
     List<LeaseId> ids = batch.stream().map(one -> one.id).toList();
-    long lastDeadline = batch.stream().mapToLong(KeepAlive::deadlineNanos).max().orElseThrow();
+    Deadline last = batch.stream().map(one -> one.deadline).max(Deadline.ORDER).orElseThrow();
     return requests
         .query(
             new LeaderRequests.Exchange<>(
@@ -118,7 +118,7 @@ final class KeepAliveBatcher {
                 () -> KeepAliveCodec.encodeIds(ids),
                 left -> renewHere.apply(ids, left),
                 response -> decode(response, ids.size())),
-            left(lastDeadline))
+            last.left())
         .whenComplete(
             (outcomes, failure) -> {
               if (failure != null) {
@@ -161,19 +161,15 @@ final class KeepAliveBatcher {
     }
   }
 
-  private Duration left(long deadlineNanos) {
-    return timing.deadlines().left(deadlineNanos);
-  }
-
   /** One call, which keeps its own deadline in whichever batches it is sent. */
   private final class KeepAlive implements Batcher.Item<KeepAlive>, OpenRequests.Request {
     private final LeaseId id;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
-    KeepAlive(LeaseId id, long deadlineNanos) {
+    KeepAlive(LeaseId id, Deadline deadline) {
       this.id = id;
-      this.deadlineNanos = deadlineNanos;
+      this.deadline = deadline;
     }
 
     void end(@Nullable Outcome result, @Nullable Throwable failure) {
@@ -197,7 +193,7 @@ final class KeepAliveBatcher {
 
     @Override
     public long deadlineNanos() {
-      return deadlineNanos;
+      return deadline.nanos();
     }
 
     @Override

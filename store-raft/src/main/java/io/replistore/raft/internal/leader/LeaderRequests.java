@@ -6,10 +6,11 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderRequest;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.OutcomeCodec;
@@ -52,7 +53,7 @@ public final class LeaderRequests {
 
   public LeaderRequests(MemberContext context) {
     this.context = context;
-    this.open = new OpenRequests<>(context.ticker(), Deadlines.GRACE);
+    this.open = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.leadership = context.leadership();
     Runnable unused =
         leadership.addListener(view -> open.forEach(inquiry -> inquiry.onLeadership(view)));
@@ -73,7 +74,7 @@ public final class LeaderRequests {
 
   /** The same for a request with any type of response. */
   <T> CompletableFuture<T> query(Exchange<T> exchange, Duration timeout) {
-    Inquiry<T> inquiry = new Inquiry<>(exchange, context.timing().deadlines().after(timeout));
+    Inquiry<T> inquiry = new Inquiry<>(exchange, context.timing().deadline(timeout));
     open.add(inquiry);
     CompletableFuture<T> response = inquiry.begin();
     CompletableFuture<?> unused = response.whenComplete((done, failure) -> open.remove(inquiry));
@@ -128,8 +129,8 @@ public final class LeaderRequests {
     private final Exchange<T> request;
     private volatile @Nullable SentRequest current;
 
-    Inquiry(Exchange<T> request, long deadlineNanos) {
-      super(context, deadlineNanos);
+    Inquiry(Exchange<T> request, Deadline deadline) {
+      super(context, deadline);
       this.request = request;
     }
 

@@ -21,6 +21,7 @@ import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.health.HealthSnapshot;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
@@ -157,10 +158,10 @@ public final class ClusterView implements ClusterState {
       throw new StoreClosedException();
     }
     CompletableFuture<Void> arrived = whenLeading(target);
-    long end = System.nanoTime() + requestTimeout.toNanos();
+    Deadline deadline = Deadline.inRealTime(requestTimeout);
     try {
       while (!arrived.isDone()) {
-        transfer(target, arrived, end);
+        transfer(target, arrived, deadline);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -176,14 +177,14 @@ public final class ClusterView implements ClusterState {
    * Starts a transfer, and returns when {@code target} is the leader or the old leader must have
    * aborted it. The second election timeout lets the news of a success reach this member.
    */
-  private void transfer(MemberId target, CompletableFuture<Void> arrived, long endNanos)
+  private void transfer(MemberId target, CompletableFuture<Void> arrived, Deadline deadline)
       throws InterruptedException, ExecutionException, TimeoutException {
-    long left = endNanos - System.nanoTime();
+    long left = deadline.leftNanos();
     if (left <= 0) {
       throw new TimeoutException();
     }
     node.requestTransfer(target, Duration.ofNanos(left)).get(left, TimeUnit.NANOSECONDS);
-    long timeout = Math.min(2 * electionTimeout.toNanos(), endNanos - System.nanoTime());
+    long timeout = Math.min(2 * electionTimeout.toNanos(), deadline.leftNanos());
     try {
       arrived.get(timeout, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {

@@ -16,8 +16,9 @@ import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.util.Futures;
-import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.membership.autopilot.AutopilotView;
@@ -42,7 +43,7 @@ public final class MembershipView implements Membership {
   private final Members members;
   private final MemberChangeRequests requests;
   private final ReadBarrier barrier;
-  private final Deadlines deadlines;
+  private final MemberClock clock;
   private final Duration requestTimeout;
   private final boolean hasAutopilot;
   private final AutopilotView autopilot;
@@ -55,7 +56,7 @@ public final class MembershipView implements Membership {
     this.members = context.members();
     this.requests = requests;
     this.barrier = barrier;
-    this.deadlines = context.timing().deadlines();
+    this.clock = context.timing();
     this.requestTimeout = context.config().requestTimeout();
     this.hasAutopilot = context.config().voters().isPresent();
     this.autopilot = autopilot;
@@ -64,7 +65,7 @@ public final class MembershipView implements Membership {
   @Override
   public List<Member> list() {
     requests.checkServing();
-    await(barrier.await(requestTimeout), deadlines.after(requestTimeout.multipliedBy(2)), false);
+    await(barrier.await(requestTimeout), clock.deadline(requestTimeout.multipliedBy(2)), false);
     return members.all();
   }
 
@@ -98,21 +99,21 @@ public final class MembershipView implements Membership {
   @Override
   public List<Member> add(MemberId id, String address, Duration timeout) {
     requireAddress(address);
-    return add(id, address, deadlines.after(timeout));
+    return add(id, address, clock.deadline(timeout));
   }
 
-  private List<Member> add(MemberId id, String address, long deadlineNanos) {
+  private List<Member> add(MemberId id, String address, Deadline deadline) {
     list();
     Optional<Member> learner =
         members.table().get(id).map(MemberEntry::toMember).filter(member -> !member.voter());
     if (learner.isEmpty() || !learner.get().address().equals(address)) {
-      change(new MemberChange.AddLearner(id, address), stepDeadline(deadlineNanos));
+      change(new MemberChange.AddLearner(id, address), stepDeadline(deadline));
     }
     while (true) {
       try {
-        return change(new MemberChange.Promote(id), stepDeadline(deadlineNanos));
+        return change(new MemberChange.Promote(id), stepDeadline(deadline));
       } catch (LearnerNotReadyException e) {
-        if (deadlines.left(deadlineNanos).isZero()) {
+        if (deadline.isOver()) {
           throw e;
         }
         pause(e);
@@ -124,8 +125,8 @@ public final class MembershipView implements Membership {
    * The deadline for a step that starts now. It gets at least a full request timeout; otherwise the
    * last step would often time out with an unknown outcome.
    */
-  private long stepDeadline(long deadlineNanos) {
-    return Math.max(deadlineNanos, deadline());
+  private Deadline stepDeadline(Deadline deadline) {
+    return deadline.left().compareTo(requestTimeout) > 0 ? deadline : deadline();
   }
 
   private static void pause(StoreException cause) {
@@ -140,9 +141,9 @@ public final class MembershipView implements Membership {
   @Override
   public List<Member> replace(MemberId lost, MemberId id, String address, Duration timeout) {
     requireAddress(address);
-    long deadlineNanos = deadlines.after(timeout);
+    Deadline deadline = clock.deadline(timeout);
     try {
-      change(new MemberChange.Remove(lost), stepDeadline(deadlineNanos));
+      change(new MemberChange.Remove(lost), stepDeadline(deadline));
     } catch (MemberRemovedException e) {
       // An earlier call has already removed it, and may have added the new member.
       Optional<MemberEntry> there = members.table().get(id);
@@ -150,7 +151,7 @@ public final class MembershipView implements Membership {
         return list();
       }
     }
-    return add(id, address, deadlineNanos);
+    return add(id, address, deadline);
   }
 
   @Override
@@ -204,17 +205,17 @@ public final class MembershipView implements Membership {
             });
   }
 
-  private long deadline() {
-    return deadlines.after(requestTimeout);
+  private Deadline deadline() {
+    return clock.deadline(requestTimeout);
   }
 
-  private List<Member> change(MemberChange change, long deadlineNanos) {
-    return await(requests.request(change, deadlineNanos), deadlineNanos, true);
+  private List<Member> change(MemberChange change, Deadline deadline) {
+    return await(requests.request(change, deadline), deadline, true);
   }
 
-  private <T> T await(CompletableFuture<T> future, long deadlineNanos, boolean changes) {
+  private <T> T await(CompletableFuture<T> future, Deadline deadline, boolean changes) {
     // The future itself ends at the deadline, or a moment later.
-    long millis = deadlines.left(deadlineNanos).toMillis() + 1_000;
+    long millis = deadline.left().toMillis() + 1_000;
     try {
       return future.get(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.propose;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.threads.Tasks;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberClock;
@@ -57,7 +58,7 @@ final class ForwardQueue {
    */
   private final class PendingOutcome implements OpenRequests.Request {
     private final Batcher.InFlightBatch inFlight;
-    private final long deadlineNanos = timing.ticker().nanos() + UNREPORTED_MAX.toNanos();
+    private final Deadline deadline = timing.deadline(UNREPORTED_MAX);
 
     PendingOutcome(Batcher.InFlightBatch inFlight) {
       this.inFlight = inFlight;
@@ -71,7 +72,7 @@ final class ForwardQueue {
 
     @Override
     public long deadlineNanos() {
-      return deadlineNanos;
+      return deadline.nanos();
     }
 
     @Override
@@ -85,19 +86,19 @@ final class ForwardQueue {
   static final class Forwarded implements Batcher.Item<Forwarded> {
     private final MemberId leader;
     private final byte[] command;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final Listener listener;
 
     /**
      * Creates a forwarded command.
      *
      * @param leader the presumed leader
-     * @param deadlineNanos the time after which a response is useless
+     * @param deadline the time after which a response is useless
      */
-    Forwarded(MemberId leader, byte[] command, long deadlineNanos, Listener listener) {
+    Forwarded(MemberId leader, byte[] command, Deadline deadline, Listener listener) {
       this.leader = leader;
       this.command = command;
-      this.deadlineNanos = deadlineNanos;
+      this.deadline = deadline;
       this.listener = listener;
     }
 
@@ -167,9 +168,9 @@ final class ForwardQueue {
 
   /** Each command has its own deadline locally; the leader gets the latest one. */
   private CompletableFuture<RpcCodec.Response> call(List<Forwarded> batch) {
-    long last = batch.get(0).deadlineNanos;
+    Deadline last = batch.get(0).deadline;
     for (Forwarded one : batch) {
-      last = one.deadlineNanos - last > 0 ? one.deadlineNanos : last;
+      last = one.deadline.nanos() > last.nanos() ? one.deadline : last;
     }
     boolean single = batch.size() == 1;
     return calls.call(
@@ -178,7 +179,7 @@ final class ForwardQueue {
         single
             ? batch.get(0).command
             : RpcCodec.encodeAll(batch.stream().map(one -> one.command).toList()),
-        timing.deadlines().left(last));
+        last.left());
   }
 
   /** Notifies all listeners; completes when no caller is waiting for the response any more. */

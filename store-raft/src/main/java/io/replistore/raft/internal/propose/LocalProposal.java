@@ -90,7 +90,7 @@ final class LocalProposal extends PendingProposal {
       proposer
           .forwards()
           .add(
-              new ForwardQueue.Forwarded(leader, bytes, deadlineNanos(), next::onResponse),
+              new ForwardQueue.Forwarded(leader, bytes, deadline(), next::onResponse),
               isDoubtful);
     }
     // The leader may have changed between reading the view and setting this attempt.
@@ -142,7 +142,7 @@ final class LocalProposal extends PendingProposal {
   /** Completes with an outcome from a remote leader, once this member has applied the write. */
   private void endWhenReadable(Outcome.Done outcome) {
     if (current.getAndSet(over) != over) {
-      Duration left = proposer.deadlines().left(deadlineNanos());
+      Duration left = deadline().left();
       CompletableFuture<?> unused =
           proposer.readYourWrites().outcome(outcome, left).whenComplete(this::finish);
     }

@@ -4,6 +4,7 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** A command that was proposed and whose outcome is not known yet. */
 abstract class PendingProposal implements OpenRequests.Request {
   final RaftProposer proposer;
-  private final long deadlineNanos;
+  private final Deadline deadline;
   private final CompletableFuture<Outcome> future = new CompletableFuture<>();
 
   /** Its share of the budget for pending bytes; set before it begins. */
@@ -22,7 +23,7 @@ abstract class PendingProposal implements OpenRequests.Request {
 
   PendingProposal(RaftProposer proposer, Duration timeout) {
     this.proposer = proposer;
-    this.deadlineNanos = proposer.deadlines().after(timeout);
+    this.deadline = proposer.deadline(timeout);
   }
 
   CompletableFuture<Outcome> future() {
@@ -47,9 +48,13 @@ abstract class PendingProposal implements OpenRequests.Request {
   /** Called when the leader changes. */
   void onLeadership(LeaderTracker.View view) {}
 
+  final Deadline deadline() {
+    return deadline;
+  }
+
   @Override
   public final long deadlineNanos() {
-    return deadlineNanos;
+    return deadline.nanos();
   }
 
   @Override

@@ -8,9 +8,10 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadYourWrites;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.RaftPort;
 import io.replistore.raft.internal.context.Retries;
@@ -49,7 +50,7 @@ public final class RaftProposer implements Proposer {
   private final LeaderTracker leadership;
   private final LongSupplier appliedIndex;
   private final ReadYourWrites readYourWrites;
-  private final Deadlines deadlines;
+  private final MemberClock clock;
   private final Retries retries;
   private final LogQueue log;
   private final ForwardQueue forwards;
@@ -88,8 +89,8 @@ public final class RaftProposer implements Proposer {
     this.leadership = context.leadership();
     this.appliedIndex = appliedIndex;
     this.readYourWrites = readYourWrites;
-    this.deadlines = context.timing().deadlines();
-    this.pending = new OpenRequests<>(context.ticker(), Deadlines.GRACE);
+    this.clock = context.timing();
+    this.pending = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.retries = context.timing().retries();
     this.log = new LogQueue(port, context.timing(), retries.executor());
     this.forwards = new ForwardQueue(context.calls(), context.timing(), retries.executor());
@@ -227,8 +228,8 @@ public final class RaftProposer implements Proposer {
     return readYourWrites;
   }
 
-  Deadlines deadlines() {
-    return deadlines;
+  Deadline deadline(Duration timeout) {
+    return clock.deadline(timeout);
   }
 
   Retries retries() {

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.read;
 import io.replistore.api.error.DeadlineExceededException;
 import io.replistore.api.error.OverloadedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Sweep;
 import io.replistore.core.time.Ticker;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class WaitingReads {
   static final Duration SWEEP = Duration.ofMillis(20);
 
   private final LeaderTracker leadership;
-  private final Deadlines deadlines;
+  private final MemberClock clock;
   private final Ticker ticker;
   private final Sweep sweep;
   private final int max;
@@ -36,11 +36,11 @@ final class WaitingReads {
   private @Nullable StoreException rejection;
 
   private record Read(
-      long number, Duration timeout, long deadlineNanos, CompletableFuture<Void> future) {}
+      long number, Deadline deadline, CompletableFuture<Void> future) {}
 
   WaitingReads(LeaderTracker leadership, MemberClock timing, int max) {
     this.leadership = leadership;
-    this.deadlines = timing.deadlines();
+    this.clock = timing;
     this.ticker = timing.ticker();
     this.max = max;
     this.sweep = new Sweep(ticker, SWEEP, this::endExpired, () -> count() > 0);
@@ -56,7 +56,7 @@ final class WaitingReads {
       if (reads.size() >= max) {
         return CompletableFuture.failedFuture(new OverloadedException("waitingReadsMax", max));
       }
-      reads.add(new Read(++newest, timeout, deadlines.after(timeout), future));
+      reads.add(new Read(++newest, clock.deadline(timeout), future));
     }
     sweep.start();
     return future;
@@ -91,7 +91,7 @@ final class WaitingReads {
     List<Read> expired = new ArrayList<>(0);
     synchronized (this) {
       long now = ticker.nanos();
-      reads.removeIf(read -> read.deadlineNanos - now <= 0 && expired.add(read));
+      reads.removeIf(read -> read.deadline.nanos() <= now && expired.add(read));
     }
     expired.forEach(read -> read.future.completeExceptionally(whyLate(read)));
   }
@@ -99,7 +99,7 @@ final class WaitingReads {
   private StoreException whyLate(Read read) {
     return leadership.view().leader() == null
         ? leadership.noLeader()
-        : new DeadlineExceededException(read.timeout);
+        : new DeadlineExceededException(read.deadline.timeout());
   }
 
   /** Fails all waiting and future reads with {@code cause}. */

@@ -12,9 +12,9 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Outcome;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.wire.KeepAliveCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -133,7 +133,7 @@ class KeepAliveBatcherTest {
   void batch_eachKeepAliveKeepsItsOwnTimeout() {
     List<CompletableFuture<Outcome>> both = sendBatch(Duration.ofSeconds(1), TIMEOUT);
 
-    context.ticker.advance(Duration.ofSeconds(1).plus(Deadlines.GRACE));
+    context.ticker.advance(Duration.ofSeconds(1).plus(MemberClock.GRACE));
     respond(renewed(ONE), renewed(TWO));
 
     assertThat(failureOf(both.get(0))).isInstanceOf(UnavailableException.class);

@@ -13,7 +13,6 @@ import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.request.LeaseAuthority;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -60,7 +59,7 @@ class LeaseLeaderTest {
           leadership, clock, reads, confirmations, new LeaderRequests(context.get()), reading::add);
 
   private void passTimeout() {
-    ticker.advance(LeaseLeader.TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(LeaseLeader.TIMEOUT.plus(MemberClock.GRACE));
   }
 
   @Test

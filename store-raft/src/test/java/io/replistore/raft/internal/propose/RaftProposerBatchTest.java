@@ -11,11 +11,11 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -122,7 +122,7 @@ class RaftProposerBatchTest {
     calls.last().done(OUTCOME);
     calls.last().response().completeExceptionally(new IOException("closed"));
 
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
     assertThat(Failure.of(futures.get(0))).isInstanceOf(IndeterminateException.class);
     assertThat(Failure.of(futures.get(1))).isInstanceOf(IndeterminateException.class);
   }

@@ -17,12 +17,12 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class RaftProposerRetryTest {
   void propose_handedToTheLogAndTimeOver_isIndeterminate() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = fixture.propose();
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future)).isInstanceOf(IndeterminateException.class);
     // The outcome comes late: nobody hears of it, and nothing breaks.
@@ -71,7 +71,7 @@ class RaftProposerRetryTest {
     CompletableFuture<Outcome> future = fixture.propose();
     calls.last().response().completeExceptionally(new IOException("closed"));
     leadership.follow(null, 4);
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future)).isInstanceOf(IndeterminateException.class);
     int count = calls.calls.size();
@@ -146,7 +146,7 @@ class RaftProposerRetryTest {
     calls.last().response().complete(new RpcCodec.Response.Failed(new OverloadedException("x", 1)));
     assertThat(future).isNotDone();
 
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
     assertThat(Failure.of(future)).isInstanceOf(IndeterminateException.class);
   }
 
@@ -247,7 +247,7 @@ class RaftProposerRetryTest {
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
 
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
     assertThat(calls.calls).hasSize(2);
     assertThat(Failure.of(future)).isInstanceOf(IndeterminateException.class);
   }

@@ -22,12 +22,12 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.time.ManualTicker;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.context.FakeCalls;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.NotLeaderSignal;
 import io.replistore.raft.internal.wire.CommandCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
@@ -135,7 +135,7 @@ class RaftProposerTest {
   void propose_leaderIsStillApplying_failsWithoutSayingThatNoLeaderTookIt() {
     leadership.lead(7);
     CompletableFuture<Outcome> future = fixture.propose();
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future))
         .isInstanceOf(IndeterminateException.class)
@@ -146,7 +146,7 @@ class RaftProposerTest {
   @Test
   void propose_noLeaderInTime_isCertainlyNotApplied() {
     CompletableFuture<Outcome> future = fixture.propose();
-    ticker.advance(TIMEOUT.plus(Deadlines.GRACE));
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future)).isInstanceOf(NoLeaderException.class);
     leadership.lead(3);

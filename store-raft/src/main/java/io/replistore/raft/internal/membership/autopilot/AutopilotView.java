@@ -4,7 +4,8 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.raft.internal.context.Deadlines;
+import io.replistore.core.time.Deadline;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -42,7 +43,7 @@ public final class AutopilotView {
 
   /** The leader's autopilot status. */
   public Arrangement arrangement() {
-    long deadline = context.timing().deadlines().after(context.config().requestTimeout());
+    Deadline deadline = context.timing().deadline(context.config().requestTimeout());
     Optional<Arrangement> reported = retryUntilResponse(this::query, deadline, () -> false);
     return reported.orElseThrow(
         () ->
@@ -83,7 +84,7 @@ public final class AutopilotView {
    */
   public boolean leave(Duration timeout, BooleanSupplier isOver) {
     announcer.setLeaving(true);
-    long deadline = context.timing().deadlines().after(timeout);
+    Deadline deadline = context.timing().deadline(timeout);
     try {
       return retryUntilResponse(this::beGone, deadline, isOver).isPresent();
     } catch (UnavailableException e) {
@@ -116,7 +117,7 @@ public final class AutopilotView {
       return;
     }
     announcer.yieldVote();
-    long deadline = context.timing().deadlines().after(HANDOVER_MAX);
+    Deadline deadline = context.timing().deadline(HANDOVER_MAX);
     // Applications often close on a thread that has been interrupted.
     boolean wasInterrupted = Thread.interrupted();
     try {
@@ -158,20 +159,20 @@ public final class AutopilotView {
   }
 
   private <T> Optional<T> retryUntilResponse(
-      Supplier<CompletableFuture<T>> question, long deadlineNanos, BooleanSupplier isOver) {
+      Supplier<CompletableFuture<T>> question, Deadline deadline, BooleanSupplier isOver) {
     while (true) {
       try {
-        long left = context.timing().deadlines().left(deadlineNanos).toMillis();
+        long left = deadline.left().toMillis();
         return Optional.of(question.get().get(left + 1, TimeUnit.MILLISECONDS));
       } catch (ExecutionException | TimeoutException e) {
-        if (context.timing().deadlines().left(deadlineNanos).isZero() || isOver.getAsBoolean()) {
+        if (deadline.isOver() || isOver.getAsBoolean()) {
           return Optional.empty();
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new UnavailableException("interrupted while waiting", e);
       }
-      Deadlines.pause(CHECK_INTERVAL);
+      MemberClock.sleep(CHECK_INTERVAL);
     }
   }
 }

@@ -9,6 +9,7 @@ import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTable.Pending;
+import io.replistore.core.time.Backoff;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.LogConfiguration;
 import io.replistore.raft.internal.context.LogConfiguration.Content;
@@ -63,7 +64,7 @@ public final class MemberChangeDriver {
   private final AtomicBoolean isRunning = new AtomicBoolean();
   private final AtomicLong wakes = new AtomicLong();
   private volatile boolean closed;
-  private volatile Duration delay = Duration.ZERO;
+  private final Backoff backoff = Retries.backoff();
 
   /** The number of failed leadership transfers for the current change. Only used during a run. */
   private int transfers;
@@ -128,11 +129,10 @@ public final class MemberChangeDriver {
   private void end(@Nullable Next next, @Nullable Throwable error, long seen) {
     isRunning.set(false);
     if (wakes.get() != seen) {
-      delay = Duration.ZERO;
+      backoff.reset();
       retries.soon(this::run);
     } else if (next != Next.REST && !closed) {
-      delay = Retries.longer(delay);
-      retries.after(delay, leadership.changeFrom(leadership.view()), this::run);
+      retries.after(backoff.next(), leadership.changeFrom(leadership.view()), this::run);
     }
     if (error != null) {
       log.warn("membership change failed and will be retried member={}", members.self(), error);

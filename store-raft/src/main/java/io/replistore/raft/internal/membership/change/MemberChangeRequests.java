@@ -11,10 +11,11 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderRequest;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -50,7 +51,7 @@ public final class MemberChangeRequests {
       MembershipLeader leader,
       Supplier<@Nullable StoreException> rejection) {
     this.context = context;
-    this.open = new OpenRequests<>(context.ticker(), Deadlines.GRACE);
+    this.open = new OpenRequests<>(context.ticker(), MemberClock.GRACE);
     this.members = context.members();
     this.leader = leader;
     this.rejection = rejection;
@@ -73,11 +74,11 @@ public final class MemberChangeRequests {
   }
 
   /** Requests {@code change}; completes with the members right after it. */
-  public CompletableFuture<List<Member>> request(MemberChange change, long deadlineNanos) {
+  public CompletableFuture<List<Member>> request(MemberChange change, Deadline deadline) {
     checkServing();
-    context.leadership().needLeaderWithin(context.timing().deadlines().left(deadlineNanos));
+    context.leadership().needLeaderWithin(deadline.left());
     Inquiry inquiry =
-        new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadlineNanos);
+        new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadline);
     open.add(inquiry);
     CompletableFuture<List<Member>> after = inquiry.begin();
     CompletableFuture<?> unused = after.whenComplete((done, failure) -> open.remove(inquiry));
@@ -99,8 +100,8 @@ public final class MemberChangeRequests {
     /** Whether an attempt is in progress that may begin it. */
     private volatile boolean isQuerying;
 
-    Inquiry(Request request, long deadlineNanos) {
-      super(context, deadlineNanos);
+    Inquiry(Request request, Deadline deadline) {
+      super(context, deadline);
       this.request = request;
     }
 

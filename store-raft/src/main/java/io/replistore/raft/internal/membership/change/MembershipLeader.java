@@ -19,12 +19,13 @@ import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTable.Pending;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.core.util.Futures;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberAddresses;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.NotLeaderSignal;
@@ -74,7 +75,7 @@ public final class MembershipLeader {
   private final Function<MemberId, OptionalInt> incarnations;
   private final Function<MemberId, Optional<String>> waiting;
   private final LeaderCalls calls;
-  private final Deadlines deadlines;
+  private final MemberClock clock;
   private final Duration requestTimeout;
   private final Retries retries;
   private final OpenRequests<Waiter> waiters;
@@ -100,7 +101,7 @@ public final class MembershipLeader {
     this.incarnations = incarnations;
     this.waiting = waiting;
     this.calls = context.calls();
-    this.deadlines = context.timing().deadlines();
+    this.clock = context.timing();
     this.requestTimeout = context.config().requestTimeout();
     this.waiters = new OpenRequests<>(context.ticker(), Duration.ZERO);
     this.retries = context.timing().retries();
@@ -158,12 +159,12 @@ public final class MembershipLeader {
    *     was begun but its result is not known
    */
   public CompletableFuture<MemberTable> change(Request request, Duration timeout) {
-    long deadlineNanos = deadlines.after(timeout);
+    Deadline deadline = clock.deadline(timeout);
     return begin(request, timeout)
         .exceptionallyCompose(
             rejection ->
                 Futures.cause(rejection) instanceof MembershipChangeInProgressException
-                    ? changeLater(request, deadlineNanos, rejection)
+                    ? changeLater(request, deadline, rejection)
                     : CompletableFuture.failedFuture(rejection));
   }
 
@@ -172,16 +173,16 @@ public final class MembershipLeader {
    * those, and then makes this change.
    */
   private CompletableFuture<MemberTable> changeLater(
-      Request request, long deadlineNanos, Throwable rejection) {
+      Request request, Deadline deadline, Throwable rejection) {
     Optional<Pending> pending = members.table().pending();
     if (pending.isPresent() && !ChangeNumbers.isOfLeader(pending.get().number())) {
       return CompletableFuture.failedFuture(rejection);
     }
     return pending
         .map(one -> new Request(one.number(), one.change()))
-        .map(one -> awaitSettled(one, deadlines.left(deadlineNanos)))
+        .map(one -> awaitSettled(one, deadline.left()))
         .orElseGet(() -> CompletableFuture.completedFuture(members.table()))
-        .handle((table, failure) -> deadlines.left(deadlineNanos))
+        .handle((table, failure) -> deadline.left())
         .thenCompose(
             left ->
                 left.isZero() ? CompletableFuture.failedFuture(rejection) : change(request, left));
@@ -344,7 +345,7 @@ public final class MembershipLeader {
       return settled;
     }
     PromotionWaiter promotionWaiters =
-        new PromotionWaiter(promote.id(), deadlines.after(timeout.dividedBy(2)));
+        new PromotionWaiter(promote.id(), clock.deadline(timeout.dividedBy(2)));
     return settled.thenCompose(table -> promotionWaiters.await().thenApply(known -> table));
   }
 
@@ -354,12 +355,12 @@ public final class MembershipLeader {
    */
   private final class PromotionWaiter {
     private final MemberId id;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final CompletableFuture<Void> future = new CompletableFuture<>();
 
-    PromotionWaiter(MemberId id, long deadlineNanos) {
+    PromotionWaiter(MemberId id, Deadline deadline) {
       this.id = id;
-      this.deadlineNanos = deadlineNanos;
+      this.deadline = deadline;
     }
 
     CompletableFuture<Void> await() {
@@ -374,7 +375,7 @@ public final class MembershipLeader {
     private void onResponse(@Nullable ReportResponse response) {
       if (response == null
           || response.report().role() != Role.LEARNER
-          || deadlines.left(deadlineNanos).isZero()) {
+          || deadline.isOver()) {
         future.complete(null);
       } else {
         retries.after(PROMOTION_POLL, new CompletableFuture<>(), this::checkProgress);
@@ -383,7 +384,7 @@ public final class MembershipLeader {
   }
 
   private CompletableFuture<MemberTable> awaitSettled(Request request, Duration timeout) {
-    Waiter waiter = new Waiter(request, deadlines.after(timeout));
+    Waiter waiter = new Waiter(request, clock.deadline(timeout));
     waiters.add(waiter);
     // Register before checking, so that a change between the two lines is not missed.
     waiter.checkProgress(members.table());
@@ -412,11 +413,11 @@ public final class MembershipLeader {
   private final class Waiter implements OpenRequests.Request {
     final CompletableFuture<MemberTable> future = new CompletableFuture<>();
     private final Request request;
-    private final long deadlineNanos;
+    private final Deadline deadline;
 
-    Waiter(Request request, long deadlineNanos) {
+    Waiter(Request request, Deadline deadline) {
       this.request = request;
-      this.deadlineNanos = deadlineNanos;
+      this.deadline = deadline;
     }
 
     void checkProgress(MemberTable table) {
@@ -462,7 +463,7 @@ public final class MembershipLeader {
 
     @Override
     public long deadlineNanos() {
-      return deadlineNanos;
+      return deadline.nanos();
     }
 
     @Override

@@ -11,9 +11,10 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.health.Fact;
 import io.replistore.core.health.MemberState;
 import io.replistore.core.members.MemberEntry;
+import io.replistore.core.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.context.Deadlines;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
@@ -275,17 +276,16 @@ public final class Readiness {
 
   /** Waits until this member is ready. Throws at once if it will never serve again. */
   public void await(Duration timeout, Supplier<LocalHealth> health) {
-    Deadlines deadlines = context.timing().deadlines();
-    long deadline = deadlines.after(timeout);
+    Deadline deadline = context.timing().deadline(timeout);
     for (LocalHealth now = health.get(); !now.ready(); now = health.get()) {
       StoreException failure = sources.failure();
       if (failure != null) {
         throw failure;
       }
-      if (deadlines.left(deadline).isZero()) {
+      if (deadline.isOver()) {
         throw new UnavailableException(now.reason());
       }
-      Deadlines.pause(POLL_INTERVAL);
+      MemberClock.sleep(POLL_INTERVAL);
     }
   }
 }

@@ -1,10 +1,12 @@
 package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.core.threads.DaemonThreads;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.util.DaemonThread;
 import io.replistore.raft.shaded.netty.channel.EventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.nio.NioEventLoopGroup;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -76,11 +78,11 @@ final class TcpThreads implements AutoCloseable {
    * @return whether the caller was interrupted
    */
   private static boolean join(Thread thread) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS_MAX);
+    Deadline deadline = Deadline.inRealTime(Duration.ofSeconds(END_SECONDS_MAX));
     boolean interrupted = false;
-    while (thread.isAlive() && end - System.nanoTime() > 0) {
+    while (thread.isAlive() && !deadline.isOver()) {
       try {
-        TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
+        TimeUnit.NANOSECONDS.timedJoin(thread, deadline.leftNanos());
       } catch (InterruptedException e) {
         interrupted = true;
       }

@@ -10,6 +10,7 @@ import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.time.Deadline;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.Members;
@@ -57,7 +58,7 @@ class MemberChangeRequestsTest {
   }
 
   private CompletableFuture<List<Member>> remove(MemberId id) {
-    long deadline = context.get().timing().deadlines().after(Duration.ofSeconds(5));
+    Deadline deadline = context.get().timing().deadline(Duration.ofSeconds(5));
     return requests.request(new MemberChange.Remove(id), deadline);
   }
 
