@@ -58,7 +58,8 @@ public final class Tasks {
     } catch (RejectedExecutionException e) {
       whenEnded.run();
     } catch (OutOfMemoryError e) {
-      ticker.schedule(Backoff.jittered(RETRY_DELAY), () -> executeOrRetry(executor, ticker, once, whenEnded));
+      ticker.schedule(
+          Backoff.jittered(RETRY_DELAY), () -> executeOrRetry(executor, ticker, once, whenEnded));
     }
   }
 

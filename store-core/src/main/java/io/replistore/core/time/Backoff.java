@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Exponential backoff with jitter: each delay is random below a limit that doubles from a minimum to
- * a maximum. Attempts may be made on different threads, but only one at a time.
+ * Exponential backoff with jitter: each delay is random below a limit that doubles from a minimum
+ * to a maximum. Attempts may be made on different threads, but only one at a time.
  */
 public final class Backoff {
   private static final Duration MIN = Duration.ofMillis(100);

@@ -221,7 +221,10 @@ final class BarrierRounds {
         .kv()
         .range(
             waiting,
-            o -> o.keysOnly().maxCreateRevision(revision).timeout(BlockingWaits.requestTimeout(deadline, store)))
+            o ->
+                o.keysOnly()
+                    .maxCreateRevision(revision)
+                    .timeout(BlockingWaits.requestTimeout(deadline, store)))
         .keyValues();
   }
 

@@ -65,6 +65,9 @@ public final class StoreBarrier implements SharedBarrier {
   @Override
   public boolean await(Duration timeout) {
     return EventWait.awaitKey(
-        store, key, Optional::isEmpty, BlockingWaits.deadline(timeout, sessions.context().ticker()));
+        store,
+        key,
+        Optional::isEmpty,
+        BlockingWaits.deadline(timeout, sessions.context().ticker()));
   }
 }

@@ -77,7 +77,8 @@ public final class QueueSemaphore implements FencedSemaphore {
     // Older releases store the number in a key of its own. The local read is cheap, but may be
     // stale.
     if (legacyMismatch(GetOptions::serializable).isPresent()) {
-      Optional<Duration> timeout = deadline.map(until -> BlockingWaits.requestTimeout(until, sessions.part()));
+      Optional<Duration> timeout =
+          deadline.map(until -> BlockingWaits.requestTimeout(until, sessions.part()));
       Optional<String> stored = legacyMismatch(o -> timeout.map(o::timeout).orElse(o));
       if (stored.isPresent()) {
         throw new PermitsMismatchException(Integer.toString(permits), stored.get());

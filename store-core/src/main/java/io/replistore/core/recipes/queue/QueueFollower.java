@@ -230,7 +230,8 @@ final class QueueFollower {
     unfinished = null; // start over after a failure
     try {
       QueueScan current = begun == null ? new QueueScan(storage, newest(timing)) : begun;
-      if (current.resume(timing.next().map(time -> BlockingWaits.deadline(time, storage.ticker())))) {
+      if (current.resume(
+          timing.next().map(time -> BlockingWaits.deadline(time, storage.ticker())))) {
         follow(current.index(), current.revision());
         return true;
       }

@@ -8,11 +8,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * The retry policy for conflicting writes. The first few retries are immediate: in each
- * round one contender succeeds, and the others have just received the current state. With more
- * contenders than that, each pauses for a random time below a limit that doubles. Pauses use real
- * time, not the store's clock, because with a manual clock the pausing thread may be the one that
- * advances it.
+ * The retry policy for conflicting writes. The first few retries are immediate: in each round one
+ * contender succeeds, and the others have just received the current state. With more contenders
+ * than that, each pauses for a random time below a limit that doubles. Pauses use real time, not
+ * the store's clock, because with a manual clock the pausing thread may be the one that advances
+ * it.
  */
 public final class ConflictRetry {
   public static final int ATTEMPTS_MAX = 100;

@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param retries schedules retries
  * @param distance the minimum round-trip time of small messages
  */
-public record MemberClock(
-    Ticker ticker, Retries retries, RttEstimator distance) {
+public record MemberClock(Ticker ticker, Retries retries, RttEstimator distance) {
   /**
    * How long after its deadline a request times out locally. The leader knows the deadline, and its
    * response at that time is more informative than a local timeout.
@@ -27,10 +26,7 @@ public record MemberClock(
 
   /** Creates all from {@code ticker}; retries run on {@code executor}. */
   public static MemberClock of(Ticker ticker, Executor executor) {
-    return new MemberClock(
-        ticker,
-        new Retries(ticker, executor),
-        new RttEstimator(ticker, FAR));
+    return new MemberClock(ticker, new Retries(ticker, executor), new RttEstimator(ticker, FAR));
   }
 
   /** The deadline {@code timeout} from now. */

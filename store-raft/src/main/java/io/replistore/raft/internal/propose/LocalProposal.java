@@ -89,9 +89,7 @@ final class LocalProposal extends PendingProposal {
       // batch.
       proposer
           .forwards()
-          .add(
-              new ForwardQueue.Forwarded(leader, bytes, deadline(), next::onResponse),
-              isDoubtful);
+          .add(new ForwardQueue.Forwarded(leader, bytes, deadline(), next::onResponse), isDoubtful);
     }
     // The leader may have changed between reading the view and setting this attempt.
     onLeadership(leadership.view());
@@ -115,7 +113,9 @@ final class LocalProposal extends PendingProposal {
       return;
     }
     LeaderTracker leadership = proposer.leadership();
-    proposer.retries().after(backoff.next(), leadership.changeFrom(leadership.view()), this::attempt);
+    proposer
+        .retries()
+        .after(backoff.next(), leadership.changeFrom(leadership.view()), this::attempt);
   }
 
   @Override

@@ -35,8 +35,7 @@ final class WaitingReads {
   private long newest = NONE;
   private @Nullable StoreException rejection;
 
-  private record Read(
-      long number, Deadline deadline, CompletableFuture<Void> future) {}
+  private record Read(long number, Deadline deadline, CompletableFuture<Void> future) {}
 
   WaitingReads(LeaderTracker leadership, MemberClock timing, int max) {
     this.leadership = leadership;

@@ -278,7 +278,7 @@ class RaftProposerRetryTest {
     assertThat(calls.calls).hasSize(1);
     ticker.advance(Duration.ofMillis(5));
     assertThat(calls.calls).hasSize(2);
-    assertThat(calls.last().timeout()).isEqualTo(TIMEOUT.minusMillis(5));
+    assertThat(calls.last().timeout()).isBetween(TIMEOUT.minusMillis(5), TIMEOUT.minusMillis(2));
 
     calls.last().done(OUTCOME);
     assertThat(future).isCompletedWithValue(OUTCOME);

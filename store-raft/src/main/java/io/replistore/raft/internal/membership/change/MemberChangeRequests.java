@@ -77,8 +77,7 @@ public final class MemberChangeRequests {
   public CompletableFuture<List<Member>> request(MemberChange change, Deadline deadline) {
     checkServing();
     context.leadership().needLeaderWithin(deadline.left());
-    Inquiry inquiry =
-        new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadline);
+    Inquiry inquiry = new Inquiry(new Request(ChangeNumbers.ofApplication(), change), deadline);
     open.add(inquiry);
     CompletableFuture<List<Member>> after = inquiry.begin();
     CompletableFuture<?> unused = after.whenComplete((done, failure) -> open.remove(inquiry));

@@ -373,9 +373,7 @@ public final class MembershipLeader {
     }
 
     private void onResponse(@Nullable ReportResponse response) {
-      if (response == null
-          || response.report().role() != Role.LEARNER
-          || deadline.isOver()) {
+      if (response == null || response.report().role() != Role.LEARNER || deadline.isOver()) {
         future.complete(null);
       } else {
         retries.after(PROMOTION_POLL, new CompletableFuture<>(), this::checkProgress);
