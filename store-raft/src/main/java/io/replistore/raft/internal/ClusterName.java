@@ -6,7 +6,7 @@ import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
-import io.replistore.raft.internal.transport.Hello;
+import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.internal.transport.LocalMember;
 import io.replistore.raft.internal.transport.NetworkPort;
 import io.replistore.raft.internal.transport.RemoteMember;
@@ -47,11 +47,11 @@ public final class ClusterName {
         new LocalMember(
             "", config.self().name(), config.selfAddress(), config.bindHost(), config.bindPort());
     try (NetworkPort port =
-        MemberEnvironment.real(config).network().open(local, from -> new Question())) {
-      List<Question> questions = others.stream().map(address -> query(port, address)).toList();
+        MemberEnvironment.real(config).network().open(local, from -> new NameQuery())) {
+      List<NameQuery> queries = others.stream().map(address -> query(port, address)).toList();
       List<String> names =
-          questions.stream()
-              .map(question -> question.response.join())
+          queries.stream()
+              .map(query -> query.response.join())
               .flatMap(Optional::stream)
               .distinct()
               .toList();
@@ -64,14 +64,14 @@ public final class ClusterName {
     }
   }
 
-  private static Question query(NetworkPort port, String address) {
-    Question question = new Question();
-    port.connect(new RemoteMember(address, ""), question);
-    return question;
+  private static NameQuery query(NetworkPort port, String address) {
+    NameQuery query = new NameQuery();
+    port.connect(new RemoteMember(address, ""), query);
+    return query;
   }
 
-  /** A connection that the peer rejects; the rejection reason contains the cluster name. */
-  private static final class Question implements ConnectionListener {
+  /** A connection that the peer rejects; the rejection contains the cluster name. */
+  private static final class NameQuery implements ConnectionListener {
     final CompletableFuture<Optional<String>> response = new CompletableFuture<>();
 
     @Override
@@ -83,8 +83,13 @@ public final class ClusterName {
     public void onFrame(Frame frame) {}
 
     @Override
+    public void onRejected(HandshakeRejection rejection) {
+      response.complete(rejection.cluster());
+    }
+
+    @Override
     public void onClosed(String reason) {
-      response.complete(Hello.clusterIn(reason));
+      response.complete(Optional.empty());
     }
   }
 }

@@ -39,7 +39,7 @@ final class CertificateFiles {
   static void requireNone(Flags flags, String others, String needed) {
     for (String flag : List.of(REVOKED, ALLOWED + "-cn", ALLOWED + "-hostname")) {
       if (flags.has(others + flag)) {
-        throw new UsageException("--" + others + flag + " needs " + needed);
+        throw new UsageException("--" + others + flag + " needs " + needed, others + flag);
       }
     }
   }

@@ -35,7 +35,9 @@ final class CertificateNames {
     List<String> hosts = flags.list(prefix + "-hostname", "");
     if (!common.isEmpty() && !hosts.isEmpty()) {
       throw new UsageException(
-          "--" + prefix + "-cn and --" + prefix + "-hostname are mutually exclusive; set only one");
+          "--" + prefix + "-cn and --" + prefix + "-hostname are mutually exclusive; set only one",
+          prefix + "-cn",
+          prefix + "-hostname");
     }
     if (!common.isEmpty()) {
       return Optional.of(shown -> common.stream().anyMatch(name -> hasCommonName(shown, name)));

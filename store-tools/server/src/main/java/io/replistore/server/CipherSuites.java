@@ -59,12 +59,14 @@ final class CipherSuites {
     }
     for (String name : wanted) {
       if (!SPOKEN.contains(name) && !KNOWN.contains(name)) {
-        throw new UsageException("--" + FLAG + ": unexpected TLS cipher suite \"" + name + "\"");
+        throw new UsageException(
+            "--" + FLAG + ": unexpected TLS cipher suite \"" + name + "\"", FLAG);
       }
     }
     List<String> unwanted = new ArrayList<>(SPOKEN);
     if (!unwanted.removeAll(wanted)) {
-      throw new UsageException("--" + FLAG + " must include one of " + String.join(", ", SPOKEN));
+      throw new UsageException(
+          "--" + FLAG + " must include one of " + String.join(", ", SPOKEN), FLAG);
     }
     return unwanted;
   }

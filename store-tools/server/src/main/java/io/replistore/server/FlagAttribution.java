@@ -7,15 +7,10 @@ import io.replistore.api.error.InvalidConfigException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the flags that caused a configuration error, the most likely one first. */
 final class FlagAttribution {
-  /** How the server's messages name a flag. */
-  private static final Pattern NAMED = Pattern.compile("--([\\w-]+)");
-
   private static final String PEERS = "listen-peer-urls";
   private static final List<String> CLIENTS =
       List.of("listen-client-urls", "listen-client-http-urls", "listen-metrics-urls");
@@ -50,40 +45,38 @@ final class FlagAttribution {
 
   /** Empty if the cause is unknown. */
   static Stream<String> of(RuntimeException rejection, Flags flags) {
-    String message = String.valueOf(rejection.getMessage());
-    if (rejection instanceof UsageException) {
-      return NAMED.matcher(message).results().map(found -> found.group(1));
+    if (rejection instanceof UsageException usage) {
+      return usage.flags();
     }
-    if (rejection instanceof AddressInUseException) {
-      return quoted(Stream.concat(Stream.of(PEERS), CLIENTS.stream()), message, flags);
+    if (rejection instanceof AddressInUseException inUse) {
+      List<String> names = Stream.concat(Stream.of(PEERS), CLIENTS.stream()).toList();
+      return withValues(names, Stream.of(inUse.address().split(", ")), flags);
     }
     if (rejection instanceof InvalidConfigException invalid) {
       List<String> names = OF_OPTION.getOrDefault(invalid.option(), List.of());
-      return names.size() == 1 ? names.stream() : quoted(names.stream(), message, flags);
+      return names.size() == 1 ? names.stream() : withValues(names, valuesOf(invalid), flags);
     }
     return Stream.empty();
   }
 
-  /** The flags whose values occur in {@code message}, in order of occurrence. */
-  private static Stream<String> quoted(Stream<String> names, String message, Flags flags) {
-    return names
-        .filter(name -> position(name, message, flags) >= 0)
-        .sorted(Comparator.comparingInt(name -> position(name, message, flags)));
+  private static Stream<String> valuesOf(InvalidConfigException invalid) {
+    if (!invalid.option().equals("tls")) {
+      return Stream.of(invalid.value());
+    }
+    // The value lists all files. The public exception has no field for the one at fault.
+    return Stream.of(invalid.value().replaceAll("^\\[|]$", "").split(", "))
+        .sorted(Comparator.comparing(file -> !invalid.reason().contains(file)));
   }
 
-  /** The first index in {@code message} of a name, address or path from the flag; or -1. */
-  private static int position(String name, String message, Flags flags) {
+  /** The flags that contain one of the names, addresses or paths, in the order of those. */
+  private static Stream<String> withValues(List<String> names, Stream<String> values, Flags flags) {
+    return values.flatMap(value -> names.stream().filter(name -> contains(flags, name, value)));
+  }
+
+  private static boolean contains(Flags flags, String name, String value) {
     return flags.list(name, "").stream()
-        .flatMap(value -> Stream.of(value.split("=")))
-        .map(value -> value.replaceFirst("^\\w+://([^/]*)/?$", "$1"))
-        .flatMap(value -> asAWhole(value).matcher(message).results())
-        .mapToInt(MatchResult::start)
-        .min()
-        .orElse(-1);
-  }
-
-  /** So that the port 237 is not found in 2379. */
-  private static Pattern asAWhole(String value) {
-    return Pattern.compile("(?<![^ \\[])" + Pattern.quote(value) + "(?![^ ,:\\]])");
+        .flatMap(item -> Stream.of(item.split("=")))
+        .map(item -> item.replaceFirst("^\\w+://([^/]*)/?$", "$1"))
+        .anyMatch(value::equals);
   }
 }

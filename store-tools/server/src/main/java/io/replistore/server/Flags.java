@@ -167,6 +167,7 @@ final class Flags {
   }
 
   static UsageException invalid(String name, String value, String wanted) {
-    return new UsageException("--" + name + " must be " + wanted + ", but is \"" + value + "\"");
+    return new UsageException(
+        "--" + name + " must be " + wanted + ", but is \"" + value + "\"", name);
   }
 }

@@ -132,7 +132,10 @@ final class GatewayOptions {
       }
       if (!flags.isOn("auto-tls")) {
         throw new UsageException(
-            "https:// client URLs need --cert-file and --key-file, or --auto-tls");
+            "https:// client URLs need --cert-file and --key-file, or --auto-tls",
+            "cert-file",
+            "key-file",
+            "auto-tls");
       }
       SSLContext own =
           SelfSignedCertificate.forClients(encrypted, flags.number("self-signed-cert-validity", 1));
@@ -140,7 +143,7 @@ final class GatewayOptions {
       return true;
     }
     if (!flags.has("key-file")) {
-      throw new UsageException("--cert-file needs --key-file");
+      throw new UsageException("--cert-file needs --key-file", "cert-file");
     }
     // Without CAs, clients are not asked for certificates, but the loader requires some.
     Path authorities = flags.file(flags.has("trusted-ca-file") ? "trusted-ca-file" : "cert-file");

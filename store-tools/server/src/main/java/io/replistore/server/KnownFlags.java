@@ -93,7 +93,7 @@ final class KnownFlags {
     for (String name : names) {
       boolean isKnown = USED.contains(name) || REJECTED.contains(name) || isIgnored(name);
       if (!isKnown) {
-        throw new UsageException("unknown flag --" + name);
+        throw new UsageException("unknown flag --" + name, name);
       }
     }
   }
@@ -102,7 +102,7 @@ final class KnownFlags {
   static void check(Flags flags) {
     for (String name : REJECTED) {
       if (isSwitch(name) ? flags.isOn(name) : flags.has(name)) {
-        throw new UsageException("--" + name + " is not supported; start without it");
+        throw new UsageException("--" + name + " is not supported; start without it", name);
       }
     }
   }

@@ -55,7 +55,9 @@ final class MemberOptions {
     Optional<String> found = RaftStore.findClusterName(config);
     if (found.isEmpty() && config.neverFounds()) {
       throw new UsageException(
-          "no member in --initial-cluster is reachable; at least one must be, because --initial-cluster-state is existing");
+          "no member in --initial-cluster is reachable; at least one must be, because --initial-cluster-state is existing",
+          "initial-cluster",
+          "initial-cluster-state");
     }
     String cluster = found.orElse(config.clusterName());
     if (flags.has("initial-cluster-token") && !cluster.equals(config.clusterName())) {
@@ -111,7 +113,8 @@ final class MemberOptions {
         || Files.exists(directory.resolve("member/wal"))) {
       throw new UsageException(
           directory
-              + " contains etcd data, which store-server cannot read; use another --data-dir, and copy the keys with etcdctl make-mirror");
+              + " contains etcd data, which store-server cannot read; use another --data-dir, and copy the keys with etcdctl make-mirror",
+          "data-dir");
     }
     return directory;
   }
@@ -125,7 +128,9 @@ final class MemberOptions {
           "--election-timeout must be at least five times --heartbeat-interval, but they are "
               + election
               + " and "
-              + heartbeat);
+              + heartbeat,
+          "election-timeout",
+          "heartbeat-interval");
     }
     return Duration.ofMillis(election);
   }
@@ -201,7 +206,9 @@ final class MemberOptions {
               + name
               + "="
               + own
-              + ", as in --initial-advertise-peer-urls");
+              + ", as in --initial-advertise-peer-urls",
+          "initial-cluster",
+          "initial-advertise-peer-urls");
     }
     String state = flags.word("initial-cluster-state", "new");
     switch (state) {
@@ -241,7 +248,8 @@ final class MemberOptions {
     }
     for (String flag : new String[] {"peer-cert-file", "peer-key-file", "peer-trusted-ca-file"}) {
       if (!flags.has(flag)) {
-        throw new UsageException("https:// peer URLs need --" + flag + ", or --peer-auto-tls");
+        throw new UsageException(
+            "https:// peer URLs need --" + flag + ", or --peer-auto-tls", flag, "peer-auto-tls");
       }
     }
     Path authorities = flags.file("peer-trusted-ca-file");

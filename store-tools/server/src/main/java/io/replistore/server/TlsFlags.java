@@ -71,7 +71,8 @@ final class TlsFlags {
     int port = Urls.port(listen.get(0));
     for (URI url : listen) {
       if (Urls.isEncrypted(url) && Urls.port(url) == port) {
-        throw new UsageException(plaintextPeers(LISTEN_PEER, url, own));
+        throw new UsageException(
+            plaintextPeers(LISTEN_PEER, url, own), LISTEN_PEER, ADVERTISE_PEER);
       }
     }
     Optional<String> mismatch =
@@ -81,7 +82,7 @@ final class TlsFlags {
             .map(url -> plaintextPeers(INITIAL_CLUSTER, url, own));
     // After the bootstrap that flag may be outdated, as in etcd.
     if (mismatch.isPresent() && !wasMember) {
-      throw new UsageException(mismatch.get());
+      throw new UsageException(mismatch.get(), INITIAL_CLUSTER, ADVERTISE_PEER);
     }
     mismatch.ifPresent(warnings::add);
   }
@@ -102,9 +103,10 @@ final class TlsFlags {
     if (!demands.isEmpty()) {
       throw new UsageException(
           String.format(
-              "%1$s has no effect with --%2$sauto-tls, which verifies no certificates; set"
-                  + " --%2$scert-file and --%2$skey-file, or remove %1$s",
-              demands.get(0), prefix));
+              "--%1$s has no effect with --%2$sauto-tls, which verifies no certificates; set"
+                  + " --%2$scert-file and --%2$skey-file, or remove --%1$s",
+              demands.get(0), prefix),
+          demands.get(0));
     }
   }
 
@@ -120,7 +122,8 @@ final class TlsFlags {
       throw new UsageException(
           String.format(
               "--%s has \"%s\", but another URL makes that port plaintext; use another port",
-              METRICS, url));
+              METRICS, url),
+          METRICS);
     }
   }
 
@@ -141,8 +144,8 @@ final class TlsFlags {
       warnings.add(
           String.format(
               "--%s is http://, so these connections are neither encrypted nor checked for"
-                  + " certificates, despite %s",
-              urlFlag, String.join(", ", unused)));
+                  + " certificates, despite --%s",
+              urlFlag, String.join(", --", unused)));
     }
   }
 
@@ -160,7 +163,6 @@ final class TlsFlags {
     return Stream.of(names)
         .map(name -> prefix + name)
         .filter(name -> KnownFlags.isSwitch(name) ? flags.isOn(name) : flags.has(name))
-        .map(name -> "--" + name)
         .toList();
   }
 }

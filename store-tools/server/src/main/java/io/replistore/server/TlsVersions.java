@@ -22,7 +22,8 @@ final class TlsVersions {
     List<String> disabled = new ArrayList<>(CipherSuites.unwanted(flags));
     Optional<String> version = unwanted(flags);
     if (flags.has("cipher-suites") && version.equals(Optional.of("TLSv1.2"))) {
-      throw new UsageException("--cipher-suites cannot be set when only TLS1.3 is enabled");
+      throw new UsageException(
+          "--cipher-suites cannot be set when only TLS1.3 is enabled", "cipher-suites");
     }
     version.ifPresent(disabled::add);
     disabled.add(0, Security.getProperty(DISABLED));
@@ -34,7 +35,8 @@ final class TlsVersions {
     String least = version(flags, "tls-min-version", OLDER);
     String most = version(flags, "tls-max-version", NEWER);
     if (least.equals(NEWER) && most.equals(OLDER)) {
-      throw new UsageException("--tls-min-version is above --tls-max-version");
+      throw new UsageException(
+          "--tls-min-version is above --tls-max-version", "tls-min-version", "tls-max-version");
     }
     if (least.equals(NEWER)) {
       return Optional.of("TLSv1.2");

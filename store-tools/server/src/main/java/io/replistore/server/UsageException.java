@@ -1,10 +1,20 @@
 package io.replistore.server;
 
+import java.util.stream.Stream;
+
 /** An invalid invocation; the message explains how to fix it. */
 final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  UsageException(String message) {
+  private final String[] flags;
+
+  /** {@code flags} are those at fault, without dashes, the most likely one first. */
+  UsageException(String message, String... flags) {
     super(message);
+    this.flags = flags;
+  }
+
+  Stream<String> flags() {
+    return Stream.of(flags);
   }
 }

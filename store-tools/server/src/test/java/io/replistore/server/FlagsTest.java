@@ -203,8 +203,15 @@ class FlagsTest {
             listen-client-urls: http://127.0.0.1:2379
             listen-peer-urls: http://127.0.0.1:237
             listen-metrics-urls: http://127.0.0.1:9,http://127.0.0.1:2381
+            client-transport-security:
+              cert-file: a.pem
+              key-file: a.key
             """);
 
+    assertThat(
+            reported(flags, new InvalidConfigException("tls", "[a.pem, a.key]", "no key in a.key")))
+        .contains("line 8: ");
+    assertThat(reported(flags, new UsageException("not --name", "data-dir"))).contains("line 2: ");
     assertThat(reported(flags, new InvalidConfigException("dataDirectory", "a", "is a file")))
         .contains("line 2: ");
     assertThat(reported(flags, new AddressInUseException("127.0.0.1:2379"))).contains("line 3: ");

@@ -6,7 +6,6 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.util.Futures;
-import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.raft.internal.context.Members;
@@ -96,13 +95,10 @@ final class CloneProbes {
   private CompletableFuture<Boolean> isIsolated(MemberId member, String address) {
     return calls
         .probe(address, member, RpcCodec.Kind.REPORT, prober(), TIMEOUT)
-        .handle((response, error) -> error != null && isIsolation(Futures.cause(error), member));
-  }
-
-  private static boolean isIsolation(Throwable failure, MemberId member) {
-    Throwable cause = failure.getCause();
-    return String.valueOf((cause == null ? failure : cause).getMessage())
-        .endsWith(Isolation.rejection(member));
+        .handle(
+            (response, error) ->
+                error != null
+                    && Futures.cause(error).getCause() instanceof LeaderCalls.IsolatedException);
   }
 
   private byte[] prober() {

@@ -26,9 +26,4 @@ public final class Isolation {
   public MemberId prober() {
     return prober;
   }
-
-  /** The text with which an isolated {@code member} rejects requests. Part of the protocol. */
-  public static String rejection(MemberId member) {
-    return "member " + member + " is isolated, because its data directory may be a copy";
-  }
 }

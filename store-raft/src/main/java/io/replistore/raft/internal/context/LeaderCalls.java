@@ -56,6 +56,15 @@ public interface LeaderCalls {
     }
   }
 
+  /** The cause of a {@link NotSentException} if the receiver is in {@link Isolation}. */
+  final class IsolatedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public IsolatedException(IOException rejection) {
+      super(rejection.getMessage());
+    }
+  }
+
   /** The cause of a {@link NotSentException} if the receiver has a different cluster ID. */
   final class ClusterIdMismatchException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -32,9 +32,6 @@ final class KeepAliveBatcher {
   /** The delay before leases that a batch could not renew yet are sent again. */
   static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
-  /** How releases up to 0.2.0 reject a request type that they do not know. */
-  private static final String UNKNOWN_REQUEST = "the leader could not read the request";
-
   private final LeaderRequests requests;
   private final LeaderTracker leadership;
   private final MemberClock timing;
@@ -133,8 +130,7 @@ final class KeepAliveBatcher {
 
   /** One outcome per lease; none if the leader runs a release without batches. */
   private CompletableFuture<List<Outcome>> decode(RpcCodec.Response response, int count) {
-    if (response instanceof RpcCodec.Response.Failed failed
-        && String.valueOf(failed.reason().getMessage()).contains(UNKNOWN_REQUEST)) {
+    if (response instanceof RpcCodec.Response.Failed failed && failed.isUnreadable()) {
       unbatchedTerm = leadership.view().term();
       return CompletableFuture.completedFuture(List.of());
     }

@@ -141,9 +141,7 @@ public final class LeaderService {
           : CompletableFuture.failedFuture(
               new UnavailableException("another member listens on this address"));
     } catch (CorruptionException e) {
-      // This text is protocol: senders match it to detect a request type that this release lacks.
-      return CompletableFuture.failedFuture(
-          new UnavailableException("the leader could not read the request", e));
+      return CompletableFuture.failedFuture(RpcCodec.Response.Failed.unreadable(e));
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     } catch (IllegalStateException e) {

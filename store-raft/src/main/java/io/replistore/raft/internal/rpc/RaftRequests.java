@@ -4,10 +4,10 @@ import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.bootstrap.PeerIdentities;
-import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.jraft.PeerIds;
+import io.replistore.raft.internal.transport.call.CallRejection;
 import io.replistore.raft.internal.transport.call.RequestHandler;
 import io.replistore.raft.internal.wire.RpcCodec;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
@@ -159,7 +159,7 @@ public final class RaftRequests implements RequestHandler {
   @Override
   public void handle(int type, byte[] body, Reply reply) {
     if (members.isolation().isOn()) {
-      reply.reject(Isolation.rejection(members.self()));
+      reply.reject(CallRejection.isolated(members.self().name()).text());
       return;
     }
     if (type == MessageType.LEADER_CALL || type == MessageType.CALL_WITH_HEADER) {
@@ -169,7 +169,10 @@ public final class RaftRequests implements RequestHandler {
     Optional<MessageType> known = MessageType.of(type);
     RaftServerService running = node;
     if (known.isEmpty() || running == null) {
-      reply.reject(known.isEmpty() ? "unknown type " + type : "the member is starting or closing");
+      reply.reject(
+          known.isEmpty()
+              ? CallRejection.unknownType(type).text()
+              : "the member is starting or closing");
       return;
     }
     try {

@@ -4,7 +4,6 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.raft.internal.bootstrap.ClusterIdTag;
 import io.replistore.raft.internal.bootstrap.PeerIdentities;
-import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.RttEstimator;
@@ -14,6 +13,7 @@ import io.replistore.raft.internal.jraft.HistoryGuard;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.transport.call.CallFailedException;
 import io.replistore.raft.internal.transport.call.CallListener;
+import io.replistore.raft.internal.transport.call.CallRejection;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RemotingException;
@@ -154,7 +154,7 @@ public final class RaftRpcClient implements RpcClient {
       throw new RemotingException("closed");
     }
     if (members.isolation().isOn()) {
-      throw new RemotingException(Isolation.rejection(members.self()));
+      throw new RemotingException(CallRejection.isolated(members.self().name()).text());
     }
     MemberId target = PeerIds.memberAt(endpoint);
     if (!members.mayContain(target)) {

@@ -6,12 +6,12 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.bootstrap.HeaderProbe;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.bootstrap.PeerIdentities;
-import io.replistore.raft.internal.context.Isolation;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.InlineAppend;
 import io.replistore.raft.internal.transport.call.CallFailedException;
 import io.replistore.raft.internal.transport.call.CallListener;
+import io.replistore.raft.internal.transport.call.CallRejection;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.io.IOException;
@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  * header. A member on an older release rejects the header, and then gets the request without it.
  */
 public final class RpcCalls implements LeaderCalls, HeaderProbe {
-  /** The text with which older releases reject a request that has a header. */
-  private static final String UNKNOWN = "unknown type " + MessageType.CALL_WITH_HEADER;
-
   private static final Duration PROBE_TIMEOUT = Duration.ofMillis(900);
 
   private final Members members;
@@ -88,7 +85,8 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
       return CompletableFuture.failedFuture(new IOException("not started, or isolated"));
     }
     if (members.addresses().isAvoided(address)) {
-      return CompletableFuture.failedFuture(new IOException(Isolation.rejection(members.self())));
+      return CompletableFuture.failedFuture(
+          new IOException(CallRejection.isolated(members.self().name()).text()));
     }
     byte[] requester = RpcCodec.encodeMember(members.self());
     byte[] body = RpcCodec.encode(question(target, RpcCodec.Kind.REPORT, requester, PROBE_TIMEOUT));
@@ -103,7 +101,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   private static boolean isFromOlderRelease(CallFailedException failure) {
-    return String.valueOf(failure.getMessage()).endsWith(UNKNOWN);
+    return failure.isRejection(CallRejection.unknownType(MessageType.CALL_WITH_HEADER));
   }
 
   /** Passes the response to a probe from the network thread to the executor. */
@@ -183,7 +181,7 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
       }
       boolean isAvoided = address != null && members.addresses().isAvoided(address);
       if (!isProbe && (isAvoided || members.isolation().isOn())) {
-        IOException reason = new IOException(Isolation.rejection(members.self()));
+        IOException reason = new IOException(CallRejection.isolated(members.self().name()).text());
         future.completeExceptionally(new NotSentException(reason));
         return;
       }
@@ -235,7 +233,11 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
         return;
       }
       onMissedResponse();
-      future.completeExceptionally(failure.isUnsent() ? new NotSentException(failure) : failure);
+      if (failure.isRejection(CallRejection.isolated(question.target().name()))) {
+        future.completeExceptionally(new NotSentException(new IsolatedException(failure)));
+      } else {
+        future.completeExceptionally(failure.isUnsent() ? new NotSentException(failure) : failure);
+      }
     }
 
     /** Records that a member did not respond to a status request. */

@@ -13,6 +13,9 @@ public interface ConnectionListener {
   /** The connection was closed, or could not be opened. This is the last call. */
   void onClosed(String reason);
 
+  /** The other side has rejected the handshake; {@link #onConnectFailed} follows. */
+  default void onRejected(HandshakeRejection rejection) {}
+
   /** Replaces {@link #onClosed} if an outgoing connection could not be opened. */
   default void onConnectFailed(ConnectFailure failure, String reason) {
     onClosed(reason);

@@ -3,6 +3,7 @@ package io.replistore.raft.internal.wire;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -146,7 +147,20 @@ public final class RpcCodec {
     record NotLeader() implements Response {}
 
     /** It failed, and {@code reason} is to be thrown. */
-    record Failed(StoreException reason) implements Response {}
+    record Failed(StoreException reason) implements Response {
+      /** Part of the protocol: errors have no code for this. */
+      private static final String UNREADABLE = "the leader could not read the request";
+
+      /** The error for a request that is malformed, or of a kind that this release lacks. */
+      public static StoreException unreadable(Throwable cause) {
+        return new UnavailableException(UNREADABLE, cause);
+      }
+
+      /** Whether the responder, of any release, failed with {@link #unreadable}. */
+      public boolean isUnreadable() {
+        return String.valueOf(reason.getMessage()).contains(UNREADABLE);
+      }
+    }
   }
 
   public static byte[] encode(Question question) {

@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport;
 
+import static io.replistore.raft.internal.transport.HandshakeRejection.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -7,25 +8,33 @@ import org.junit.jupiter.api.Test;
 class HelloTest {
   private static final String ADDRESS = "127.0.0.1:7400";
 
-  private static String rejection(String cluster, String calledCluster) {
+  private static HandshakeRejection rejection(String cluster, String calledCluster) {
     LocalMember called = new LocalMember(calledCluster, "b", ADDRESS, "127.0.0.1", 7400);
     return new Hello(cluster, "a", "b").rejectedBy(called).orElseThrow();
   }
 
   @Test
-  void rejectedBy_memberThatRequestsItsCluster_isASearch() {
-    String rejection = rejection("orders", "");
+  void rejectedBy_memberThatQueriesItsClusterName_isRoutine() {
+    HandshakeRejection rejection = rejection("orders", "");
 
-    assertThat(Hello.isSearch(rejection)).isTrue();
-    assertThat(Hello.clusterIn(rejection)).isEmpty();
-    assertThat(Hello.isSearch(rejection("orders", "billing"))).isFalse();
+    assertThat(rejection.isRoutine()).isTrue();
+    assertThat(rejection.cluster()).isEmpty();
+    assertThat(rejection("orders", "billing").isRoutine()).isFalse();
   }
 
   @Test
-  void clusterIn_responseOfAnyRelease_isTheName() {
-    assertThat(Hello.clusterIn("refused: " + rejection("", "orders"))).contains("orders");
-    assertThat(Hello.clusterIn("refused: another cluster: , not orders, from member a"))
-        .contains("orders");
-    assertThat(Hello.clusterIn("another cluster: billing, not orders, from member a")).isEmpty();
+  void cluster_responseOfAnyRelease_isTheName() {
+    assertThat(rejection("", "orders").cluster()).contains("orders");
+    assertThat(decode("another cluster: , not orders, from member a").cluster()).contains("orders");
+    assertThat(decode("another cluster: billing, not orders, from member a").cluster()).isEmpty();
+  }
+
+  @Test
+  void failure_textOfAnyRelease_isClassified() {
+    assertThat(decode("another member: b is here, not c").failure())
+        .isEqualTo(ConnectFailure.OTHER_MEMBER);
+    assertThat(decode("another cluster: billing, not orders, from member a").failure())
+        .isEqualTo(ConnectFailure.REJECTED);
+    assertThat(decode("too many connections").failure()).isEqualTo(ConnectFailure.INCONCLUSIVE);
   }
 }

@@ -1,12 +1,14 @@
 package io.replistore.raft.internal.transport.call;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** A call to another member got no response. */
 public final class CallFailedException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final Reason reason;
+  private final @Nullable CallRejection rejection;
 
   /** Why there is no response, and whether the request may have been executed. */
   public enum Reason {
@@ -23,6 +25,18 @@ public final class CallFailedException extends IOException {
   CallFailedException(Reason reason, String message) {
     super(message);
     this.reason = reason;
+    rejection = null;
+  }
+
+  CallFailedException(CallRejection rejection) {
+    super("rejected by the other member: " + rejection.text());
+    reason = Reason.NOT_SENT;
+    this.rejection = rejection;
+  }
+
+  /** Whether the other member responded with {@code expected}. */
+  public boolean isRejection(CallRejection expected) {
+    return expected.equals(rejection);
   }
 
   public Reason reason() {

@@ -26,7 +26,8 @@ final class PendingCall {
     if (response.kind() == Frame.Kind.RESPONSE) {
       listener.onResponse(response.type(), response.body());
     } else {
-      fail(Reason.NOT_SENT, "rejected by the other member: " + Reasons.decode(response.body()));
+      listener.onFailure(
+          new CallFailedException(new CallRejection(Reasons.decode(response.body()))));
     }
   }
 

@@ -4,9 +4,9 @@ import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
+import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.RemoteMember;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A connection in a network of this process. Everything but sending happens on the event loop. */
@@ -67,9 +67,15 @@ final class InProcessConnection {
     } else if (called == null || called.isClosed()) {
       end(ConnectFailure.NOT_RUNNING, "nothing listens on the address");
     } else {
-      Optional<String> rejection = Hello.of(from.local(), to).rejectedBy(called.local());
-      rejection.ifPresentOrElse(text -> end(Hello.failureOf(text), text), () -> open(called));
+      Hello.of(from.local(), to)
+          .rejectedBy(called.local())
+          .ifPresentOrElse(this::reject, () -> open(called));
     }
+  }
+
+  private void reject(HandshakeRejection rejection) {
+    caller.onRejected(rejection);
+    end(rejection.failure(), rejection.text());
   }
 
   private boolean isCut() {

@@ -3,7 +3,6 @@ package io.replistore.raft.internal.transport.tcp;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.Frame;
-import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.shaded.netty.channel.ConnectTimeoutException;
 import io.replistore.raft.shaded.netty.handler.codec.DecoderException;
 import io.replistore.raft.shaded.netty.handler.codec.TooLongFrameException;
@@ -39,8 +38,8 @@ final class Causes {
       return ConnectFailure.NOT_RUNNING;
     } else if (cause instanceof SSLHandshakeException || cause instanceof NotSslRecordException) {
       return ConnectFailure.REJECTED;
-    } else if (cause instanceof Handshake.RejectedException) {
-      return Hello.failureOf(String.valueOf(cause.getMessage()));
+    } else if (cause instanceof Handshake.RejectedException e && e.rejection != null) {
+      return e.rejection.failure();
     }
     return ConnectFailure.INCONCLUSIVE;
   }

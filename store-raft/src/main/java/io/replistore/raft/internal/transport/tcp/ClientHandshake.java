@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.RemoteMember;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
@@ -32,10 +33,18 @@ final class ClientHandshake extends HandshakeHandler {
   @Override
   void onHandshake(ChannelHandlerContext context, ByteBuffer handshake)
       throws Handshake.RejectedException {
-    String name = Handshake.decodeResponse(handshake);
+    String name;
+    try {
+      name = Handshake.decodeResponse(handshake);
+    } catch (Handshake.RejectedException e) {
+      if (e.rejection != null && !port.isClosed()) {
+        listener.onRejected(e.rejection);
+      }
+      throw e;
+    }
     if (!remote.name().isEmpty() && !remote.name().equals(name)) {
-      throw new Handshake.RejectedException(
-          "another member: " + name + " is here, not " + remote.name());
+      HandshakeRejection rejection = HandshakeRejection.otherMember(name, remote.name());
+      throw new Handshake.RejectedException(rejection.text(), rejection);
     }
     succeed(context, port, listener, reason -> {});
   }

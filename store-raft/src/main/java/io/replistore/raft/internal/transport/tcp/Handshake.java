@@ -2,10 +2,12 @@ package io.replistore.raft.internal.transport.tcp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.internal.transport.Hello;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first message of each side, preceded by its length like a frame:
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
  * <p>A text is its length in UTF-8 (2), and the bytes.
  */
 final class Handshake {
-  /** The maximum length of a greeting. */
+  /** The maximum length of a handshake. */
   static final int BYTES_MAX = 1_024;
 
   private static final int MAGIC = 0x52504c53;
@@ -30,22 +32,30 @@ final class Handshake {
   private Handshake() {}
 
   /**
-   * The greeting is invalid, or the other side has rejected us. The message contains nothing
+   * The handshake is invalid, or the other side has rejected us. The message contains nothing
    * secret.
    */
   static final class RejectedException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    /** Null if the handshake is invalid. */
+    final transient @Nullable HandshakeRejection rejection;
+
     RejectedException(String message) {
+      this(message, null);
+    }
+
+    RejectedException(String message, @Nullable HandshakeRejection rejection) {
       super(message);
+      this.rejection = rejection;
     }
   }
 
-  static byte[] encode(Hello introduction) {
+  static byte[] encode(Hello hello) {
     ByteBuffer out = begin();
-    put(out, introduction.cluster());
-    put(out, introduction.from());
-    put(out, introduction.to());
+    put(out, hello.cluster());
+    put(out, hello.from());
+    put(out, hello.to());
     return end(out);
   }
 
@@ -76,24 +86,26 @@ final class Handshake {
     return bytes;
   }
 
-  /** Decodes the connecting side's greeting. */
-  static Hello decodeIntroduction(ByteBuffer in) throws RejectedException {
+  /** Decodes the connecting side's handshake. */
+  static Hello decodeHello(ByteBuffer in) throws RejectedException {
     requireHead(in);
-    Hello introduction = new Hello(takeName(in), takeName(in), takeName(in));
+    Hello hello = new Hello(takeName(in), takeName(in), takeName(in));
     requireEnd(in);
-    return introduction;
+    return hello;
   }
 
   /**
-   * Decodes the response to our greeting.
+   * Decodes the response to our handshake.
    *
    * @return the name of the member that accepted us
-   * @throws RefusedException if it rejected us
+   * @throws RejectedException if it rejected us
    */
   static String decodeResponse(ByteBuffer in) throws RejectedException {
     requireHead(in);
     if (!in.hasRemaining() || in.get() != ACCEPTED) {
-      throw new RejectedException("rejected by the other member: " + take(in));
+      String text = take(in);
+      throw new RejectedException(
+          "rejected by the other member: " + text, HandshakeRejection.decode(text));
     }
     String name = takeName(in);
     requireEnd(in);

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
 import io.replistore.raft.shaded.netty.buffer.Unpooled;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
@@ -120,10 +121,13 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   }
 
   /** Sends a rejection to the other side, and closes the connection. */
-  final void reject(ChannelHandlerContext context, String reason) {
+  final void reject(ChannelHandlerContext context, HandshakeRejection rejection) {
     if (finish()) {
-      onFailed(context, ConnectFailure.REJECTED, reason);
-      Pipelines.send(context, framed(Handshake.reject(reason)), ChannelFutureListener.CLOSE);
+      if (!rejection.isRoutine()) {
+        onFailed(context, ConnectFailure.REJECTED, rejection.text());
+      }
+      Pipelines.send(
+          context, framed(Handshake.reject(rejection.text())), ChannelFutureListener.CLOSE);
     }
   }
 

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.raft.internal.transport.ConnectFailure;
 import io.replistore.raft.internal.transport.ConnectionListener;
+import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.shaded.netty.channel.ChannelFutureListener;
 import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
@@ -25,9 +26,11 @@ final class ServerHandshake extends HandshakeHandler {
   @Override
   void onHandshake(ChannelHandlerContext context, ByteBuffer handshake)
       throws Handshake.RejectedException {
-    Hello introduction = Handshake.decodeIntroduction(handshake);
-    Optional<String> rejection =
-        introduction.rejectedBy(port.local()).or(() -> port.callers().rejection());
+    Hello hello = Handshake.decodeHello(handshake);
+    Optional<HandshakeRejection> rejection =
+        hello
+            .rejectedBy(port.local())
+            .or(() -> port.callers().rejection().map(HandshakeRejection::decode));
     if (rejection.isPresent()) {
       reject(context, rejection.get());
       return;
@@ -37,7 +40,7 @@ final class ServerHandshake extends HandshakeHandler {
         context,
         framed(Handshake.accept(port.local().name())),
         ChannelFutureListener.CLOSE_ON_FAILURE);
-    ConnectionListener listener = port.accept(introduction.from());
+    ConnectionListener listener = port.accept(hello.from());
     succeed(context, port, listener, reason -> port.rejected(context.channel(), reason));
   }
 

@@ -4,7 +4,6 @@ import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.transport.ConnectionListener;
-import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.LocalMember;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.NetworkPort;
@@ -130,7 +129,7 @@ final class TcpPort implements NetworkPort {
 
   /** Logs a rejected incoming connection. */
   void rejected(Channel channel, String reason) {
-    if (!closed && !Hello.isSearch(reason)) {
+    if (!closed) {
       String from =
           channel.remoteAddress() instanceof InetSocketAddress address
               ? String.valueOf(address.getAddress().getHostAddress())

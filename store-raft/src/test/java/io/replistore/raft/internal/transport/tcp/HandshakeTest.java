@@ -25,7 +25,7 @@ class HandshakeTest {
 
   @Test
   void decode_encoded_isTheSame() throws Exception {
-    assertThat(Handshake.decodeIntroduction(ByteBuffer.wrap(Handshake.encode(INTRODUCTION))))
+    assertThat(Handshake.decodeHello(ByteBuffer.wrap(Handshake.encode(INTRODUCTION))))
         .isEqualTo(INTRODUCTION);
     assertThat(Handshake.decodeResponse(ByteBuffer.wrap(Handshake.accept("b")))).isEqualTo("b");
     assertThatThrownBy(() -> Handshake.decodeResponse(ByteBuffer.wrap(Handshake.reject("full"))))
@@ -38,7 +38,7 @@ class HandshakeTest {
     byte[] later = Handshake.encode(INTRODUCTION);
     later[5] = 2;
 
-    assertThatThrownBy(() -> Handshake.decodeIntroduction(ByteBuffer.wrap(later)))
+    assertThatThrownBy(() -> Handshake.decodeHello(ByteBuffer.wrap(later)))
         .hasMessage("unsupported protocol version 2, expected 1");
   }
 
@@ -50,7 +50,7 @@ class HandshakeTest {
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       ByteBuffer in = ByteBuffer.wrap(bytes, 0, random.nextInt(bytes.length + 1));
       try {
-        Hello read = Handshake.decodeIntroduction(in);
+        Hello read = Handshake.decodeHello(in);
         assertThat(read.toString()).matches("[\\w=\\[\\], .-]+");
       } catch (Handshake.RejectedException e) {
         assertThat(e).hasMessageNotContaining(new String(bytes, ISO_8859_1));

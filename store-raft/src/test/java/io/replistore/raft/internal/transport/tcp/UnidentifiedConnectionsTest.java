@@ -2,7 +2,6 @@ package io.replistore.raft.internal.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.wire.Hostile;
 import java.io.DataInputStream;
@@ -79,7 +78,7 @@ class UnidentifiedConnectionsTest {
       socket.getOutputStream().write(Hostile.handshake("", "x", ""));
       String response = new String(Hostile.read(new DataInputStream(socket.getInputStream())));
 
-      assertThat(Hello.clusterIn(response)).contains("test");
+      assertThat(response).endsWith("this is cluster: test");
       assertThat(isClosed(socket)).isTrue();
     }
     assertStillServes();
