@@ -358,9 +358,15 @@
                     <exclude>com/alipay/sofa/jraft/util/SignalHelper*</exclude>
                     <!-- Compiled again with src/patches. -->
                     <exclude>com/alipay/sofa/jraft/core/BallotBox*</exclude>
+                    <exclude>com/alipay/sofa/jraft/core/FSMCallerImpl*</exclude>
+                    <exclude>com/alipay/sofa/jraft/core/NodeImpl*</exclude>
+                    <exclude>com/alipay/sofa/jraft/core/ReadOnlyServiceImpl*</exclude>
                     <exclude>com/alipay/sofa/jraft/core/Replicator.class</exclude>
                     <exclude>com/alipay/sofa/jraft/core/Replicator$*</exclude>
+                    <exclude>com/alipay/sofa/jraft/rpc/impl/AbstractClientService*</exclude>
                     <exclude>com/alipay/sofa/jraft/storage/impl/LogManagerImpl*</exclude>
+                    <exclude>com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage*</exclude>
+                    <exclude>com/alipay/sofa/jraft/util/ThreadId*</exclude>
                     <!-- The bolt transport, which is not bundled, and its support classes. -->
                     <exclude>META-INF/services/com.alipay.sofa.jraft.rpc.RaftRpcFactory</exclude>
                     <exclude>com/alipay/sofa/jraft/RaftGroupService*</exclude>

@@ -1,6 +1,8 @@
 package io.replistore.raft;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -139,14 +141,23 @@ class ArchitectureTest {
   }
 
   private static void knownTo(String library, String... packages) {
-    String[] promotionWaiters =
+    String[] allowed =
         List.of(packages).stream().map(name -> INTERNAL + "." + name).toArray(String[]::new);
     noClasses()
         .that()
-        .resideOutsideOfPackages(promotionWaiters)
+        .resideOutsideOfPackages(allowed)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(SHADED + library)
+        .check(CLASSES);
+  }
+
+  /** What we need of jraft's private state comes from its patches, which the compiler checks. */
+  @Test
+  void privateMembers_areNotAccessedByReflection() {
+    noClasses()
+        .should()
+        .accessTargetWhere(target(nameMatching("setAccessible|trySetAccessible|privateLookupIn")))
         .check(CLASSES);
   }
 

@@ -8,7 +8,6 @@ import io.replistore.api.kv.GetResult;
 import io.replistore.core.OwnThread;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
@@ -24,8 +23,7 @@ class BusyReplicatorTest {
 
   /** Runs {@code call} on {@code leader} while it sends to one of the others. */
   private static <T> T whileSending(ChangingCluster cluster, RaftMember leader, Supplier<T> call) {
-    ReplicatorGroup replicators =
-        (ReplicatorGroup) Internals.read(leader.node().get().node(), "replicatorGroup");
+    ReplicatorGroup replicators = leader.node().get().node().replicatorGroup();
     ThreadId busy =
         replicators.getReplicator(PeerIds.of(Incarnation.first(id(cluster.followers().get(0)))));
     CompletableFuture<Void> isSent = new CompletableFuture<>();

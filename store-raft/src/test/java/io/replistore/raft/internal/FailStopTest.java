@@ -12,7 +12,6 @@ import io.replistore.core.recipes.Proxies;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.NodeProgress;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
@@ -86,7 +85,7 @@ class FailStopTest {
       String former = cluster.leader();
       NodeProgress parts = cluster.member(former).node().get().parts();
       cluster.member(former).store().kv().put("k", "v");
-      BallotBoxOptions options = (BallotBoxOptions) Internals.read(parts.ballots(), "opts");
+      BallotBoxOptions options = parts.ballots().options();
       options.setLastCommittedIndex(parts.committedIndex());
       options.setWaiter(
           Proxies.of(

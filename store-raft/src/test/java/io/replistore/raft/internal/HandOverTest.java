@@ -8,7 +8,6 @@ import io.replistore.api.cluster.Role;
 import io.replistore.core.OwnThread;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.internal.jraft.GuardedNode;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +47,7 @@ class HandOverTest {
       String leader = cluster.leader();
       String next = cluster.others(leader).get(0);
       await().until(() -> cluster.member(leader).node().get().isResponding(id(next)));
-      Lock busy = (Lock) Internals.read(cluster.member(leader).node().get().node(), "writeLock");
+      Lock busy = cluster.member(leader).node().get().node().writeLock();
       CompletableFuture<Void> transfer;
       busy.lock();
       try {

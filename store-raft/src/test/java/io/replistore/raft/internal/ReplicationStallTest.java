@@ -8,7 +8,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.ChangingCluster;
-import io.replistore.raft.internal.jraft.Internals;
+import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
@@ -27,23 +27,23 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicationStallTest {
   @TempDir Path root;
 
-  private static Object node(RaftMember member) {
+  private static GuardedNode node(RaftMember member) {
     return member.node().get().node();
   }
 
   private static ThreadId replicator(RaftMember leader, String member) {
-    ReplicatorGroup group = (ReplicatorGroup) Internals.read(node(leader), "replicatorGroup");
+    ReplicatorGroup group = node(leader).replicatorGroup();
     return group.getReplicator(PeerIds.of(Incarnation.first(id(member))));
   }
 
   /** Has the replicator wait for entries, and then never hear of any. */
   private static void loseTheWakeUp(RaftMember leader, String member) {
-    LogManager manager = (LogManager) Internals.read(node(leader), "logManager");
+    LogManager manager = node(leader).logManager();
     ThreadId replicator = replicator(leader, member);
     await()
         .until(
             () -> {
-              long waits = (Long) Internals.read(replicator.getData(), "waitId");
+              long waits = Replicator.of(replicator).waitId();
               return waits >= 0 && manager.removeWaiter(waits);
             });
   }

@@ -4,7 +4,6 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.rocksdb.RecordFiles;
 import io.replistore.core.storage.rocksdb.RocksDbFailures;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.LogEntryCorruptedException;
@@ -13,9 +12,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Options;
@@ -81,20 +78,20 @@ class ReportingLogStorage extends RocksDBLogStorage {
   public boolean truncateSuffix(long lastIndexKept) {
     newest = null;
     beforeNewest = null;
-    Lock open = part("readLock", Lock.class);
-    open.lock();
+    readLock().lock();
     try (WriteBatch batch = new WriteBatch()) {
+      RocksDB database = database();
       byte[] from = getKeyBytes(lastIndexKept + 1);
       byte[] to = getKeyBytes(getLastLogIndex() + 1);
-      batch.deleteRange(part("defaultHandle", ColumnFamilyHandle.class), from, to);
-      batch.deleteRange(part("confHandle", ColumnFamilyHandle.class), from, to);
-      database().write(part("writeOptions", WriteOptions.class), batch);
+      batch.deleteRange(defaultHandle(), from, to);
+      batch.deleteRange(confHandle(), from, to);
+      database.write(writeOptions(), batch);
       return true;
     } catch (RocksDBException e) {
       listener.onFailure(RocksDbFailures.of(directory, e));
       return false;
     } finally {
-      open.unlock();
+      readLock().unlock();
     }
   }
 
@@ -170,15 +167,11 @@ class ReportingLogStorage extends RocksDBLogStorage {
   }
 
   private RocksDB database() {
-    return part("db", RocksDB.class);
-  }
-
-  private <T> T part(String name, Class<T> type) {
-    Object part = Internals.read(this, name);
-    if (part == null) {
+    RocksDB database = db();
+    if (database == null) {
       throw new IllegalStateException("the log is not open");
     }
-    return type.cast(part);
+    return database;
   }
 
   /** An entry that never left memory, so its checksum need not be verified. */

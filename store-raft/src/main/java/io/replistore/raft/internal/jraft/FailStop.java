@@ -5,7 +5,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.disruptor.ExceptionHandler;
-import io.replistore.raft.shaded.disruptor.dsl.ExceptionHandlerWrapper;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -31,17 +30,7 @@ final class FailStop implements ExceptionHandler<Object> {
 
   /** Watches {@code node}, which has loaded its log and is not participating in Raft yet. */
   static void watch(GuardedNode node) {
-    FailStop handler = new FailStop(node);
-    handler.watch(Internals.read(node, "applyDisruptor"));
-    handler.watch(Internals.read(Internals.read(node, "fsmCaller"), "disruptor"));
-  }
-
-  private void watch(@Nullable Object queue) {
-    if (!(Internals.read(queue, "exceptionHandler")
-        instanceof ExceptionHandlerWrapper<?> handler)) {
-      throw new IllegalStateException("the Raft node has no exception handler");
-    }
-    handler.switchTo(this);
+    node.setExceptionHandler(new FailStop(node));
   }
 
   /**

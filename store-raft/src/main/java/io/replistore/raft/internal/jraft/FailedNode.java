@@ -1,13 +1,14 @@
 package io.replistore.raft.internal.jraft;
 
-import io.replistore.raft.shaded.alipay.sofa.jraft.Node;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RepeatedTimer;
 import io.replistore.raft.shaded.disruptor.dsl.Disruptor;
-import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,40 +19,29 @@ import org.slf4j.LoggerFactory;
  */
 final class FailedNode {
   private static final Logger log = LoggerFactory.getLogger(FailedNode.class);
-  private static final List<String> TIMERS =
-      List.of("electionTimer", "voteTimer", "stepDownTimer", "snapshotTimer");
 
   private FailedNode() {}
 
   /** Whether the node was initialized far enough for its own shutdown to work. */
-  static boolean canShutDown(Node node) {
-    return Internals.read(Internals.read(node, "fsmCaller"), "disruptor") != null;
+  static boolean canShutDown(NodeImpl node) {
+    return node.fsmCaller() != null && node.fsmCaller().disruptor() != null;
   }
 
   /** Closes the parts that exist. */
-  static void close(Node node) {
-    for (String timer : TIMERS) {
-      if (Internals.read(node, timer) instanceof RepeatedTimer running) {
-        end(running::destroy);
-      }
+  static void close(NodeImpl node) {
+    end(node.electionTimer(), RepeatedTimer::destroy);
+    end(node.voteTimer(), RepeatedTimer::destroy);
+    end(node.stepDownTimer(), RepeatedTimer::destroy);
+    end(node.snapshotTimer(), RepeatedTimer::destroy);
+    end(node.getTimerManager(), Scheduler::shutdown);
+    end(node.applyDisruptor(), Disruptor::shutdown);
+    if (node.logManager() != null && node.logManager().disruptor() != null) {
+      end(node.logManager(), FailedNode::shutDown);
     }
-    if (Internals.read(node, "timerManager") instanceof Scheduler scheduler) {
-      end(scheduler::shutdown);
+    if (node.logStorage() instanceof RocksDBLogStorage storage && storage.db() != null) {
+      end(storage, RocksDBLogStorage::shutdown);
     }
-    if (Internals.read(node, "applyDisruptor") instanceof Disruptor<?> disruptor) {
-      end(disruptor::shutdown);
-    }
-    if (Internals.read(node, "logManager") instanceof LogManager manager
-        && Internals.read(manager, "disruptor") != null) {
-      end(() -> shutDown(manager));
-    }
-    if (Internals.read(node, "logStorage") instanceof RocksDBLogStorage storage
-        && Internals.read(storage, "db") != null) {
-      end(storage::shutdown);
-    }
-    if (Internals.read(node, "metaStorage") instanceof RaftMetaStorage storage) {
-      end(storage::shutdown);
-    }
+    end(node.metaStorage(), RaftMetaStorage::shutdown);
   }
 
   private static void shutDown(LogManager manager) {
@@ -63,9 +53,11 @@ final class FailedNode {
     }
   }
 
-  private static void end(Runnable step) {
+  private static <T> void end(@Nullable T component, Consumer<T> close) {
     try {
-      step.run();
+      if (component != null) {
+        close.accept(component);
+      }
     } catch (RuntimeException e) {
       log.debug("cannot close a component of a Raft node that failed to start", e);
     }

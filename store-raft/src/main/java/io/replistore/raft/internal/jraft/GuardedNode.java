@@ -2,7 +2,6 @@ package io.replistore.raft.internal.jraft;
 
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.VoteGuard;
-import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
@@ -21,16 +20,11 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRe
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
-import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.RepeatedTimer;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.protobuf.Message;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
@@ -77,8 +71,8 @@ public final class GuardedNode extends NodeImpl {
       getRaftOptions().setMaxElectionDelayMs(JRaftOptions.electionSpreadMillis(timeout));
       getRaftOptions().setElectionHeartbeatFactor(electionTimeout.heartbeats());
       resetElectionTimeoutMs((int) timeout.toMillis());
-      if (Internals.read(this, "voteTimer") instanceof RepeatedTimer timer) {
-        timer.reset((int) timeout.toMillis());
+      if (voteTimer() != null) {
+        voteTimer().reset((int) timeout.toMillis());
       }
     }
   }
@@ -89,8 +83,7 @@ public final class GuardedNode extends NodeImpl {
    */
   @Override
   public void onError(RaftException error) {
-    if (Internals.read(this, "fsmCaller") instanceof FSMCaller applier
-        && applier.isRunningOnFSMThread()) {
+    if (fsmCaller() != null && fsmCaller().isRunningOnFSMThread()) {
       Future<?> unused = RpcUtils.runInThread(() -> stepDown(error));
     } else {
       stepDown(error);
@@ -161,8 +154,8 @@ public final class GuardedNode extends NodeImpl {
    * commit or truncate them, so they are evicted and read from disk when needed.
    */
   private void evictEntriesIfStuck() {
-    if (Internals.read(this, "logManager") instanceof LogManagerImpl log
-        && !log.hasAvailableCapacityToAppendEntries(1)) {
+    LogManagerImpl log = logManager();
+    if (log != null && !log.hasAvailableCapacityToAppendEntries(1)) {
       writeLock.lock();
       try {
         NodeProgress parts = NodeProgress.of(this);
@@ -198,7 +191,7 @@ public final class GuardedNode extends NodeImpl {
   }
 
   private boolean hasLogFailed() {
-    return Boolean.TRUE.equals(Internals.read(Internals.read(this, "logManager"), "hasError"));
+    return logManager() != null && logManager().hasError();
   }
 
   /** Whether {@code request} has neither entries nor the data field that a probe has. */
@@ -233,14 +226,7 @@ public final class GuardedNode extends NodeImpl {
    * disk, and a heartbeat to that member would wait for it.
    */
   private boolean isSending() {
-    return replicators().stream().anyMatch(ThreadId::isLocked);
-  }
-
-  /** One per member that this leader replicates to. */
-  @SuppressWarnings("unchecked")
-  Collection<ThreadId> replicators() {
-    Object replicators = Internals.read(Internals.read(this, "replicatorGroup"), "replicatorMap");
-    return replicators == null ? List.of() : ((Map<PeerId, ThreadId>) replicators).values();
+    return replicatorIds().stream().anyMatch(ThreadId::isLocked);
   }
 
   private static boolean isConfirmation(Message answer) {
@@ -288,7 +274,7 @@ public final class GuardedNode extends NodeImpl {
   }
 
   private Message vote(RequestVoteRequest request) {
-    if (Internals.read(this, "metaStorage") instanceof VoteStorage votes) {
+    if (metaStorage() instanceof VoteStorage votes) {
       votes.beforeVote(request.getTerm(), () -> choice(request));
     }
     return super.handleRequestVoteRequest(request);
@@ -298,8 +284,7 @@ public final class GuardedNode extends NodeImpl {
   private PeerId choice(RequestVoteRequest request) {
     PeerId candidate = new PeerId();
     LogId last = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
-    return Internals.read(this, "logManager") instanceof LogManager log
-            && last.compareTo(log.getLastLogId(false)) >= 0
+    return last.compareTo(logManager().getLastLogId(false)) >= 0
             && candidate.parse(request.getServerId())
         ? candidate
         : PeerId.emptyPeer();
@@ -419,12 +404,11 @@ public final class GuardedNode extends NodeImpl {
   }
 
   private boolean isTooEarly(long index) {
-    return isLeader(false)
-        && Internals.read(this, "logManager") instanceof LogManager log
-        && log.getTerm(index) != currentTerm();
+    return isLeader(false) && logManager().getTerm(index) != currentTerm();
   }
 
+  /** Never blocks, so the term may be outdated unless the caller holds the node's lock. */
   public long currentTerm() {
-    return Internals.read(this, "currTerm") instanceof Long term ? term : Long.MAX_VALUE;
+    return termWithoutLock();
   }
 }

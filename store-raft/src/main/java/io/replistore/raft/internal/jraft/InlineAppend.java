@@ -7,7 +7,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.Lock;
 
 /**
  * Appends a proposal to the leader's log and sends it to the followers, all on the current thread.
@@ -31,26 +30,26 @@ public final class InlineAppend {
   static boolean attempt(GuardedNode node, Task task) {
     if (task.getData().remaining() > BYTES_MAX
         || hasQueuedTasks(node)
-        || !(Internals.read(node, "writeLock") instanceof Lock lock && lock.tryLock())) {
+        || !node.writeLock().tryLock()) {
       return false;
     }
     List<ThreadId> waiting = List.of();
     try {
-      waiting = node.replicators().stream().filter(InlineAppend::takeOverWaking).toList();
-      NodeTasks.execute(node, task);
+      waiting = node.replicatorIds().stream().filter(InlineAppend::takeOverWaking).toList();
+      node.appendNow(task);
     } catch (RuntimeException | Error e) {
       // Stop before releasing the lock: the entry may have been counted without being in the log.
       FailStop.stop(node, e);
     } finally {
-      lock.unlock();
+      node.writeLock().unlock();
     }
     waiting.forEach(InlineAppend::wake);
     return true;
   }
 
   private static boolean hasQueuedTasks(GuardedNode node) {
-    return !(Internals.read(node, "applyQueue") instanceof RingBuffer<?> queue
-        && queue.hasAvailableCapacity(queue.getBufferSize()));
+    RingBuffer<?> queue = node.applyQueue();
+    return queue == null || !queue.hasAvailableCapacity(queue.getBufferSize());
   }
 
   /** Whether {@code replicator} has sent all entries and the log will no longer wake it. */
@@ -75,6 +74,6 @@ public final class InlineAppend {
 
   /** Does not block, because the lock holder may be reading old entries from disk. */
   private static boolean tryLock(ThreadId replicator) {
-    return Internals.read(replicator, "lock") instanceof Lock lock && lock.tryLock();
+    return replicator.mutex().tryLock();
   }
 }

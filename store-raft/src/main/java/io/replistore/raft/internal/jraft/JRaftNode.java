@@ -10,7 +10,6 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.shaded.alipay.sofa.jraft.Node;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
@@ -23,7 +22,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcClient;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.RepeatedTimer;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
@@ -146,7 +145,7 @@ public final class JRaftNode implements AutoCloseable {
     return around.client;
   }
 
-  public Node node() {
+  public GuardedNode node() {
     return node;
   }
 
@@ -201,9 +200,7 @@ public final class JRaftNode implements AutoCloseable {
    * that are voters at startup.
    */
   private void onVoter() {
-    if (Internals.read(node, "electionTimer") instanceof RepeatedTimer timer) {
-      timer.start();
-    }
+    node.electionTimer().start();
   }
 
   /** Whether the node considers itself the leader. The state machine learns of changes later. */
@@ -299,7 +296,8 @@ public final class JRaftNode implements AutoCloseable {
 
   private void shutDown() {
     // The node shuts these threads down but does not wait for them.
-    Object callbacks = Internals.read(Internals.read(node, "rpcService"), "rpcExecutor");
+    ExecutorService callbacks =
+        node.getRpcService() instanceof AbstractClientService client ? client.rpcExecutor() : null;
     CountDownLatch ended = new CountDownLatch(1);
     inbox.close();
     node.shutdown(status -> ended.countDown());
@@ -312,8 +310,8 @@ public final class JRaftNode implements AutoCloseable {
       try {
         isOver = true;
         if (!ended.await(deadline.leftNanos(), TimeUnit.NANOSECONDS)
-            || (callbacks instanceof ExecutorService threads
-                && !threads.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS))) {
+            || (callbacks != null
+                && !callbacks.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS))) {
           log.error("the Raft node did not shut down in time node={}", node.getNodeId());
         }
       } catch (InterruptedException e) {

@@ -4,7 +4,6 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.read.LeadershipTransfer;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Closure;
-import io.replistore.raft.shaded.alipay.sofa.jraft.Node;
 import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
@@ -12,7 +11,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.core.ReplicatorType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
-import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +34,6 @@ public final class JRaftReplication implements ReplicationControl {
     this.emptyEntry = emptyEntry;
   }
 
-  private static @Nullable ReplicatorGroup replicators(Node raft) {
-    return Internals.read(raft, "replicatorGroup") instanceof ReplicatorGroup group ? group : null;
-  }
-
   @Override
   public long durableIndex() {
     JRaftNode running = node.get();
@@ -55,14 +49,13 @@ public final class JRaftReplication implements ReplicationControl {
   @Override
   public boolean isSendingSnapshot(MemberId id) {
     JRaftNode running = node.get();
-    ReplicatorGroup group = running == null ? null : replicators(running.node());
     ThreadId replicator =
-        running == null || group == null ? null : group.getReplicator(running.peerId(id));
+        running == null ? null : running.node().replicatorGroup().getReplicator(running.peerId(id));
     // A replicator can stay in this state forever after it has closed the snapshot: responses to
     // earlier requests make it close the snapshot, and it then ignores the transfer's response.
     return replicator != null
-        && Internals.read(replicator.getData(), "state") == Replicator.State.Snapshot
-        && Internals.read(replicator.getData(), "reader") != null;
+        && Replicator.of(replicator).state() == Replicator.State.Snapshot
+        && Replicator.of(replicator).snapshotReader() != null;
   }
 
   @Override
@@ -71,12 +64,7 @@ public final class JRaftReplication implements ReplicationControl {
     if (running == null || !running.isWithinReach(id)) {
       return false;
     }
-    Node raft = running.node();
-    ReplicatorGroup group = replicators(raft);
-    boolean isRestarted =
-        group != null
-            && Internals.read(raft, "writeLock") instanceof Lock lock
-            && restart(raft, group, lock, running.peerId(id));
+    boolean isRestarted = restart(running.node(), running.peerId(id));
     if (isRestarted) {
       // Entries that the member received but had not acknowledged only commit with the next entry.
       emptyEntry.run();
@@ -87,27 +75,27 @@ public final class JRaftReplication implements ReplicationControl {
   /**
    * Holds the lock of the node, because otherwise a replicator could be started for an old term.
    */
-  private static boolean restart(Node raft, ReplicatorGroup group, Lock lock, PeerId peer) {
-    lock.lock();
+  private static boolean restart(GuardedNode raft, PeerId peer) {
+    ReplicatorGroup group = raft.replicatorGroup();
+    raft.writeLock().lock();
     try {
       if (!raft.isLeader() || !group.contains(peer)) {
         return false;
       }
       boolean learns = raft.listLearners().contains(peer);
       ThreadId replicator = group.getReplicator(peer);
-      Object promotion =
-          replicator == null ? null : Internals.read(replicator.getData(), "catchUpClosure");
+      Closure promotion = replicator == null ? null : Replicator.of(replicator).catchUpClosure();
       boolean unused = group.stopReplicator(peer);
       boolean isStarted =
           group.addReplicator(peer, learns ? ReplicatorType.Learner : ReplicatorType.Follower);
-      if (promotion instanceof Closure waiting) {
+      if (promotion != null) {
         // A promotion is waiting for this member to catch up. jraft would wait forever for the old
         // replicator and allow no other configuration change.
-        waiting.run(new Status(RaftError.ESTOP, "The replication was restarted."));
+        promotion.run(new Status(RaftError.ESTOP, "The replication was restarted."));
       }
       return isStarted;
     } finally {
-      lock.unlock();
+      raft.writeLock().unlock();
     }
   }
 

@@ -9,18 +9,17 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.IteratorImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
+import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,18 +39,7 @@ public record NodeProgress(
   /** The components of {@code node}, which must have loaded its log and snapshot. */
   static NodeProgress of(NodeImpl node) {
     return new NodeProgress(
-        part(node, "ballotBox", BallotBox.class),
-        part(node, "fsmCaller", FSMCaller.class),
-        part(node, "logManager", LogManager.class),
-        part(node, "replicatorGroup", ReplicatorGroup.class));
-  }
-
-  private static <T> T part(NodeImpl node, String name, Class<T> type) {
-    Object part = Internals.read(node, name);
-    if (!type.isInstance(part)) {
-      throw new IllegalStateException("the Raft node has no " + name);
-    }
-    return type.cast(part);
+        node.ballotBox(), node.fsmCaller(), node.logManager(), node.replicatorGroup());
   }
 
   /**
@@ -91,10 +79,9 @@ public record NodeProgress(
    * receive a newer entry.
    */
   public void awaitCommits() {
-    if (Internals.read(ballots, "opts") instanceof BallotBoxOptions options) {
-      options.setLastCommittedIndex(appliedIndex());
-      boolean unused = ballots.init(options);
-    }
+    BallotBoxOptions options = ballots.options();
+    options.setLastCommittedIndex(appliedIndex());
+    boolean unused = ballots.init(options);
   }
 
   /**
@@ -147,8 +134,8 @@ public record NodeProgress(
    * disk.
    */
   public long durableIndex() {
-    return Internals.read(log, "diskId") instanceof LogId onDisk
-        ? Math.min(committedIndex(), onDisk.getIndex())
+    return log instanceof LogManagerImpl manager
+        ? Math.min(committedIndex(), manager.diskId().getIndex())
         : 0;
   }
 
@@ -188,11 +175,9 @@ public record NodeProgress(
    */
   boolean isLogNeededBy(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
+    long cut = log instanceof LogManagerImpl manager ? manager.lastSnapshotId().getIndex() : 0;
     // Truncation goes up to the last snapshot, and sending an entry requires its predecessor.
-    return replicator != null
-        && Internals.read(log, "lastSnapshotId") instanceof LogId cut
-        && cut.getIndex() > 0
-        && Replicator.getNextIndexUnsafe(replicator) <= cut.getIndex() + 1;
+    return replicator != null && cut > 0 && Replicator.getNextIndexUnsafe(replicator) <= cut + 1;
   }
 
   /**
@@ -238,9 +223,7 @@ public record NodeProgress(
     return replicator != null
         && !replicator.isLocked()
         && (isHeartbeat
-            || (Internals.read(replicator.getData(), "waitId") instanceof Long waits
-                && waits >= 0
-                && applier.hasAvailableCapacity(1)));
+            || (Replicator.of(replicator).waitId() >= 0 && applier.hasAvailableCapacity(1)));
   }
 
   /**
@@ -251,9 +234,9 @@ public record NodeProgress(
   boolean isWithinReach(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
     try {
-      if (Internals.read(replicator, "lock") instanceof ReentrantLock lock
-          && lock.tryLock(BUSY_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
-        lock.unlock();
+      if (replicator != null
+          && replicator.mutex().tryLock(BUSY_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+        replicator.unlock();
         return true;
       }
     } catch (InterruptedException e) {
@@ -268,9 +251,7 @@ public record NodeProgress(
    */
   long entriesMissingAt(PeerId peer) {
     ThreadId replicator = replicators.getReplicator(peer);
-    boolean isKnown =
-        replicator != null
-            && Boolean.TRUE.equals(Internals.read(replicator.getData(), "hasSucceeded"));
+    boolean isKnown = replicator != null && Replicator.of(replicator).hasSucceeded();
     long next = isKnown ? Replicator.getNextIndexUnsafe(replicator) : 0;
     return Math.max(0, log.getLastLogIndex() - Math.max(0, next - 1));
   }

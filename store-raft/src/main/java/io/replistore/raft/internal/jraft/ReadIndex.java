@@ -13,7 +13,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
@@ -71,9 +70,8 @@ final class ReadIndex {
 
   /** Stops jraft's read service from polling several times per second for finished reads. */
   private static void endScanner(GuardedNode node) {
-    Object service = Internals.read(node, "readOnlyService");
-    if (Internals.read(service, "scheduledExecutorService") instanceof ExecutorService scanner) {
-      scanner.shutdown();
+    if (node.readOnlyService() != null) {
+      node.readOnlyService().scanner().shutdown();
     }
   }
 

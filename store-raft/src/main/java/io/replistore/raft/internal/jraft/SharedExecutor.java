@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.jraft;
 
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadPoolsFactory;
-import io.replistore.raft.shaded.lang.LosslessPool;
+import io.replistore.raft.shaded.lang.NonRejectingPool;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SharedExecutor {
   private static final Set<String> GROUPS = ConcurrentHashMap.newKeySet();
-  private static final LosslessPool POOL = new LosslessPool("replistore-raft-shared-");
+  private static final NonRejectingPool POOL = new NonRejectingPool("replistore-raft-shared-");
 
   private SharedExecutor() {}
 

@@ -1,15 +1,13 @@
 package io.replistore.raft.internal.snapshot;
 
 import io.replistore.api.error.StoreException;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.JRaftNode;
-import io.replistore.raft.shaded.alipay.sofa.jraft.Node;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
-import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotExecutor;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class RejectedSnapshots implements Replicator.ReplicatorStateListener {
   private static final Logger log = LoggerFactory.getLogger(RejectedSnapshots.class);
 
-  private final Node node;
+  private final NodeImpl node;
   private final SnapshotReads reads;
   private final BooleanSupplier transfer;
 
@@ -39,7 +37,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
 
   private boolean isDamaged;
 
-  RejectedSnapshots(Node node, SnapshotReads reads, BooleanSupplier transfer) {
+  RejectedSnapshots(NodeImpl node, SnapshotReads reads, BooleanSupplier transfer) {
     this.node = node;
     this.reads = reads;
     this.transfer = transfer;
@@ -52,7 +50,7 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
    * @param transfer starts a leadership transfer; returns whether it started
    */
   public static void follow(JRaftNode started, SnapshotReads reads, BooleanSupplier transfer) {
-    Node node = started.node();
+    NodeImpl node = started.node();
     node.addReplicatorStateListener(new RejectedSnapshots(node, reads, transfer));
   }
 
@@ -81,8 +79,8 @@ public final class RejectedSnapshots implements Replicator.ReplicatorStateListen
   }
 
   private void check() {
-    if (Internals.read(node, "snapshotExecutor") instanceof SnapshotExecutor snapshots) {
-      read(snapshots.getSnapshotStorage().open());
+    if (node.snapshotExecutor() != null) {
+      read(node.snapshotExecutor().getSnapshotStorage().open());
     }
     if (isDamaged) {
       boolean unused = transfer.getAsBoolean();

@@ -7,7 +7,6 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
@@ -58,7 +57,7 @@ class ReportingLogStorageTest {
     storage.appendEntry(entry(ENTRIES));
     original = shared.resolve("crashed");
     // Otherwise files come and go while they are copied.
-    RocksDB database = (RocksDB) Internals.read(storage, "db");
+    RocksDB database = storage.db();
     database.pauseBackgroundWork();
     copy(shared.resolve("live"), original);
     database.continueBackgroundWork();
@@ -219,7 +218,7 @@ class ReportingLogStorageTest {
   void truncateSuffix_removesEntriesAndConfigurationsInOneWrite() throws RocksDBException {
     ReportingLogStorage storage = open(root.resolve("live"));
     storage.appendEntries(List.of(entry(1), configuration(2), entry(3)));
-    RocksDB database = (RocksDB) Internals.read(storage, "db");
+    RocksDB database = storage.db();
     long before = database.getLatestSequenceNumber();
 
     assertThat(storage.truncateSuffix(1)).isTrue();
@@ -250,7 +249,7 @@ class ReportingLogStorageTest {
     init(storage);
     storage.appendEntries(List.of(entry(1), entry(2)));
     // RocksDB refuses to sync what it does not log.
-    WriteOptions writes = (WriteOptions) Internals.read(storage, "writeOptions");
+    WriteOptions writes = storage.writeOptions();
     writes.setDisableWAL(true);
 
     assertThat(storage.truncatePrefix(2)).isFalse();

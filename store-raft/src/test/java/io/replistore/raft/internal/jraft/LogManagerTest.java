@@ -22,7 +22,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager.StableClos
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
-import io.replistore.raft.shaded.disruptor.dsl.Disruptor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
@@ -134,7 +133,7 @@ class LogManagerTest {
     for (long index = 1; index <= 4; index++) {
       assertThat(append(index).join().isOk()).isTrue();
     }
-    await().until(() -> Internals.read(log, "diskId") instanceof LogId id && id.getIndex() == 4);
+    await().until(() -> log.diskId().getIndex() == 4);
     log.setAppliedId(new LogId(4, 1));
     snapshot(2);
     beforeRead =
@@ -243,7 +242,7 @@ class LogManagerTest {
     await().until(() -> failedWrite == write);
     CompletableFuture<Status> written = append(2);
     CompletableFuture<LogId> last = OwnThread.call(() -> log.getLastLogId(true));
-    RingBuffer<?> queue = ((Disruptor<?>) Internals.read(log, "disruptor")).getRingBuffer();
+    RingBuffer<?> queue = log.disruptor().getRingBuffer();
     await().until(() -> queue.getCursor() == 2);
 
     firstWrite.complete(1);

@@ -10,7 +10,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotExecutor;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotStorage;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
@@ -19,25 +18,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RejectedSnapshotsTest {
   private static final PeerId PEER = new PeerId("b", 1);
   private static final Status REJECTION = new Status(RaftError.EINTERNAL, "Fail to copy snapshot");
 
-  private final NodeImpl node = new NodeImpl("refused", new PeerId("a", 1));
   private final AtomicInteger checks = new AtomicInteger();
   private final CompletableFuture<Void> isRead = new CompletableFuture<>();
 
-  /** Gives the node snapshots on a disk that takes its time. */
-  @BeforeEach
-  void setSnapshots() throws ReflectiveOperationException {
-    Field snapshots = NodeImpl.class.getDeclaredField("snapshotExecutor");
-    snapshots.setAccessible(true);
-    Class<?>[] types = {SnapshotExecutor.class, SnapshotStorage.class};
-    snapshots.set(node, Proxy.newProxyInstance(getClass().getClassLoader(), types, this::response));
-  }
+  /** A node with snapshots on a slow disk. */
+  private final NodeImpl node =
+      new NodeImpl("rejected", new PeerId("a", 1)) {
+        @Override
+        public SnapshotExecutor snapshotExecutor() {
+          Class<?>[] types = {SnapshotExecutor.class, SnapshotStorage.class};
+          return (SnapshotExecutor)
+              Proxy.newProxyInstance(
+                  getClass().getClassLoader(), types, RejectedSnapshotsTest.this::response);
+        }
+      };
 
   private @Nullable Object response(Object proxy, Method method, Object @Nullable [] arguments) {
     if (method.getName().equals("getSnapshotStorage")) {

@@ -15,7 +15,7 @@ package com.alipay.sofa.jraft.rpc;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
-import io.replistore.raft.shaded.lang.LosslessPool;
+import io.replistore.raft.shaded.lang.NonRejectingPool;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class RpcUtils {
 
   private static final Logger logger = LoggerFactory.getLogger(RpcUtils.class);
-  private static final LosslessPool POOL = new LosslessPool("replistore-raft-closure-");
+  private static final NonRejectingPool POOL = new NonRejectingPool("replistore-raft-closure-");
 
   private RpcUtils() {}
 

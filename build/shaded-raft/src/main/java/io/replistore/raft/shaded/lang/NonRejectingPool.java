@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * the queue is full or no thread can be created, the submitting thread runs the task. Idle threads
  * exit.
  */
-public final class LosslessPool extends ThreadPoolExecutor {
+public final class NonRejectingPool extends ThreadPoolExecutor {
   private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
   private static final int TASKS_MAX = 100_000;
   private static final long IDLE_SECONDS = 2;
 
   /** A pool of daemon threads, named {@code prefix} plus a number. */
-  public LosslessPool(String prefix) {
+  public NonRejectingPool(String prefix) {
     super(
         THREADS,
         THREADS,
@@ -31,7 +31,7 @@ public final class LosslessPool extends ThreadPoolExecutor {
           // The thread is shared, so it must not retain the context of the thread that creates it.
           String name = prefix + number.incrementAndGet();
           Thread thread = new Thread(null, () -> runUntilEnd(work), name, 0, false);
-          thread.setContextClassLoader(LosslessPool.class.getClassLoader());
+          thread.setContextClassLoader(NonRejectingPool.class.getClassLoader());
           thread.setDaemon(true);
           return thread;
         });

@@ -2,14 +2,14 @@ package io.replistore.raft.internal.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.replistore.raft.shaded.lang.LosslessPool;
+import io.replistore.raft.shaded.lang.NonRejectingPool;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class LosslessPoolTest {
-  private final LosslessPool pool = new LosslessPool("lossless-");
+class NonRejectingPoolTest {
+  private final NonRejectingPool pool = new NonRejectingPool("pool-");
 
   private void noMoreThreads() {
     pool.setThreadFactory(
@@ -56,7 +56,7 @@ class LosslessPoolTest {
     noMoreThreads();
     Future<Thread> second = pool.submit(Thread::currentThread);
     gate.countDown();
-    assertThat(second.get().getName()).isEqualTo("lossless-1");
+    assertThat(second.get().getName()).isEqualTo("pool-1");
   }
 
   private static void awaitQuietly(CountDownLatch gate) {

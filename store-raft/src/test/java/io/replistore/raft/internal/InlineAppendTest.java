@@ -11,7 +11,6 @@ import io.replistore.api.kv.PutResult;
 import io.replistore.core.LoopbackPorts;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.jraft.InlineAppend;
-import io.replistore.raft.internal.jraft.Internals;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.shaded.disruptor.RingBuffer;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which thread of a leader on a real network appends to its log. */
-class AppendAtOnceTest {
+class InlineAppendTest {
   private static final String NETWORK = "replistore-a-network";
   private static final String LONG = "v".repeat(3 * InlineAppend.BYTES_MAX);
 
@@ -80,14 +79,14 @@ class AppendAtOnceTest {
 
   @Test
   void put_nodeIsLocked_waitsInItsQueueAndNotOnTheNetwork() {
-    Lock lock = (Lock) Internals.read(node.node(), "writeLock");
-    Object queue = Internals.read(node.node(), "applyQueue");
+    Lock lock = node.node().writeLock();
+    RingBuffer<?> queue = node.node().applyQueue();
     CompletableFuture<PutResult> put;
     lock.lock();
     try {
-      long before = ((RingBuffer<?>) queue).getCursor();
+      long before = queue.getCursor();
       put = store.async().kv().put("k", "v");
-      await().until(() -> ((RingBuffer<?>) queue).getCursor() > before);
+      await().until(() -> queue.getCursor() > before);
       assertThat(put).isNotDone();
     } finally {
       lock.unlock();
