@@ -1,22 +1,49 @@
 package io.replistore.core.recipes.view;
 
+import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.StoreException;
+import io.replistore.api.error.UnavailableException;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Event;
-import io.replistore.api.watch.WatchHandler;
+import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.recipes.request.ListWatch;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the events of a watcher to the view: one call at a time, in the order of revisions. */
-final class ViewUpdater implements WatchHandler {
+/** Applies listings and events to the view: one call at a time, in the order of revisions. */
+final class ViewUpdater implements ListWatch.Handler {
   private final RangeView view;
+  private final RangeLister lister;
   private final ViewOptions options;
 
-  ViewUpdater(RangeView view, ViewOptions options) {
+  ViewUpdater(RangeView view, RangeLister lister, ViewOptions options) {
     this.view = view;
+    this.lister = lister;
     this.options = options;
+  }
+
+  @Override
+  public CompletableFuture<WatchOptions> list() {
+    return lister.read().thenApply(this::onListed);
+  }
+
+  private WatchOptions onListed(TreeSnapshot listed) {
+    view.onListed(listed);
+    return WatchOptions.DEFAULT.from(listed.revision().next());
+  }
+
+  @Override
+  public boolean onFailure(StoreException failure) {
+    if (failure instanceof UnavailableException || failure instanceof CompactedException) {
+      view.change(now -> now.listing(failure));
+      return true;
+    }
+    view.end(failure);
+    return false;
   }
 
   @Override
@@ -28,7 +55,7 @@ final class ViewUpdater implements WatchHandler {
       view.end(e);
       return;
     }
-    view.moveTo(new TreeSnapshot(tree, signal.revision()));
+    view.change(state -> state.moved(new TreeSnapshot(tree, signal.revision())));
   }
 
   private static @Nullable EntryTree applied(@Nullable EntryTree tree, List<Event> events) {
@@ -46,13 +73,13 @@ final class ViewUpdater implements WatchHandler {
   public void onProgress(WatchSignal.Progress signal) {
     TreeSnapshot now = view.snapshot();
     if (signal.revision().isAfter(now.revision())) {
-      view.moveTo(new TreeSnapshot(now.tree(), signal.revision()));
+      view.change(state -> state.moved(new TreeSnapshot(now.tree(), signal.revision())));
     }
   }
 
   @Override
   public void onCompacted(WatchSignal.Compacted signal) {
-    view.listAgain();
+    view.change(now -> now.listing(null));
   }
 
   @Override
