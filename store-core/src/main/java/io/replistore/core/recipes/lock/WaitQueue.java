@@ -6,13 +6,13 @@ import io.replistore.api.Revision;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.watch.Event;
-import io.replistore.api.watch.WatchHandler;
+import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.api.watch.Watcher;
 import io.replistore.core.recipes.lock.Waiters.Waiter;
+import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.SessionRegistry;
-import io.replistore.core.util.Futures;
+import io.replistore.core.time.Ticker;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Notifies this process's waiters when their turn comes. However many wait, the keys are read once
  * and then followed by one watcher, and a change wakes only the waiters whose turn it is. The queue
- * ends when it has no waiters.
+ * ends when it has no waiters, or on a failure or compaction: each waiter then retries by itself.
  *
  * <p>No lock is held while anything else is called.
  */
-final class WaitQueue implements WatchHandler {
+final class WaitQueue implements ListWatch.Handler {
   private final ReplicatedStore part;
   private final Predecessors predecessors;
   private final Consumer<WaitQueue> onEnd;
+  private final ListWatch listWatch;
 
   private final ReentrantLock lock = new ReentrantLock();
   // Guarded by lock, down to "ended".
   private final Waiters waiters;
   private boolean isReading;
   private boolean isRead;
-  private @Nullable Watcher watcher;
   private boolean ended;
 
   /** The queues of a store, one per key range. Scopes with the same keys are equal. */
@@ -48,11 +48,12 @@ final class WaitQueue implements WatchHandler {
     private record Key(ReplicatedStore part, KeyRange range) {}
   }
 
-  private WaitQueue(ReplicatedStore part, Predecessors predecessors, Consumer<WaitQueue> onEnd) {
+  private WaitQueue(ReplicatedStore part, Predecessors predecessors, Ticker ticker, Consumer<WaitQueue> onEnd) {
     this.part = part;
     this.predecessors = predecessors;
     this.onEnd = onEnd;
     this.waiters = new Waiters(predecessors);
+    this.listWatch = new ListWatch(part::watch, predecessors.range(), ticker, this);
   }
 
   /**
@@ -65,12 +66,13 @@ final class WaitQueue implements WatchHandler {
       SessionRegistry context, ReplicatedStore part, Waiter waiter, boolean isImpatient) {
     Map<All.Key, WaitQueue> queues = context.common(All.class, All::new).queues;
     All.Key key = new All.Key(part, waiter.predecessors().range());
+    Ticker ticker = context.context().ticker();
     while (true) {
       WaitQueue queue =
           queues.computeIfAbsent(
               key,
               absent ->
-                  new WaitQueue(part, waiter.predecessors(), ended -> queues.remove(key, ended)));
+                  new WaitQueue(part, waiter.predecessors(), ticker, ended -> queues.remove(key, ended)));
       if (queue.join(waiter, isImpatient)) {
         return queue;
       }
@@ -93,7 +95,7 @@ final class WaitQueue implements WatchHandler {
       lock.unlock();
     }
     if (isFirst) {
-      read();
+      listWatch.start();
     } else {
       resume();
     }
@@ -126,21 +128,15 @@ final class WaitQueue implements WatchHandler {
   }
 
   /** Reads the keys locally. This member's state is at least as new as what the waiters saw. */
-  private void read() {
-    KeyRange range = predecessors.range();
-    CompletableFuture<?> unused =
-        Futures.of(() -> part.async().kv().range(range, o -> predecessors.read(o).serializable()))
-            .whenComplete(
-                (keys, failure) -> {
-                  if (failure == null) {
-                    follow(keys);
-                  } else {
-                    end(RequestFailures.asStoreException(failure));
-                  }
-                });
+  @Override
+  public CompletableFuture<WatchOptions> list() {
+    return part.async()
+        .kv()
+        .range(predecessors.range(), o -> predecessors.read(o).serializable())
+        .thenApply(this::onListed);
   }
 
-  private void follow(RangeResult keys) {
+  private WatchOptions onListed(RangeResult keys) {
     lock.lock();
     try {
       waiters.reset(keys.keyValues(), keys.revision());
@@ -149,37 +145,13 @@ final class WaitQueue implements WatchHandler {
       lock.unlock();
     }
     resume(); // before the watch, which may be rejected: some waiters only need the current state
-    if (hasEnded()) {
-      return;
-    }
-    Watcher started;
-    try {
-      started = part.watch().watch(predecessors.range(), o -> o.from(keys.revision().next()), this);
-    } catch (StoreException e) {
-      end(e);
-      return;
-    }
-    boolean isLate;
-    lock.lock();
-    try {
-      watcher = started;
-      isLate = ended;
-    } finally {
-      lock.unlock();
-    }
-    if (isLate) {
-      started.close();
-    }
-    resume();
+    return WatchOptions.DEFAULT.from(keys.revision().next());
   }
 
-  private boolean hasEnded() {
-    lock.lock();
-    try {
-      return ended;
-    } finally {
-      lock.unlock();
-    }
+  @Override
+  public boolean onFailure(StoreException failure) {
+    end(failure);
+    return false;
   }
 
   @Override
@@ -216,7 +188,7 @@ final class WaitQueue implements WatchHandler {
   /** Notifies the affected waiters, and ends the queue if none is left. */
   private void resume() {
     List<Runnable> news;
-    Watcher silent;
+    boolean needsProgress;
     boolean isOver;
     lock.lock();
     try {
@@ -224,7 +196,7 @@ final class WaitQueue implements WatchHandler {
         return;
       }
       news = waiters.news();
-      silent = waiters.needsProgress() ? watcher : null;
+      needsProgress = waiters.needsProgress();
       isOver = waiters.isEmpty();
       ended = isOver;
     } finally {
@@ -232,8 +204,8 @@ final class WaitQueue implements WatchHandler {
     }
     if (isOver) {
       close();
-    } else if (silent != null) {
-      silent.requestProgress();
+    } else if (needsProgress) {
+      listWatch.requestProgress();
     }
     news.forEach(Runnable::run);
   }
@@ -255,16 +227,7 @@ final class WaitQueue implements WatchHandler {
   }
 
   private void close() {
-    Watcher last;
-    lock.lock();
-    try {
-      last = watcher;
-    } finally {
-      lock.unlock();
-    }
     onEnd.accept(this);
-    if (last != null) {
-      last.close();
-    }
+    listWatch.close();
   }
 }
