@@ -16,17 +16,16 @@ import io.replistore.api.topic.TopicGap;
 import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicSubscription;
 import io.replistore.api.watch.Event;
-import io.replistore.api.watch.WatchHandler;
+import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.api.watch.Watcher;
+import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.Tasks;
-import io.replistore.core.time.Backoff;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +40,13 @@ import org.jspecify.annotations.Nullable;
  * of its own, so that a long backlog does not block the threads for others. No lock is held while
  * other objects are called.
  */
-final class TopicFeed<T> implements TopicSubscription, WatchHandler {
+final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   private final ReplicatedStore store;
   private final TopicKeys keys;
   private final Codec<T> codec;
   private final RecipeContext context;
   private final TopicListener<T> listener;
-  private final Backoff retryDelay = new Backoff();
+  private final ListWatch listWatch;
 
   /** The revision from which to look for the next message. Written by the delivering thread. */
   private volatile Revision next;
@@ -57,11 +56,6 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
    * those that are still kept.
    */
   private boolean wantsAll = true;
-
-  private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "watcher"; the first is read without it.
-  private volatile boolean closed;
-  private @Nullable Watcher watcher;
 
   /** Whether the last call was made. Written by the thread that delivers. */
   private boolean ended;
@@ -78,34 +72,40 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
     this.context = context;
     this.listener = listener;
     this.next = Revision.ZERO;
+    this.listWatch = new ListWatch(store::watch, keys.messages(), context.ticker(), this);
   }
 
   /** Starts with the oldest retained message. */
   void startAtOldest() {
     wantsAll = false;
-    submit(this::deliverKept);
+    listWatch.start();
   }
 
   /** Begins at {@code revision}. */
   void startAt(Revision revision) {
     next = revision;
-    follow();
+    listWatch.watch(fromNext());
   }
 
-  private void follow() {
-    Watcher started =
-        store.watch().watch(keys.messages(), o -> o.from(next).withoutDeletes(), this);
-    boolean isLate;
-    lock.lock();
-    try {
-      isLate = closed;
-      watcher = started;
-    } finally {
-      lock.unlock();
+  private WatchOptions fromNext() {
+    return WatchOptions.DEFAULT.from(next).withoutDeletes();
+  }
+
+  @Override
+  public CompletableFuture<WatchOptions> list() {
+    CompletableFuture<WatchOptions> listed = new CompletableFuture<>();
+    submit(() -> deliverKept(listed));
+    return listed;
+  }
+
+  /** Retries while this member cannot serve, as during its repair. */
+  @Override
+  public boolean onFailure(StoreException failure) {
+    if (RequestFailures.isUnreached(failure)) {
+      return true;
     }
-    if (isLate) {
-      started.close();
-    }
+    endLater(failure instanceof StoreClosedException ? null : failure);
+    return false;
   }
 
   @Override
@@ -114,13 +114,18 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
   }
 
   @Override
-  public void onCompacted(WatchSignal.Compacted signal) {
-    submit(this::deliverKept);
+  public void onCancelled() {
+    endLater(null);
   }
 
   @Override
   public void onClosed(WatchSignal.Closed signal) {
     end(signal.cause());
+  }
+
+  /** Keeps the listener's last call off the ticker's thread. */
+  private void endLater(@Nullable Throwable cause) {
+    Tasks.executeOrRetry(context.listeners(), context.ticker(), () -> end(cause), () -> end(cause));
   }
 
   private void submit(Runnable task) {
@@ -129,7 +134,7 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
   }
 
   private void runOrEnd(Runnable task) {
-    if (closed) {
+    if (listWatch.isClosed()) {
       end(null);
       return;
     }
@@ -143,12 +148,12 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
   }
 
   /** Lists the retained messages, reports a gap if some are missing, and starts delivering. */
-  private void deliverKept() {
+  private void deliverKept(CompletableFuture<WatchOptions> listed) {
     RetainedMessages kept;
     try {
       kept = RetainedMessages.find(store, keys, next);
     } catch (CompactedException | UnavailableException e) {
-      listAgain(e);
+      listAgain(e, listed);
       return;
     }
     if (kept.isTrimmed() && !kept.trimmed().isBefore(next)) {
@@ -159,46 +164,38 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
       }
     }
     wantsAll = true; // from here on
-    deliverPiece(kept);
+    deliverPiece(kept, listed);
   }
 
-  /** Retries after a compaction, or while this member cannot serve, as during its repair. */
-  private void listAgain(StoreException failure) {
+  private void listAgain(StoreException failure, CompletableFuture<WatchOptions> listed) {
     if (failure instanceof CompactedException) {
-      submit(this::deliverKept);
-    } else if (RequestFailures.isUnreached(failure)) {
-      context.ticker().schedule(retryDelay.next(), () -> submit(this::deliverKept));
+      submit(() -> deliverKept(listed)); // no backoff: the member is healthy
     } else {
-      throw failure;
+      listed.completeExceptionally(failure);
     }
   }
 
-  private void deliverPiece(RetainedMessages kept) {
+  private void deliverPiece(RetainedMessages kept, CompletableFuture<WatchOptions> listed) {
     if (kept.isEmpty()) {
       next = kept.at().isBefore(next) ? next : kept.at().next();
-      try {
-        follow();
-        retryDelay.reset();
-      } catch (UnavailableException e) {
-        listAgain(e);
-      }
+      listed.complete(fromNext());
       return;
     }
     List<KeyValue> piece;
     try {
       piece = kept.next();
     } catch (CompactedException | UnavailableException e) {
-      listAgain(e);
+      listAgain(e, listed);
       return;
     }
     deliver(piece, piece.get(piece.size() - 1).createRevision());
-    submit(() -> deliverPiece(kept));
+    submit(() -> deliverPiece(kept, listed));
   }
 
   private void deliver(List<KeyValue> entries, Revision covered) {
     List<Message<T>> messages = new ArrayList<>(entries.size());
     for (KeyValue entry : entries) {
-      if (closed) {
+      if (listWatch.isClosed()) {
         return;
       }
       try {
@@ -226,7 +223,7 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
       return;
     }
     ended = true;
-    closed = true;
+    listWatch.close();
     ListenerCall.run("a topic listener", () -> listener.onClosed(cause));
   }
 
@@ -237,16 +234,6 @@ final class TopicFeed<T> implements TopicSubscription, WatchHandler {
 
   @Override
   public void close() {
-    Watcher current;
-    lock.lock();
-    try {
-      closed = true;
-      current = watcher;
-    } finally {
-      lock.unlock();
-    }
-    if (current != null) {
-      current.close();
-    }
+    listWatch.close();
   }
 }
