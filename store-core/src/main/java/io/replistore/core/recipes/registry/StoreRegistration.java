@@ -15,22 +15,20 @@ import io.replistore.api.registry.RegistrationListener;
 import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.api.watch.Event;
-import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.api.watch.Watcher;
+import io.replistore.core.recipes.request.ListWatch;
 import io.replistore.core.threads.ListenerNotifier;
-import io.replistore.core.time.Backoff;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,18 +40,15 @@ import org.slf4j.LoggerFactory;
 final class StoreRegistration implements Registration, Reconciler.Listener {
   private static final Logger log = LoggerFactory.getLogger(StoreRegistration.class);
 
-  private final ReplicatedStore store;
   private final RegistryContext context;
-  private final Bytes key;
   private final Reconciler reconciler;
-  private final Backoff watchDelay = new Backoff();
+  private final ListWatch listWatch;
   private final List<StateNotifier> listeners = new CopyOnWriteArrayList<>();
 
   private final ReentrantLock lock = new ReentrantLock();
-  // Guarded by lock, down to "watcher"; the first two are read without it.
+  // Guarded by lock, down to "state"; both are read without it.
   private volatile ServiceInstance instance;
   private volatile State state = State.REJOINING;
-  private @Nullable Watcher watcher;
 
   /**
    * The registration of {@code instance} under {@code key}, which is not known to be written.
@@ -67,11 +62,10 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
       ServiceInstance instance,
       RegistrationOptions options,
       Optional<Session> session) {
-    this.store = store;
     this.context = context;
-    this.key = key;
     this.instance = instance;
     this.reconciler = new Reconciler(store, context, key, this, this::instance, options, session);
+    this.listWatch = new ListWatch(store::watch, KeyRange.single(key), context.ticker(), new OwnKeyWatch());
   }
 
   /**
@@ -82,7 +76,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     reconciler.start(session);
     onRegistered();
     try {
-      watch(o -> o.from(revision.next()));
+      listWatch.watch(WatchOptions.DEFAULT.from(revision.next()));
     } catch (StoreException e) {
       end(State.CLOSED);
       throw e;
@@ -91,44 +85,8 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
 
   /** Begins to put the key, and to watch it. Called once instead of {@link #start}. */
   void startLater() {
-    boolean unused = watchFromNowOn();
+    listWatch.start();
     reconciler.startLater();
-  }
-
-  /**
-   * Returns false if the watch cannot start now. It is then retried, with a check for missed
-   * changes.
-   */
-  private boolean watchFromNowOn() {
-    try {
-      watch(o -> o);
-      watchDelay.reset();
-      return true;
-    } catch (UnavailableException e) {
-      log.warn(
-          "cannot watch the key of a service registration; will retry service={} reason={}",
-          instance.service(),
-          StoreException.describe(e));
-      context.ticker().schedule(watchDelay.next(), this::onMissed);
-    } catch (StoreException e) {
-      end(State.CLOSED); // the store was closed or has failed
-    }
-    return false;
-  }
-
-  private void watch(UnaryOperator<WatchOptions> options) {
-    Watcher started = store.watch().watch(KeyRange.single(key), options, new OwnKeyWatch(this));
-    boolean isLate;
-    lock.lock();
-    try {
-      isLate = isEnded();
-      watcher = started;
-    } finally {
-      lock.unlock();
-    }
-    if (isLate) {
-      started.close();
-    }
   }
 
   private boolean isEnded() {
@@ -136,7 +94,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   }
 
   /** The key was put as {@code entry}. */
-  void onPut(KeyValue entry) {
+  private void onPut(KeyValue entry) {
     if (!reconciler.state().isForeign(entry)) {
       reconciler.state().onPut(entry);
       return;
@@ -145,18 +103,6 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
       reconciler.lose(); // the instance being replaced has come back
     } else {
       onTaken();
-    }
-  }
-
-  /** The key was deleted, or its lease has ended. */
-  void onGone() {
-    reconciler.lose();
-  }
-
-  /** Changes to the key may have been missed or compacted. */
-  void onMissed() {
-    if (!isEnded() && watchFromNowOn()) {
-      reconciler.lose();
     }
   }
 
@@ -199,16 +145,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
       return false;
     }
     reconciler.end();
-    Watcher current;
-    lock.lock();
-    try {
-      current = watcher;
-    } finally {
-      lock.unlock();
-    }
-    if (current != null) {
-      current.close();
-    }
+    listWatch.close();
     return true;
   }
 
@@ -262,32 +199,58 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     return turn;
   }
 
-  /**
-   * Watches the key of a registration for changes by others.
-   *
-   * @param registration whose key it is
-   */
-  private record OwnKeyWatch(StoreRegistration registration) implements WatchHandler {
+  /** Watches the key for changes by others. After a gap, the reconciler checks the key. */
+  private final class OwnKeyWatch implements ListWatch.Handler {
+    private volatile boolean hadGap;
+
+    /** Reads nothing: the key is checked once the watcher runs, so no change falls in between. */
+    @Override
+    public CompletableFuture<WatchOptions> list() {
+      return CompletableFuture.completedFuture(WatchOptions.DEFAULT);
+    }
+
+    @Override
+    public void onWatching() {
+      if (hadGap) {
+        reconciler.lose();
+      }
+    }
+
+    @Override
+    public boolean onFailure(StoreException failure) {
+      if (!(failure instanceof UnavailableException)) {
+        end(State.CLOSED); // the store was closed or has failed
+        return false;
+      }
+      log.warn(
+          "cannot watch the key of a service registration; will retry service={} reason={}",
+          instance.service(),
+          StoreException.describe(failure));
+      hadGap = true;
+      return true;
+    }
+
     @Override
     public void onEvents(WatchSignal.Events signal) {
       for (Event event : signal.events()) {
         if (event.type() == Event.Type.PUT) {
-          registration.onPut(event.keyValue());
+          onPut(event.keyValue());
         } else {
-          registration.onGone();
+          reconciler.lose(); // deleted, or its lease has expired
         }
       }
     }
 
     @Override
     public void onCompacted(WatchSignal.Compacted signal) {
-      registration.onMissed();
+      hadGap = true;
     }
 
     @Override
     public void onClosed(WatchSignal.Closed signal) {
       if (!signal.isOrderly()) {
-        registration.onMissed();
+        hadGap = true;
+        listWatch.start();
       }
     }
   }
