@@ -48,7 +48,8 @@ final class WaitQueue implements ListWatch.Handler {
     private record Key(ReplicatedStore part, KeyRange range) {}
   }
 
-  private WaitQueue(ReplicatedStore part, Predecessors predecessors, Ticker ticker, Consumer<WaitQueue> onEnd) {
+  private WaitQueue(
+      ReplicatedStore part, Predecessors predecessors, Ticker ticker, Consumer<WaitQueue> onEnd) {
     this.part = part;
     this.predecessors = predecessors;
     this.onEnd = onEnd;
@@ -72,7 +73,8 @@ final class WaitQueue implements ListWatch.Handler {
           queues.computeIfAbsent(
               key,
               absent ->
-                  new WaitQueue(part, waiter.predecessors(), ticker, ended -> queues.remove(key, ended)));
+                  new WaitQueue(
+                      part, waiter.predecessors(), ticker, ended -> queues.remove(key, ended)));
       if (queue.join(waiter, isImpatient)) {
         return queue;
       }

@@ -65,7 +65,8 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     this.context = context;
     this.instance = instance;
     this.reconciler = new Reconciler(store, context, key, this, this::instance, options, session);
-    this.listWatch = new ListWatch(store::watch, KeyRange.single(key), context.ticker(), new OwnKeyWatch());
+    this.listWatch =
+        new ListWatch(store::watch, KeyRange.single(key), context.ticker(), new OwnKeyWatch());
   }
 
   /**

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A live view: lists its range, watches it, and lists it again if it missed events.
  *
- * <p>Only one step of its {@link ListWatch} is active at a time, so only one thread at a time changes the
- * contents. The exception is ending the view, which does not change the snapshot. No lock is held
- * while other objects are called.
+ * <p>Only one step of its {@link ListWatch} is active at a time, so only one thread at a time
+ * changes the contents. The exception is ending the view, which does not change the snapshot. No
+ * lock is held while other objects are called.
  */
 public final class RangeView implements LiveView {
   private static final Logger log = LoggerFactory.getLogger(RangeView.class);
