@@ -28,6 +28,7 @@ import io.replistore.raft.internal.membership.autopilot.AutopilotView;
 import io.replistore.raft.internal.membership.autopilot.SettingsReporter;
 import io.replistore.raft.internal.membership.change.AddressLookup;
 import io.replistore.raft.internal.membership.change.AddressUpdates;
+import io.replistore.raft.internal.membership.change.ConfiguredPeers;
 import io.replistore.raft.internal.membership.change.MemberChangeDriver;
 import io.replistore.raft.internal.membership.change.MemberChangeRequests;
 import io.replistore.raft.internal.membership.change.MembershipLeader;
@@ -110,7 +111,9 @@ final class ClusterServices {
             replication::transfer,
             others::idFor,
             others::commonVersion);
-    peers = new ConfiguredPeers(context, leader, others, state::fail);
+    peers =
+        new ConfiguredPeers(
+            context, leader, others::isConfiguredAsPeer, others::awaitsAdmission, state::fail);
     state.raiseWhen(Alarm.PEERS_MISSING, peers::isAlarming);
     splitBrain = new SplitBrainGuard(context, others, probe, () -> probesNonMembers(state));
     state.raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);

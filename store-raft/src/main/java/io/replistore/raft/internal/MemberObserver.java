@@ -5,6 +5,7 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.membership.StateNotifier;
 import io.replistore.raft.internal.membership.health.HealthView;
+import io.replistore.raft.internal.membership.health.OperatorEvents;
 import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -39,7 +40,7 @@ final class MemberObserver {
     Members members = context.members();
     OperatorEvents lines =
         new OperatorEvents(log, members.cluster(), members.self(), context.ticker(), check());
-    StateNotifier<OperatorEvents.Sight> notifier =
+    StateNotifier<OperatorEvents.Observation> notifier =
         new StateNotifier<>(
             new StateNotifier.Source<>(executor, this::check, (reported, now) -> false, isOver),
             lines::check);
@@ -47,8 +48,8 @@ final class MemberObserver {
     return notifier::close;
   }
 
-  private OperatorEvents.Sight check() {
-    return new OperatorEvents.Sight(
+  private OperatorEvents.Observation check() {
+    return new OperatorEvents.Observation(
         health.local(),
         context.leadership().reasonOfAbsence(),
         context.members().replicated(),

@@ -15,6 +15,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.disk.DamagedDirectory;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.membership.ForwardingCluster;
 import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.repair.Repairer;

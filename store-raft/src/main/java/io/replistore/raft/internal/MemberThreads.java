@@ -6,6 +6,7 @@ import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.threads.ElasticPool;
 import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.context.GatedTicker;
 import io.replistore.raft.internal.context.PauseGate;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,13 +9,13 @@ import org.slf4j.helpers.AbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /** A logger at level info that keeps its lines. */
-final class LogLines extends AbstractLogger {
+public final class LogLines extends AbstractLogger {
   private static final long serialVersionUID = 1L;
 
   private final transient List<String> lines = new ArrayList<>();
 
   /** The lines since the last call, each with its level. */
-  List<String> take() {
+  public List<String> take() {
     List<String> taken = List.copyOf(lines);
     lines.clear();
     return taken;

@@ -3,6 +3,7 @@ package io.replistore.raft.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.raft.internal.context.GatedTicker;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.RaftTimers;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.leader;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.Backoff;
@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * Fetches the ages of revisions from each leader that this member follows. Without them, a cluster
  * whose members are replaced by empty ones more often than {@code keepFor} would never compact.
  */
-final class LeaderAges implements AutoCloseable {
+public final class LeaderAges implements AutoCloseable {
   private final MemberContext context;
   private final RevisionAges ages;
   private volatile boolean closed;
@@ -23,7 +23,7 @@ final class LeaderAges implements AutoCloseable {
     this.ages = ages;
   }
 
-  static LeaderAges start(MemberContext context, RevisionAges ages) {
+  public static LeaderAges start(MemberContext context, RevisionAges ages) {
     LeaderAges started = new LeaderAges(context, ages);
     Runnable unused = context.leadership().addListener(started::onLeadership);
     started.onLeadership(context.leadership().view());

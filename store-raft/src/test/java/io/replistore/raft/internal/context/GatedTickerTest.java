@@ -1,9 +1,8 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.replistore.raft.internal.context.PauseGate;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -1,19 +1,18 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.context;
 
 import io.replistore.core.time.SystemTicker;
 import io.replistore.core.time.Ticker;
-import io.replistore.raft.internal.context.PauseGate;
 import java.time.Duration;
 
 /**
  * The system clock, with tasks that pass a {@link PauseGate}. Time advances while the gate is shut
  * and due tasks run late, as in a paused process.
  */
-final class GatedTicker implements Ticker, AutoCloseable {
+public final class GatedTicker implements Ticker, AutoCloseable {
   private final SystemTicker ticker;
   private final PauseGate gate;
 
-  GatedTicker(String threadName, PauseGate gate) {
+  public GatedTicker(String threadName, PauseGate gate) {
     this.ticker = new SystemTicker(threadName);
     this.gate = gate;
   }

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.membership.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +15,7 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.time.ManualTicker;
+import io.replistore.raft.internal.LogLines;
 import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
 import java.util.List;
@@ -41,13 +42,13 @@ class OperatorEventsTest {
   private boolean isFull;
   private long compactRevision;
   private StoreMetrics.Snapshots snapshots = StoreMetrics.Snapshots.NONE;
-  private final OperatorEvents log = new OperatorEvents(lines, "s", SELF, ticker, sight());
+  private final OperatorEvents log = new OperatorEvents(lines, "s", SELF, ticker, observation());
 
   private static Member member(MemberId id, boolean voter) {
     return new Member(id, id + ":1", voter);
   }
 
-  private OperatorEvents.Sight sight() {
+  private OperatorEvents.Observation observation() {
     MemberHealth other =
         new MemberHealth(
             member(OTHER, true),
@@ -63,12 +64,12 @@ class OperatorEventsTest {
             new Term(term),
             leader.isPresent() ? Optional.empty() : Optional.of(absence),
             List.of(other));
-    return new OperatorEvents.Sight(
+    return new OperatorEvents.Observation(
         health, reason, members, awaitsAdmission, isFull, compactRevision, snapshots);
   }
 
   private List<String> check() {
-    log.check(sight());
+    log.check(observation());
     return lines.take();
   }
 

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.membership;
 
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Arrangement;
@@ -14,7 +14,6 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.members.ClusterVersion;
-import io.replistore.raft.internal.membership.ClusterView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,10 +22,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Forwards to the cluster view of the {@link MemberAssembly} in use, and carries the application's
+ * Forwards to the cluster view of the {@code MemberAssembly} in use, and carries the application's
  * listeners and attributes over to the next one.
  */
-final class ForwardingCluster implements ClusterState {
+public final class ForwardingCluster implements ClusterState {
   private final Membership membership = new ForwardingMembership(() -> view().membership());
 
   /** The subscriptions to the current view, by what creates them. Guarded by this. */
@@ -35,7 +34,7 @@ final class ForwardingCluster implements ClusterState {
   /** Written under this object's lock. */
   private volatile ClusterView view;
 
-  ForwardingCluster(ClusterView first) {
+  public ForwardingCluster(ClusterView first) {
     view = first;
   }
 
@@ -43,7 +42,7 @@ final class ForwardingCluster implements ClusterState {
     return view;
   }
 
-  synchronized void switchTo(ClusterView next) {
+  public synchronized void switchTo(ClusterView next) {
     view.attributes(view.self()).forEach(next::setAttribute);
     view = next;
     listeners.replaceAll(
@@ -165,7 +164,7 @@ final class ForwardingCluster implements ClusterState {
   }
 
   /** Stops calling listeners; a call in progress continues. */
-  void close() {
+  public void close() {
     view.close();
   }
 }

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.membership;
 
 import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.Member;
@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Forwards to the membership of the {@link MemberAssembly} in use. */
+/** Forwards to the membership of the {@code MemberAssembly} in use. */
 record ForwardingMembership(Supplier<Membership> current) implements Membership {
   @Override
   public List<Member> list() {

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.membership.health;
 
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.LeaderAbsence;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
  * Logs state changes of a running member for operators, one line per change. It compares successive
  * observations, so short-lived flapping is not logged. Warnings include the remedy.
  */
-final class OperatorEvents {
+public final class OperatorEvents {
   /** How long a leader or member must be missing before a warning is logged. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -63,7 +63,7 @@ final class OperatorEvents {
    * @param compactRevision the start of the readable history
    * @param snapshots how many were taken and received
    */
-  record Sight(
+  public record Observation(
       ClusterHealth health,
       Optional<String> reason,
       List<Member> members,
@@ -79,7 +79,7 @@ final class OperatorEvents {
    * @param store the cluster name, which appears in every line, as does the member {@code self}
    * @param first the initial state, which is not logged as a change
    */
-  OperatorEvents(Logger log, String store, MemberId self, Ticker ticker, Sight first) {
+  public OperatorEvents(Logger log, String store, MemberId self, Ticker ticker, Observation first) {
     this.log = log;
     this.store = store;
     this.self = self;
@@ -94,7 +94,7 @@ final class OperatorEvents {
   /**
    * Logs that the cluster knows this member by the address {@code known}, not the configured one.
    */
-  static void logMove(Logger log, RaftStoreConfig config, String known) {
+  public static void logMove(Logger log, RaftStoreConfig config, String known) {
     log.info(
         "configured address differs from the one in the member table; notifying the other members"
             + " store={} member={} configured={} known={}",
@@ -105,7 +105,7 @@ final class OperatorEvents {
   }
 
   /** Logs what has changed since the last observation. */
-  synchronized void check(Sight now) {
+  public synchronized void check(Observation now) {
     checkLeader(now.health(), now.reason(), now.awaitsAdmission() ? ADMISSION_TIMEOUT : TIMEOUT);
     checkSilence(now.health());
     checkMembers(now.members());
@@ -250,7 +250,7 @@ final class OperatorEvents {
         .forEach(id -> log.info("member removed store={} member={} other={}", store, self, id));
   }
 
-  private void checkData(Sight now) {
+  private void checkData(Observation now) {
     if (now.isFull() && !isFull) {
       log.warn(
           "quota exceeded, rejecting puts: delete keys and compact, or restart all members with a larger quotaBytes store={} member={}",

@@ -1,4 +1,4 @@
-package io.replistore.raft.internal;
+package io.replistore.raft.internal.membership.change;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
@@ -9,12 +9,10 @@ import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.util.Futures;
 import io.replistore.raft.RaftStoreConfig;
-import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.Retries;
-import io.replistore.raft.internal.membership.change.MembershipLeader;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.HashSet;
@@ -24,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A larger cluster is never changed: the list may predate its membership changes.
  */
-final class ConfiguredPeers {
+public final class ConfiguredPeers {
   private static final Logger log = LoggerFactory.getLogger(ConfiguredPeers.class);
 
   /** The fewest voters that survive a failure. */
@@ -56,7 +55,8 @@ final class ConfiguredPeers {
   private final RaftStoreConfig config;
   private final Members members;
   private final MembershipLeader leader;
-  private final PeerIdentities others;
+  private final Predicate<MemberId> isConfiguredAsPeer;
+  private final Predicate<MemberId> awaitsAdmission;
   private final Consumer<StoreException> stop;
   private final Set<MemberId> probing = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isChanging = new AtomicBoolean();
@@ -77,28 +77,32 @@ final class ConfiguredPeers {
   /**
    * Creates the component.
    *
+   * @param isConfiguredAsPeer whether an instance reported that it is one of the initial members
+   * @param awaitsAdmission whether such an instance is empty, and has found that a cluster exists
    * @param stop stops this member
    */
-  ConfiguredPeers(
+  public ConfiguredPeers(
       MemberContext context,
       MembershipLeader leader,
-      PeerIdentities others,
+      Predicate<MemberId> isConfiguredAsPeer,
+      Predicate<MemberId> awaitsAdmission,
       Consumer<StoreException> stop) {
     this.context = context;
     this.config = context.config();
     this.members = context.members();
     this.leader = leader;
-    this.others = others;
+    this.isConfiguredAsPeer = isConfiguredAsPeer;
+    this.awaitsAdmission = awaitsAdmission;
     this.stop = stop;
   }
 
   /** Whether the cluster is smaller than configured because peers have not joined it. */
-  boolean isAlarming() {
+  public boolean isAlarming() {
     return isAlarming;
   }
 
   /** To be called after each round of reports. */
-  void onRound() {
+  public void onRound() {
     MemberTable table = members.table();
     List<MemberId> missing = compare(table);
     warnIfLasting(missing, table);
@@ -111,14 +115,14 @@ final class ConfiguredPeers {
     // Two voters are less available than one, so wait for the third member.
     if (table.members().size() >= Math.min(TOLERANT, config.peers().size())) {
       learners(table).stream()
-          .filter(others::isConfiguredAsPeer)
+          .filter(isConfiguredAsPeer)
           .findFirst()
           .ifPresent(id -> change(new MemberChange.Promote(id)));
     }
   }
 
   /** To be called on open and when the table has changed. */
-  void onTable() {
+  public void onTable() {
     List<MemberId> unused = compare(members.table());
   }
 
@@ -183,7 +187,7 @@ final class ConfiguredPeers {
         () -> context.calls().callAt(address, id, RpcCodec.Kind.REPORT, requester, PROBE_TIMEOUT),
         (response, error) -> {
           probing.remove(id);
-          if (response instanceof RpcCodec.Response.Done && others.awaitsAdmission(id)) {
+          if (response instanceof RpcCodec.Response.Done && awaitsAdmission.test(id)) {
             change(new MemberChange.AddLearner(id, address));
           } else if (error != null && isOtherCluster(error) && members.isOnlyVoter()) {
             stop.accept(splitBrain(id, address));
