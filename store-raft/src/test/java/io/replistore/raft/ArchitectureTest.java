@@ -134,7 +134,16 @@ class ArchitectureTest {
 
   @Test
   void libraries_areKnownToFewPackages() {
-    knownTo("alipay..", "jraft", "disk", "memory", "apply", "snapshot", "bootstrap", "rpc");
+    knownTo(
+        "alipay..",
+        "jraft",
+        "jraft.timer",
+        "disk",
+        "memory",
+        "apply",
+        "snapshot",
+        "bootstrap",
+        "rpc");
     knownTo("protobuf..", "jraft", "snapshot", "bootstrap", "rpc");
     knownTo("netty..", "transport.tcp");
     knownTo("caucho..", "wire");

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.raft.internal.context.GatedTicker;
 import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.jraft.RaftTimers;
+import io.replistore.raft.internal.jraft.timer.RaftTimers;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

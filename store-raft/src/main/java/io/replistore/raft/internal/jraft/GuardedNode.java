@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft;
 
+import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.VoteGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.Status;

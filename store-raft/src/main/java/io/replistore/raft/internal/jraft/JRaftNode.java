@@ -10,6 +10,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.ErrorType;

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.jraft;
 
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;

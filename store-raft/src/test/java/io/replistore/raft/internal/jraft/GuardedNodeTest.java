@@ -6,6 +6,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
+import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;

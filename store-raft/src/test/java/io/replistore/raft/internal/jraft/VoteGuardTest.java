@@ -8,6 +8,7 @@ import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.FakePort;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.Members;
+import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.VoteGuard;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;

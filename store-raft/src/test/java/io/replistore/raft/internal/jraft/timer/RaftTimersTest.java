@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.jraft;
+package io.replistore.raft.internal.jraft.timer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

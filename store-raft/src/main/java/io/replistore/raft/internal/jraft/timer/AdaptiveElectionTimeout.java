@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.jraft;
+package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public final class AdaptiveElectionTimeout {
   private static final Duration CALM = Duration.ofSeconds(5);
 
   /** The leader sends this many heartbeats in a configured election timeout. */
-  static final int HEARTBEATS = 5;
+  public static final int HEARTBEATS = 5;
 
   /** The weight of the newest sample in the average. */
   private static final double WEIGHT = 1.0 / 16;
@@ -58,7 +58,7 @@ public final class AdaptiveElectionTimeout {
   }
 
   /** Calls {@code changed} whenever the timeout changes, on any thread. */
-  synchronized void whenChanged(Runnable changed) {
+  public synchronized void whenChanged(Runnable changed) {
     listener = changed;
   }
 
@@ -68,7 +68,7 @@ public final class AdaptiveElectionTimeout {
   }
 
   /** The number of heartbeats per current timeout. The heartbeat interval stays constant. */
-  synchronized int heartbeats() {
+  public synchronized int heartbeats() {
     return HEARTBEATS * stretch;
   }
 
@@ -103,7 +103,7 @@ public final class AdaptiveElectionTimeout {
    * time after the response to the previous one, so a follower can derive the round-trip time from
    * the gap.
    */
-  void onHeartbeat(long term) {
+  public void onHeartbeat(long term) {
     long now = ticker.nanos();
     long silence;
     synchronized (this) {

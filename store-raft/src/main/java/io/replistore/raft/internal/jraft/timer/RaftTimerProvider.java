@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.jraft;
+package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.SPI;

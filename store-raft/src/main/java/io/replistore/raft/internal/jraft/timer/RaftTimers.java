@@ -1,4 +1,4 @@
-package io.replistore.raft.internal.jraft;
+package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.util.DaemonThread;
@@ -67,7 +67,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
    * until it has started: a single node starts an election as its last startup step, and fails if a
    * timer has already started one.
    */
-  boolean use(BooleanSupplier start) {
+  public boolean use(BooleanSupplier start) {
     CountDownLatch end = new CountDownLatch(1);
     started = end;
     CURRENT.set(this);
