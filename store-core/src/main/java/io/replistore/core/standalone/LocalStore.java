@@ -16,14 +16,12 @@ import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.state.LessorListener;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StateThreads;
+import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.lease.LeaseProposals;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
 import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.threads.Dispatcher;
-import io.replistore.core.threads.ElasticPool;
-import io.replistore.core.time.SystemTicker;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Closer;
 import java.time.Duration;
@@ -31,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 
 /** A single-member store without replication: proposals are applied immediately. */
 public final class LocalStore {
@@ -42,7 +39,7 @@ public final class LocalStore {
 
   private final Closer closer = new Closer();
   private final CallerRunsDispatcher inline = new CallerRunsDispatcher();
-  private final Optional<Threads> threads;
+  private final Optional<StoreThreads> threads;
   private final Lessor lessor;
   private final LocalState state;
   private final LocalLog log;
@@ -53,12 +50,15 @@ public final class LocalStore {
       StoreLimits limits,
       Optional<Ticker> given,
       AutoCompaction autoCompaction) {
-    Ticker clock = given.orElseGet(this::newClock);
-    threads = given.isPresent() ? Optional.empty() : Optional.of(new Threads(clock));
+    threads =
+        given.isPresent()
+            ? Optional.empty()
+            : Optional.of(new StoreThreads("replistore-", 1, () -> {}));
+    Ticker clock = given.orElseGet(() -> threads.orElseThrow().ticker());
     try {
-      closer.add(() -> threads.ifPresent(Threads::close));
+      closer.add(() -> threads.ifPresent(StoreThreads::close));
       closer.add(inline::settle);
-      Dispatcher dispatcher = threads.map(t -> Dispatcher.on(t.dispatch)).orElse(inline);
+      Dispatcher dispatcher = threads.map(t -> t.ofState().dispatcher()).orElse(inline);
       AfterApply afterApply = new AfterApply();
       Ticker ticker = new SettlingTicker(clock, dispatcher);
       // With a manual clock the smallest tick costs nothing, and leases expire exactly on time.
@@ -73,7 +73,7 @@ public final class LocalStore {
               CACHE_BYTES_MAX,
               ticker,
               threads
-                  .map(t -> t.ofState(dispatcher))
+                  .map(StoreThreads::ofState)
                   .orElseGet(() -> new StateThreads(dispatcher, afterApply)),
               new LessorListener(lessor));
       closer.add(state::close);
@@ -87,18 +87,12 @@ public final class LocalStore {
           new QuotaManager(
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
       closer.add(space::close);
-      closer.add(() -> threads.ifPresent(Threads::beginClosing));
+      closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
       engine = newEngine(space.writes());
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
     }
-  }
-
-  private Ticker newClock() {
-    SystemTicker clock = new SystemTicker("replistore-timer");
-    closer.add(clock::close);
-    return clock;
   }
 
   /**
@@ -121,9 +115,10 @@ public final class LocalStore {
   }
 
   private StoreEngine newEngine(Proposer writes) {
-    Executor callbacks = threads.<Executor>map(t -> t.callbacks).orElse(this::callInline);
-    Executor ownCallbacks = threads.<Executor>map(t -> t.dispatch).orElse(this::callInline);
-    Executor listeners = threads.<Executor>map(t -> t.listeners).orElse(this::callInline);
+    Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
+    Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
+    Executor listeners =
+        threads.<Executor>map(t -> t.ofState().listeners()).orElse(this::callInline);
     return new StoreEngine(
         state,
         new StoreEngine.Seams(
@@ -136,7 +131,7 @@ public final class LocalStore {
             ownCallbacks,
             REQUEST_TIMEOUT,
             closer::run,
-            () -> threads.map(Threads::isOneOfThem).orElse(false)));
+            () -> threads.map(StoreThreads::isInside).orElse(false)));
   }
 
   /**
@@ -147,54 +142,6 @@ public final class LocalStore {
     inline.execute(task);
     if (!log.isApplying()) {
       inline.settle();
-    }
-  }
-
-  /** The threads of a store that uses the system clock. */
-  private static final class Threads {
-    final ElasticPool dispatch;
-    final ElasticPool listeners;
-    final ElasticPool catchUp;
-
-    /** Not the same pool as for listeners, because a listener may wait for a future. */
-    final ElasticPool callbacks;
-
-    final ExecutorService background = DaemonThreads.pool("replistore-background", 1);
-    final ExecutorService compaction = DaemonThreads.pool("replistore-compaction", 1);
-
-    private volatile long waitsUntil = System.nanoTime();
-
-    Threads(Ticker ticker) {
-      dispatch = new ElasticPool("replistore-dispatch", 2, ticker, () -> {});
-      listeners = new ElasticPool("replistore-listener", 2, ticker, () -> {});
-      catchUp = new ElasticPool("replistore-catchup", 1, ticker, () -> {});
-      callbacks = new ElasticPool("replistore-callback", 2, ticker, () -> {});
-    }
-
-    StateThreads ofState(Dispatcher dispatcher) {
-      return new StateThreads(dispatcher, background, compaction, listeners, catchUp);
-    }
-
-    private List<ElasticPool> elastic() {
-      return List.of(listeners, catchUp, callbacks, dispatch);
-    }
-
-    /** Whether the calling thread is one of these. */
-    boolean isOneOfThem() {
-      return DaemonThreads.isInside(background)
-          || DaemonThreads.isInside(compaction)
-          || elastic().stream().anyMatch(ElasticPool::isInside);
-    }
-
-    /** Starts the timeout for application callbacks that are still running. */
-    void beginClosing() {
-      waitsUntil = System.nanoTime() + ElasticPool.CLOSE_WAIT.toNanos();
-    }
-
-    void close() {
-      elastic().forEach(pool -> pool.close(waitsUntil));
-      DaemonThreads.close(background);
-      DaemonThreads.close(compaction);
     }
   }
 

@@ -1,13 +1,13 @@
 package io.replistore.core.threads;
 
-import io.replistore.core.util.DaemonThread;
+import io.replistore.core.time.Deadline;
+import io.replistore.core.util.DaemonThreadFactory;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A pool of daemon threads that start on demand and exit when idle. They use the context class
@@ -19,8 +19,7 @@ public class DaemonPool extends ThreadPoolExecutor {
   private final String name;
   private final Runnable gate;
   private final Set<Worker> alive = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger number = new AtomicInteger();
-  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+  private final DaemonThreadFactory factory;
 
   /**
    * A pool of {@code size} threads, called {@code name} with a number.
@@ -33,17 +32,14 @@ public class DaemonPool extends ThreadPoolExecutor {
     super(size, size, IDLE_SECONDS, TimeUnit.SECONDS, tasks);
     this.name = name;
     this.gate = gate;
-    setThreadFactory(this::newWorker);
+    this.factory = DaemonThreadFactory.numbered(name + "-");
+    setThreadFactory(Worker::new);
     allowCoreThreadTimeOut(true);
-  }
-
-  private Thread newWorker(Runnable task) {
-    return new Worker(task, name + "-" + number.incrementAndGet());
   }
 
   /** Whether the caller is one of its threads. */
   public final boolean isInside() {
-    return Thread.currentThread() instanceof Worker worker && worker.pool() == this;
+    return factory.isInside();
   }
 
   /** The live threads. */
@@ -54,12 +50,12 @@ public class DaemonPool extends ThreadPoolExecutor {
   /** Also joins the threads, because a pool reports termination shortly before they exit. */
   @Override
   public final boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-    long end = System.nanoTime() + unit.toNanos(timeout);
+    Deadline deadline = Deadline.inRealTime(Duration.ofNanos(unit.toNanos(timeout)));
     if (!super.awaitTermination(timeout, unit)) {
       return false;
     }
     for (Thread thread : alive) {
-      TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
+      TimeUnit.NANOSECONDS.timedJoin(thread, deadline.leftNanos());
     }
     return alive.stream().noneMatch(Thread::isAlive);
   }
@@ -74,16 +70,12 @@ public class DaemonPool extends ThreadPoolExecutor {
     return name;
   }
 
-  /** A thread that knows its pool. */
-  final class Worker extends DaemonThread {
+  /** A thread of this pool. */
+  final class Worker extends DaemonThreadFactory.DaemonThread {
     private final ThreadActivity progress = new ThreadActivity();
 
-    Worker(Runnable task, String name) {
-      super(task, name, loader);
-    }
-
-    DaemonPool pool() {
-      return DaemonPool.this;
+    Worker(Runnable task) {
+      super(task, factory);
     }
 
     ThreadActivity progress() {

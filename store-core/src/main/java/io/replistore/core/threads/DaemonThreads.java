@@ -1,6 +1,8 @@
 package io.replistore.core.threads;
 
+import io.replistore.core.time.Deadline;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -41,15 +43,32 @@ public final class DaemonThreads {
    * end the wait, and its flag is preserved.
    */
   public static void close(ExecutorService pool) {
+    close(pool, Deadline.inRealTime(CLOSE_WAIT));
+  }
+
+  /**
+   * Closes {@code pools} within one {@link #CLOSE_WAIT}. Their queued tasks still run if the caller
+   * was interrupted before.
+   */
+  public static void closeAll(List<ExecutorService> pools) {
+    pools.forEach(ExecutorService::shutdown);
+    boolean interrupted = Thread.interrupted();
+    Deadline deadline = Deadline.inRealTime(CLOSE_WAIT);
+    pools.forEach(pool -> close(pool, deadline));
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void close(ExecutorService pool, Deadline deadline) {
     pool.shutdown();
     if (isInside(pool)) {
       return;
     }
     boolean interrupted = false;
-    long end = System.nanoTime() + CLOSE_WAIT.toNanos();
     while (true) {
       try {
-        if (!pool.awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        if (!pool.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS)) {
           pool.shutdownNow();
           log.warn("an application callback is still running after close pool={}", pool);
         }

@@ -1,5 +1,6 @@
 package io.replistore.core.threads;
 
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -257,15 +258,15 @@ public final class ElasticPool extends DaemonPool {
   /**
    * Shuts the pool down and waits for its tasks to finish and its threads to exit. A thread of the
    * pool itself does not wait, and a call that is exiting the JVM is not waited for, because it
-   * waits for the shutdown hooks. At {@code endNanos}, running calls are interrupted and this
+   * waits for the shutdown hooks. At {@code deadline}, running calls are interrupted and this
    * method returns. Queued tasks still run, since application futures may depend on them. An
    * interrupt does not end the wait, and its flag is preserved.
    */
-  public void close(long endNanos) {
+  public void close(Deadline deadline) {
     shutdown();
     if (isInside()) {
       replaceAll();
-    } else if (!awaitEnd(endNanos)) {
+    } else if (!awaitEnd(deadline)) {
       log.warn("closed without waiting for a callback that is still running pool={}", this);
       workers().forEach(Thread::interrupt);
       replaceAll();
@@ -273,14 +274,14 @@ public final class ElasticPool extends DaemonPool {
   }
 
   /** Returns false if further waiting is pointless. */
-  private boolean awaitEnd(long endNanos) {
+  private boolean awaitEnd(Deadline deadline) {
     boolean interrupted = false;
     boolean ended = false;
     boolean isGivenUp = false;
     while (!ended && !isGivenUp) {
       try {
         ended = awaitTermination(CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-        isGivenUp = System.nanoTime() - endNanos >= 0 || isOnlyExiting();
+        isGivenUp = deadline.isOver() || isOnlyExiting();
       } catch (InterruptedException e) {
         interrupted = true;
       }

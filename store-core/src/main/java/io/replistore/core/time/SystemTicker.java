@@ -1,12 +1,11 @@
 package io.replistore.core.time;
 
-import io.replistore.core.util.DaemonThread;
+import io.replistore.core.util.DaemonThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,22 +19,16 @@ public final class SystemTicker implements Ticker, AutoCloseable {
   private static final long DELAY_NANOS_MAX = Long.MAX_VALUE / 2;
 
   private final ScheduledThreadPoolExecutor executor;
-  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
-  private volatile @Nullable Thread thread;
+  private final DaemonThreadFactory factory;
 
   /** Starts the thread {@code threadName} when something is first scheduled. */
   public SystemTicker(String threadName) {
     // A task may schedule its successor while the clock is being closed; that is not an error.
     ThreadPoolExecutor.DiscardPolicy whenClosed = new ThreadPoolExecutor.DiscardPolicy();
-    executor = new ScheduledThreadPoolExecutor(1, task -> start(task, threadName), whenClosed);
+    factory = DaemonThreadFactory.named(threadName);
+    executor = new ScheduledThreadPoolExecutor(1, factory, whenClosed);
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-  }
-
-  private Thread start(Runnable work, String threadName) {
-    Thread created = new DaemonThread(work, threadName, loader);
-    thread = created;
-    return created;
   }
 
   @Override
@@ -73,7 +66,7 @@ public final class SystemTicker implements Ticker, AutoCloseable {
   @Override
   public void close() {
     executor.shutdown();
-    if (Thread.currentThread() != thread) {
+    if (!factory.isInside()) {
       awaitEnd();
     }
   }

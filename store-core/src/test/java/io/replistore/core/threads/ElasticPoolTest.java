@@ -1,9 +1,9 @@
 package io.replistore.core.threads;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class ElasticPoolTest {
   @AfterEach
   void close() {
     resume.countDown();
-    pool.close(System.nanoTime() + SECONDS.toNanos(30));
+    pool.close(Deadline.inRealTime(Duration.ofSeconds(30)));
     assertThat(pool.isTerminated()).isTrue();
   }
 
@@ -140,7 +140,7 @@ class ElasticPoolTest {
         });
     CompletableFuture<Void> ran = CompletableFuture.runAsync(() -> {}, late);
 
-    late.close(System.nanoTime() + SECONDS.toNanos(30));
+    late.close(Deadline.inRealTime(Duration.ofSeconds(30)));
 
     assertThat(ran).isDone();
   }
@@ -153,7 +153,7 @@ class ElasticPoolTest {
     late.execute(last::join);
     late.execute(() -> last.complete(null));
 
-    late.close(System.nanoTime());
+    late.close(Deadline.inRealTime(Duration.ZERO));
 
     await().until(last::isDone);
     await().until(late::isTerminated);
@@ -172,7 +172,7 @@ class ElasticPoolTest {
             pool);
 
     closing.interrupt();
-    pool.close(System.nanoTime() + SECONDS.toNanos(30));
+    pool.close(Deadline.inRealTime(Duration.ofSeconds(30)));
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(sawItWait).isCompleted();

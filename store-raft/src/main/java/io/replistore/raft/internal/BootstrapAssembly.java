@@ -2,6 +2,7 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.members.Incarnation;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.BackupStage;
@@ -57,7 +58,7 @@ final class BootstrapAssembly implements AutoCloseable {
       MemberDisk disk,
       PeerIdentities others,
       HeaderProbe probe,
-      MemberThreads threads) {
+      StoreThreads threads) {
     this.context = context;
     this.config = context.config();
     this.members = context.members();

@@ -6,6 +6,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LeaseListener;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
@@ -44,7 +45,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ final class MemberAssembly implements AutoCloseable {
   private final Members members;
   private final LeaderTracker leadership;
   private final MemberDisk disk;
-  private final MemberThreads threads;
+  private final RaftThreads threads;
   private final LocalState state;
   private final ClusterIdGuard clusterId;
   private final PeerIdentities others;
@@ -84,7 +84,7 @@ final class MemberAssembly implements AutoCloseable {
    * What the components are built on. The caller closes it after them.
    *
    * @param threads run this incarnation's tasks
-   * @param events runs application code
+   * @param storeThreads run application code
    * @param leases receives the listener for applied lease changes
    * @param damage what kept the disk or the state from opening; the Raft node then does not start
    */
@@ -92,8 +92,8 @@ final class MemberAssembly implements AutoCloseable {
       Members members,
       MemberDisk disk,
       LocalState state,
-      MemberThreads threads,
-      Executor events,
+      RaftThreads threads,
+      StoreThreads storeThreads,
       Consumer<LeaseListener> leases,
       @Nullable CorruptionException damage) {}
 
@@ -124,7 +124,7 @@ final class MemberAssembly implements AutoCloseable {
       RpcCalls calls = new RpcCalls(members, others, threads.calls(), threads.urgent());
       MemberClock timing = MemberClock.of(threads.ticker(), threads.calls());
       context = new MemberContext(config, members, leadership, timing, calls);
-      bootstrap = new BootstrapAssembly(context, disk, others, calls, threads);
+      bootstrap = new BootstrapAssembly(context, disk, others, calls, base.storeThreads());
       closer.add(bootstrap::close);
       leadership.explainBy(this::reasonWithoutLeader);
       node = new MemberNode(context, state);
@@ -138,7 +138,8 @@ final class MemberAssembly implements AutoCloseable {
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
       countApplied(metrics);
       clusterParts =
-          new ClusterServices(context, state, requests, node, others, calls, base.events());
+          new ClusterServices(
+              context, state, requests, node, others, calls, base.storeThreads().events());
       PeerRequestHandler handler =
           new PeerRequestHandler(context, state, requests, clusterParts, node);
       cluster =
@@ -148,7 +149,7 @@ final class MemberAssembly implements AutoCloseable {
               clusterParts.membership(),
               clusterParts.health(),
               clusterParts.attributes(),
-              base.events());
+              base.storeThreads().events());
       surveyor = new PeerReportCollector(context, others);
       state.whenFailed(this::onFailure);
       CloneCheck clones = new CloneCheck(context, disk::recordClone);

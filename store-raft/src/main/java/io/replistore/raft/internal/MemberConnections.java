@@ -44,7 +44,7 @@ final class MemberConnections implements AutoCloseable {
       MemberContext context,
       PeerIdentities others,
       PeerRequestHandler handler,
-      MemberThreads threads,
+      RaftThreads threads,
       Network network) {
     this.context = context;
     Members members = context.members();

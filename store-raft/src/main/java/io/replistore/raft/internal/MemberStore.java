@@ -8,6 +8,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.compaction.QuotaManager;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.util.Closer;
@@ -37,14 +38,14 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   private final boolean repairs;
   private final Closer closer = new Closer();
   private final ForwardingServices current = new ForwardingServices();
-  private final MemberThreads threads;
+  private final StoreThreads threads;
   private final LocalState state;
   private final ForwardingCluster cluster;
   private final ReplicatedStore store;
 
   // Replaced by the repair thread.
   private volatile MemberDisk disk;
-  private volatile MemberThreads raftThreads;
+  private volatile RaftThreads raftThreads;
   private volatile Members members;
 
   /** What kept the disk or the state from opening. */
@@ -71,9 +72,9 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     try {
       disk = openDisk();
       closer.add(() -> disk.close());
-      threads = newThreads();
+      threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);
       closer.add(threads::close);
-      raftThreads = newThreads();
+      raftThreads = newRaftThreads();
       closer.add(() -> raftThreads.close());
       state = openState();
       closer.add(this::closeState);
@@ -105,8 +106,12 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     }
   }
 
-  private MemberThreads newThreads() {
-    return new MemberThreads(config.self(), environment.gate());
+  private RaftThreads newRaftThreads() {
+    return new RaftThreads(threadPrefix(), threads.newTicker(), environment.gate());
+  }
+
+  private String threadPrefix() {
+    return "replistore-" + config.self() + "-";
   }
 
   /** A member whose disk cannot be opened still needs a stand-in, to query the other members. */
@@ -154,7 +159,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
         environment,
         counts,
         new MemberAssembly.Base(
-            members, disk, state, raftThreads, threads.events(), current::notifyLeases, found));
+            members, disk, state, raftThreads, threads, current::notifyLeases, found));
   }
 
   private StoreEngine newStore(QuotaManager space, Runnable onClose) {
@@ -209,7 +214,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
           return disk.openState();
         });
     members = Members.of(config);
-    raftThreads = newThreads();
+    raftThreads = newRaftThreads();
     current.set(newParts(null));
     cluster.switchTo(parts().cluster());
   }

@@ -3,7 +3,8 @@ package io.replistore.raft.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.raft.internal.context.GatedTicker;
+import io.replistore.core.threads.ScopedTicker;
+import io.replistore.core.time.SystemTicker;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.timer.RaftTimers;
 import java.time.Duration;
@@ -117,7 +118,8 @@ class PauseGateTest {
 
   @Test
   void ticker_gateIsShut_timeContinuesButTasksWait() throws InterruptedException {
-    try (GatedTicker ticker = new GatedTicker("ticker-test", gate)) {
+    try (SystemTicker clock = new SystemTicker("ticker-test");
+        ScopedTicker ticker = new ScopedTicker(clock, gate::pass)) {
       gate.shut();
       CountDownLatch acted = new CountDownLatch(1);
       long before = ticker.nanos();

@@ -1,7 +1,7 @@
 package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.core.threads.DaemonThreads;
-import io.replistore.core.util.DaemonThread;
+import io.replistore.core.util.DaemonThreadFactory;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.timer.Timeout;
@@ -13,7 +13,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +49,10 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   RaftTimers(String threadPrefix, PauseGate gate, LongSupplier clock) {
     this.gate = gate;
     this.clock = clock;
-    AtomicInteger number = new AtomicInteger();
-    ClassLoader loader = Thread.currentThread().getContextClassLoader();
     executor =
         new ScheduledThreadPoolExecutor(
             THREADS,
-            task -> new DaemonThread(task, threadPrefix + number.incrementAndGet(), loader),
+            DaemonThreadFactory.numbered(threadPrefix),
             // The node is being closed, so its tasks are no longer needed.
             new ThreadPoolExecutor.DiscardPolicy());
     executor.setRemoveOnCancelPolicy(true);

@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.transport.inprocess;
 
-import io.replistore.core.util.DaemonThread;
+import io.replistore.core.util.DaemonThreadFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -19,7 +19,7 @@ public final class EventLoop {
   private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
   private static final long END_SECONDS_MAX = 10;
 
-  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+  private final DaemonThreadFactory factory = DaemonThreadFactory.named("replistore-network");
 
   // Both guarded by this.
   private @Nullable ScheduledThreadPoolExecutor executor;
@@ -35,7 +35,7 @@ public final class EventLoop {
   }
 
   private Thread newThread(Runnable work) {
-    Thread created = new DaemonThread(work, "replistore-network", loader);
+    Thread created = factory.newThread(work);
     thread = created;
     return created;
   }

@@ -2,7 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.time.Deadline;
-import io.replistore.core.util.DaemonThread;
+import io.replistore.core.util.DaemonThreadFactory;
 import io.replistore.raft.shaded.netty.channel.EventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.nio.NioEventLoopGroup;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
@@ -12,7 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +22,6 @@ final class TcpThreads implements AutoCloseable {
   private static final int HANDSHAKES_MAX = 2;
   private static final long END_SECONDS_MAX = 10;
 
-  private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final List<Thread> started = new CopyOnWriteArrayList<>();
   private final EventLoopGroup loop;
   private final ExecutorService names;
@@ -31,14 +29,13 @@ final class TcpThreads implements AutoCloseable {
 
   TcpThreads(String member) {
     String prefix = "replistore-" + member + "-";
-    ThreadFactory factory = work -> newThread(work, prefix + "network");
-    loop = new NioEventLoopGroup(1, factory);
+    ThreadFactory factory = DaemonThreadFactory.named(prefix + "network");
+    loop = new NioEventLoopGroup(1, (ThreadFactory) work -> track(factory.newThread(work)));
     names = DaemonThreads.pool(prefix + "names", NAMES_MAX);
     handshakes = DaemonThreads.pool(prefix + "handshake", HANDSHAKES_MAX);
   }
 
-  private Thread newThread(Runnable work, String name) {
-    Thread thread = new DaemonThread(work, name, loader);
+  private Thread track(Thread thread) {
     started.add(thread);
     return thread;
   }

@@ -3,7 +3,8 @@ package io.replistore.raft.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.replistore.api.cluster.MemberId;
+import io.replistore.core.threads.ScopedTicker;
+import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.PauseGate;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -13,31 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class MemberThreadsTest {
-  /** As when a listener closes the store. */
-  @Test
-  void close_fromOneOfItsThreads_doesNotWaitForItself() throws Exception {
-    MemberThreads threads = new MemberThreads(MemberId.of("a"), new PauseGate());
-    CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-
-    threads
-        .dispatch()
-        .execute(
-            () -> {
-              threads.close();
-              interrupted.complete(Thread.currentThread().isInterrupted());
-            });
-
-    assertThat(interrupted.get()).isFalse();
-    assertThat(threads.dispatch().awaitTermination(2, TimeUnit.MINUTES)).isTrue();
-  }
-
+class RaftThreadsTest {
   @Test
   void rejecting_noThreadCanBeMade_rejectsTheTaskAndNeverRunsIt() {
     AtomicInteger runs = new AtomicInteger();
     StarvedPool pool = new StarvedPool();
 
-    assertThatThrownBy(() -> MemberThreads.rejecting(pool).execute(runs::incrementAndGet))
+    assertThatThrownBy(() -> RaftThreads.rejecting(pool).execute(runs::incrementAndGet))
         .isInstanceOf(RejectedExecutionException.class);
     pool.getQueue().remove().run();
 
@@ -48,7 +31,8 @@ class MemberThreadsTest {
   /** As for all requests of other members: otherwise the connection would be lost. */
   @Test
   void urgent_cannotTakeMore_rejectsTheRequest() {
-    MemberThreads threads = new MemberThreads(MemberId.of("a"), new PauseGate());
+    RaftThreads threads =
+        new RaftThreads("test-", new ScopedTicker(new ManualTicker(), () -> {}), new PauseGate());
     CompletableFuture<Void> end = new CompletableFuture<>();
 
     assertThatThrownBy(
