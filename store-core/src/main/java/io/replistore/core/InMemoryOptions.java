@@ -6,6 +6,7 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The options of an in-memory store.
@@ -17,14 +18,25 @@ import java.util.Optional;
  * @param ticker the clock of the store; empty for the system clock
  * @param limits the limits of the store
  * @param autoCompaction the retention policy for automatic compaction
+ * @param memoryBytes the memory budget; empty for the default
  */
 public record InMemoryOptions(
-    Optional<Ticker> ticker, StoreLimits limits, AutoCompaction autoCompaction) {
+    Optional<Ticker> ticker,
+    StoreLimits limits,
+    AutoCompaction autoCompaction,
+    OptionalLong memoryBytes) {
   /** Checks that no component is null. */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
     Objects.requireNonNull(limits, "limits");
     Objects.requireNonNull(autoCompaction, "autoCompaction");
+    Objects.requireNonNull(memoryBytes, "memoryBytes");
+  }
+
+  /** Creates options with the default memory budget. */
+  public InMemoryOptions(
+      Optional<Ticker> ticker, StoreLimits limits, AutoCompaction autoCompaction) {
+    this(ticker, limits, autoCompaction, OptionalLong.empty());
   }
 
   /**
@@ -43,7 +55,7 @@ public record InMemoryOptions(
    * that call returns. Closing the store does not close the ticker.
    */
   public InMemoryOptions ticker(Ticker changed) {
-    return new InMemoryOptions(Optional.of(changed), limits, autoCompaction);
+    return new InMemoryOptions(Optional.of(changed), limits, autoCompaction, memoryBytes);
   }
 
   /**
@@ -51,11 +63,19 @@ public record InMemoryOptions(
    * never queued in this store.
    */
   public InMemoryOptions limits(StoreLimits changed) {
-    return new InMemoryOptions(ticker, changed, autoCompaction);
+    return new InMemoryOptions(ticker, changed, autoCompaction, memoryBytes);
   }
 
   /** Sets the compaction rule. With a manual clock, scheduled compactions run when it is moved. */
   public InMemoryOptions autoCompaction(AutoCompaction changed) {
-    return new InMemoryOptions(ticker, limits, changed);
+    return new InMemoryOptions(ticker, limits, changed, memoryBytes);
+  }
+
+  /**
+   * Sets the budget from which the limits for caches, responses and watch events derive. The data
+   * itself is not counted. At least 48 MiB; by default, and at most, 3/4 of the heap.
+   */
+  public InMemoryOptions memoryBytes(long bytes) {
+    return new InMemoryOptions(ticker, limits, autoCompaction, OptionalLong.of(bytes));
   }
 }

@@ -3,6 +3,7 @@ package io.replistore.core;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.core.engine.state.StateRestorer;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.function.UnaryOperator;
@@ -32,8 +33,7 @@ public final class InMemoryStore {
   /** Creates an empty store, which the caller must close. */
   public static ReplicatedStore create(UnaryOperator<InMemoryOptions> options) {
     InMemoryOptions chosen = options.apply(InMemoryOptions.DEFAULT);
-    return LocalStore.open(
-        new InMemoryStorage(), chosen.limits(), chosen.ticker(), chosen.autoCompaction());
+    return open(new InMemoryStorage(), chosen);
   }
 
   /**
@@ -65,6 +65,12 @@ public final class InMemoryStore {
     InMemoryStorage storage = new InMemoryStorage();
     new StateRestorer(restored.apply(RestoreOptions.DEFAULT), chosen.limits())
         .load(backup.source(), storage, 0, 0);
-    return LocalStore.open(storage, chosen.limits(), chosen.ticker(), chosen.autoCompaction());
+    return open(storage, chosen);
+  }
+
+  private static ReplicatedStore open(InMemoryStorage storage, InMemoryOptions options) {
+    MemoryBudget memory = MemoryBudget.onHeap(options.memoryBytes());
+    return LocalStore.open(
+        storage, options.limits(), options.ticker(), options.autoCompaction(), memory);
   }
 }

@@ -54,6 +54,8 @@ class ArchitectureTest {
         .consideringOnlyDependenciesInLayers()
         .layer("util")
         .definedBy("io.replistore.core.util..")
+        .layer("memory")
+        .definedBy("io.replistore.core.memory..")
         .layer("time")
         .definedBy("io.replistore.core.time..")
         .layer("threads")
@@ -87,6 +89,8 @@ class ArchitectureTest {
         .layer("core")
         .definedBy(CORE)
         .whereLayer("util")
+        .mayNotAccessAnyLayer()
+        .whereLayer("memory")
         .mayNotAccessAnyLayer()
         .whereLayer("core")
         .mayNotBeAccessedByAnyLayer()
@@ -135,7 +139,7 @@ class ArchitectureTest {
             name ->
                 name.equals(CORE)
                     || name.matches(
-                        "io\\.replistore\\.core\\.(util|time|threads|storage|members|codec|mvcc|command|watch|lease"
+                        "io\\.replistore\\.core\\.(util|memory|time|threads|storage|members|codec|mvcc|command|watch|lease"
                             + "|recipes|apply|backup|health|engine|standalone)(\\..*)?"));
   }
 
@@ -155,6 +159,7 @@ class ArchitectureTest {
                 .and(
                     resideOutsideOfPackages(
                         "io.replistore.core.recipes..",
+                        "io.replistore.core.memory..",
                         "io.replistore.core.threads..",
                         "io.replistore.core.time..",
                         "io.replistore.core.util..")))
@@ -191,6 +196,16 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("org.rocksdb..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void heapSize_isReadOnlyByTheMemoryBudget() {
+    noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName(CORE + ".memory.MemoryBudget")
+        .should()
+        .callMethod(Runtime.class, "maxMemory")
         .check(CLASSES);
   }
 

@@ -2,6 +2,7 @@ package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.internal.wire.MemberSettings;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -16,7 +17,6 @@ final class ConfigChecks {
 
   private static final Duration ELECTION_TIMEOUT_MIN = Duration.ofMillis(50);
   private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofMinutes(1);
-  private static final long ROCKSDB_MEMORY_BYTES_MIN = 16L << 20;
 
   /** On a slow network, a larger request would delay heartbeats until another leader is elected. */
   private static final int REQUEST_BYTES_CEILING = 8 << 20;
@@ -38,7 +38,8 @@ final class ConfigChecks {
     requireAtLeast("snapshotEntries", config.snapshotEntries(), 1);
     requireAtLeast("snapshotLogBytes", config.snapshotLogBytes(), 1);
     requireAtLeast("snapshotBytesPerSecond", config.snapshotBytesPerSecond(), 1 << 20);
-    requireAtLeast("rocksDbMemoryBytes", config.rocksDbMemoryBytes(), ROCKSDB_MEMORY_BYTES_MIN);
+    requireAtLeast(
+        "rocksDbMemoryBytes", config.rocksDbMemoryBytes(), MemoryBudget.ROCKSDB_BYTES_MIN);
     requireAtLeast("cacheBytes", config.cacheBytes(), 0);
     if (!config.corruptionCheckInterval().isZero()) {
       requireRange(

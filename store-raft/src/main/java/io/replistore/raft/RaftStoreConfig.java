@@ -5,6 +5,7 @@ import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.internal.bootstrap.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +38,6 @@ public final class RaftStoreConfig {
   /** The default peer port. */
   private static final int PORT = 7400;
 
-  /** The default cache size is the maximum heap size divided by this. */
-  private static final int CACHE_PARTS_OF_HEAP = 16;
-
   private final String clusterName;
   private final MemberId self;
   private final String selfAddress;
@@ -55,6 +54,7 @@ public final class RaftStoreConfig {
   private final long snapshotEntries;
   private final long snapshotLogBytes;
   private final long snapshotBytesPerSecond;
+  private final long memoryBytes;
   private final long rocksDbMemoryBytes;
   private final long cacheBytes;
   private final AutoCompaction autoCompaction;
@@ -88,8 +88,10 @@ public final class RaftStoreConfig {
     this.snapshotEntries = builder.snapshotEntries;
     this.snapshotLogBytes = builder.snapshotLogBytes;
     this.snapshotBytesPerSecond = builder.snapshotBytesPerSecond;
-    this.rocksDbMemoryBytes = builder.rocksDbMemoryBytes;
-    this.cacheBytes = builder.cacheBytes;
+    MemoryBudget memory = MemoryBudget.ofMember(builder.memoryBytes);
+    this.memoryBytes = memory.totalBytes();
+    this.rocksDbMemoryBytes = builder.rocksDbMemoryBytes.orElse(memory.rocksDbBytes());
+    this.cacheBytes = builder.cacheBytes.orElse(memory.cacheBytes());
     this.autoCompaction = ConfigChecks.require("autoCompaction", builder.autoCompaction);
     this.corruptionCheckInterval = builder.corruptionCheckInterval;
     this.leaderLeaseReads = builder.leaderLeaseReads;
@@ -196,6 +198,11 @@ public final class RaftStoreConfig {
     return snapshotBytesPerSecond;
   }
 
+  /** The memory budget, on the heap and native, in bytes. */
+  public long memoryBytes() {
+    return memoryBytes;
+  }
+
   /** The native memory that RocksDB may use for the data, in bytes. */
   public long rocksDbMemoryBytes() {
     return rocksDbMemoryBytes;
@@ -290,6 +297,7 @@ public final class RaftStoreConfig {
             "snapshotEntries=" + snapshotEntries,
             "snapshotLogBytes=" + snapshotLogBytes,
             "snapshotBytesPerSecond=" + snapshotBytesPerSecond,
+            "memoryBytes=" + memoryBytes,
             "rocksDbMemoryBytes=" + rocksDbMemoryBytes,
             "cacheBytes=" + cacheBytes,
             "autoCompaction=" + autoCompaction,
@@ -330,8 +338,9 @@ public final class RaftStoreConfig {
     private long snapshotEntries = 100_000;
     private long snapshotLogBytes = 256L << 20;
     private long snapshotBytesPerSecond = 200L << 20;
-    private long rocksDbMemoryBytes = 128L << 20;
-    private long cacheBytes = Runtime.getRuntime().maxMemory() / CACHE_PARTS_OF_HEAP;
+    private OptionalLong memoryBytes = OptionalLong.empty();
+    private OptionalLong rocksDbMemoryBytes = OptionalLong.empty();
+    private OptionalLong cacheBytes = OptionalLong.empty();
     private AutoCompaction autoCompaction = AutoCompaction.nearQuota();
     private Duration corruptionCheckInterval = Duration.ofHours(1);
     private boolean leaderLeaseReads;
@@ -614,21 +623,33 @@ public final class RaftStoreConfig {
     }
 
     /**
+     * The memory budget of this member and its gateway, on the heap and native, from which all
+     * memory limits derive. At least 128 MiB, and at most the container's limit. By default 3/4 of
+     * the heap, plus 176 MiB of native memory, or less in a small container. Set it if the
+     * application needs much of the heap, or if several stores share a JVM.
+     */
+    public Builder memoryBytes(long bytes) {
+      memoryBytes = OptionalLong.of(bytes);
+      return this;
+    }
+
+    /**
      * The native memory that RocksDB may use for the data, in bytes: write buffers and the block
-     * cache. At least 16 MiB; default 128 MiB. The log uses up to about 50 MiB in addition.
+     * cache. At least 16 MiB; overrides its share of {@link #memoryBytes}, by default 128 MiB.
      */
     public Builder rocksDbMemoryBytes(long bytes) {
-      rocksDbMemoryBytes = bytes;
+      rocksDbMemoryBytes = OptionalLong.of(bytes);
       return this;
     }
 
     /**
      * The size of the on-heap cache, in bytes. It holds the latest versions of frequently read
-     * keys. Not negative; by default 1/16 of the maximum heap size. Repeatedly read ranges take up
-     * to as much in addition, and the key metadata that writes need takes up to half as much.
+     * keys. Not negative; overrides its share of {@link #memoryBytes}, by default 1/16 of the heap.
+     * Repeatedly read ranges take up to as much in addition, and the key metadata that writes need
+     * takes up to half as much.
      */
     public Builder cacheBytes(long bytes) {
-      cacheBytes = bytes;
+      cacheBytes = OptionalLong.of(bytes);
       return this;
     }
 

@@ -133,6 +133,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void memoryLimits_comeFromTheMemoryBudget() {
+    noClasses().should().callMethod(Runtime.class, "maxMemory").check(CLASSES);
+  }
+
+  @Test
   void libraries_areKnownToFewPackages() {
     knownTo(
         "alipay..",

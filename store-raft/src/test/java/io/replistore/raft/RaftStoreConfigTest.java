@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.memory.MemoryBudget;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,14 @@ class RaftStoreConfigTest {
   }
 
   @Test
+  void memoryBytes_setsTheRowsThatAreNotOverridden() {
+    RaftStoreConfig config = valid().cacheBytes(7).memoryBytes(128L << 20).build();
+
+    assertThat(config.cacheBytes()).isEqualTo(7);
+    assertThat(config.rocksDbMemoryBytes()).isEqualTo(32L << 20);
+  }
+
+  @Test
   void build_onlyWhatMustBeGiven_hasTheDefaults() {
     RaftStoreConfig config = valid().build();
 
@@ -49,8 +59,10 @@ class RaftStoreConfigTest {
     assertThat(config.snapshotLogBytes()).isEqualTo(256L << 20);
     assertThat(config.snapshotBytesPerSecond()).isEqualTo(200L << 20);
     assertThat(config.corruptionCheckInterval()).hasHours(1);
-    assertThat(config.rocksDbMemoryBytes()).isEqualTo(128L << 20);
-    assertThat(config.cacheBytes()).isEqualTo(Runtime.getRuntime().maxMemory() / 16);
+    MemoryBudget memory = MemoryBudget.ofMember(OptionalLong.empty());
+    assertThat(config.memoryBytes()).isEqualTo(memory.totalBytes());
+    assertThat(config.rocksDbMemoryBytes()).isEqualTo(memory.rocksDbBytes());
+    assertThat(config.cacheBytes()).isEqualTo(memory.cacheBytes());
     assertThat(config.leaderLeaseReads()).isFalse();
     assertThat(valid().leaderLeaseReads().build().leaderLeaseReads()).isTrue();
   }
@@ -163,6 +175,7 @@ class RaftStoreConfigTest {
         "corruptionCheckInterval", o -> o.corruptionCheckInterval(Duration.ofMillis(99)));
     assertRejected("snapshotBytesPerSecond", o -> o.snapshotBytesPerSecond((1 << 20) - 1));
     assertRejected("rocksDbMemoryBytes", o -> o.rocksDbMemoryBytes(1));
+    assertRejected("memoryBytes", o -> o.memoryBytes(512));
     assertRejected("cacheBytes", o -> o.cacheBytes(-1));
     assertRejected("bindPort", o -> o.bindPort(0));
     assertRejected("bindPort", o -> o.bindPort(65_536));

@@ -70,6 +70,11 @@ public interface Monitoring {
     return 0;
   }
 
+  /** The share of this member's {@code memoryBytes} that an etcd gateway may use, in bytes. */
+  default long gatewayMemoryBytes() {
+    return 0;
+  }
+
   /** The bytes that this member has sent to and received from its peers. */
   default PeerTraffic peerTraffic() {
     return PeerTraffic.NONE;

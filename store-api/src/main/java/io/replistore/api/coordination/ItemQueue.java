@@ -25,7 +25,7 @@ import io.replistore.api.error.UnavailableException;
  * to wait joins a FIFO list of waiting consumers, which takes one write as well. Only the first of
  * them tries to claim a new item; if it has not done so after 100 ms, the other consumers try too.
  * The consumers of a process share an in-memory copy of the head of the queue, without the values:
- * about 400 bytes per item, in at most 1/16 of the heap.
+ * about 400 bytes per item, by default in at most 1/16 of the heap.
  *
  * <p><b>At most once.</b> {@code add} adds at most one item. If the response is lost, {@code add}
  * looks for the item in the store. It throws {@link IndeterminateException} only if the item is not

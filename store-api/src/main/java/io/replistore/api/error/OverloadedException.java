@@ -2,7 +2,7 @@ package io.replistore.api.error;
 
 /**
  * The request was rejected, because too many requests are pending. It was not applied, and is safe
- * to retry when the load has dropped. Some limits scale with the heap size, which their names
+ * to retry when the load has dropped. Some limits scale with {@code memoryBytes}, which their names
  * indicate.
  */
 public final class OverloadedException extends UnavailableException {

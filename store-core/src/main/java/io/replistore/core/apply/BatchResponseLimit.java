@@ -7,6 +7,7 @@ import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.command.Outcome;
+import io.replistore.core.memory.ByteBudget;
 import java.util.List;
 
 /**
@@ -15,12 +16,11 @@ import java.util.List;
  * Dropping a response does not affect the replicated state.
  */
 final class BatchResponseLimit {
-  private final long bytesMax;
-  private long bytes;
+  private final ByteBudget budget;
 
   /** The first response always fits, even if it exceeds {@code bytesMax}. */
   BatchResponseLimit(long bytesMax) {
-    this.bytesMax = bytesMax;
+    this.budget = new ByteBudget(bytesMax);
   }
 
   /** Returns {@code outcome}, without its response if that does not fit. */
@@ -29,11 +29,9 @@ final class BatchResponseLimit {
       return outcome;
     }
     long size = size(done.result());
-    if (size > 0 && bytes > 0 && bytes + size > bytesMax) {
-      return new Outcome.ResponseLost(done.result().header());
-    }
-    bytes += size;
-    return outcome;
+    return size == 0 || budget.tryReserve(size)
+        ? outcome
+        : new Outcome.ResponseLost(done.result().header());
   }
 
   private static long size(Result result) {

@@ -9,6 +9,7 @@ import io.replistore.api.error.BackupFailedException;
 import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
 import io.replistore.core.backup.format.FileHeader;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.OrderedStorage;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public record StateSaver(String cluster, MemberId member) {
     long readableFrom = header.compactRevision().map(Revision::value).orElse(-1L);
     return BackupWriter.write(
         FileHeader.of(header),
-        new StoredState(state, readableFrom),
+        new StoredState(state, readableFrom, MemoryBudget.onHeap()),
         () -> {},
         new ThrottledOutput(out, options.bytesPerSecondMax()),
         true);

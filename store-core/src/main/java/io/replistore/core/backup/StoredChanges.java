@@ -7,6 +7,8 @@ import io.replistore.core.backup.format.BlockBuilder;
 import io.replistore.core.backup.format.KeyVersion;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
@@ -24,9 +26,6 @@ import java.util.List;
  */
 public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> versions)
     implements BackupContent {
-  /** One request can change every key, and a revision is never split across files. */
-  private static final long REVISION_BYTES_MAX = 2 * VersionValueFetcher.BYTES_MAX;
-
   private static final Comparator<KeyVersion> ORDER =
       Comparator.comparing(KeyVersion::key)
           .thenComparing(Comparator.comparingLong(KeyVersion::mod).reversed());
@@ -47,11 +46,13 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
    * @throws CompactedException if some of the changes were compacted
    * @throws TooLargeException if a single revision far exceeds the size limit
    */
-  public static StoredChanges read(StateCopy copy, long after) {
+  public static StoredChanges read(StateCopy copy, long after, MemoryBudget memory) {
     long compactRevision = copy.meta().compactRevision();
     if (after < compactRevision) {
       throw new CompactedException(Revision.of(after), Revision.of(compactRevision));
     }
+    // A file ends at half of this, because a revision is never split and can change every key.
+    long bytesMax = memory.bytes(Row.BACKUP);
     List<KeyVersion> versions = new ArrayList<>();
     long revision = after;
     long bytes = 0;
@@ -63,12 +64,12 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
         copy.snapshot().iterator(Table.REVISIONS, RevisionCodec.lowest(after + 1), null)) {
       for (; records.isValid(); records.next()) {
         byte[] at = records.key();
-        if (RevisionCodec.main(at) != revision && bytes >= VersionValueFetcher.BYTES_MAX) {
+        if (RevisionCodec.main(at) != revision && bytes >= bytesMax / 2) {
           return sorted(copy, revision, versions);
         }
-        if (bytes >= REVISION_BYTES_MAX && before > 0) {
+        if (bytes >= bytesMax && before > 0) {
           return sorted(copy, revisionBefore, new ArrayList<>(versions.subList(0, before)));
-        } else if (bytes >= REVISION_BYTES_MAX) {
+        } else if (bytes >= bytesMax) {
           throw new TooLargeException(Revision.of(revision));
         }
         if (RevisionCodec.main(at) != revision) {
@@ -78,7 +79,7 @@ public record StoredChanges(StateCopy copy, long revision, List<KeyVersion> vers
         }
         KeyVersion version = version(at, RecordCodec.decode(records.value()));
         bytes +=
-            version.key().length() + version.value().length() + VersionValueFetcher.OVERHEAD_BYTES;
+            version.key().length() + version.value().length() + MemoryBudget.ENTRY_OVERHEAD_BYTES;
         versions.add(version);
       }
     }

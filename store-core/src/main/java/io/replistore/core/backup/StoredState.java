@@ -5,6 +5,7 @@ import io.replistore.core.backup.format.BackupContent;
 import io.replistore.core.backup.format.BlockBuilder;
 import io.replistore.core.codec.LeaseCodec;
 import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
@@ -15,8 +16,10 @@ import io.replistore.core.storage.Table;
  *
  * @param copy the state to back up; closed as soon as it has been read
  * @param readableFrom the oldest revision to include
+ * @param memory limits the values that are held at a time
  */
-public record StoredState(StateCopy copy, long readableFrom) implements BackupContent {
+public record StoredState(StateCopy copy, long readableFrom, MemoryBudget memory)
+    implements BackupContent {
   @Override
   public void addTo(BlockBuilder blocks) {
     try (StateCopy open = copy) {
@@ -25,7 +28,7 @@ public record StoredState(StateCopy copy, long readableFrom) implements BackupCo
       StoredVersions stored = new StoredVersions(open.snapshot(), blocks::check, blocks::add);
       boolean hasHistory = meta.size().supersededBytes() > meta.size().compactedBytes();
       if (hasHistory && readableFrom < meta.revision()) {
-        stored.readAll(readableFrom);
+        stored.readAll(readableFrom, memory);
       } else {
         stored.readNewest();
       }

@@ -6,6 +6,7 @@ import io.replistore.core.backup.format.KeyVersion;
 import io.replistore.core.codec.HistoryCodec;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.read.KeyReader;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
@@ -53,11 +54,11 @@ final class StoredVersions {
    * Reads all versions that survive a compaction at {@code compactRevision}. Two iterators scan the
    * same versions: the leading one collects the values needed, so they can be fetched in batches.
    */
-  void readAll(long compactRevision) {
+  void readAll(long compactRevision, MemoryBudget memory) {
     try (StorageIterator newest = newest();
         VersionWalk ahead = new VersionWalk(snapshot, compactRevision, check);
         VersionWalk behind = new VersionWalk(snapshot, compactRevision, check)) {
-      VersionValueFetcher values = new VersionValueFetcher(snapshot, check);
+      VersionValueFetcher values = new VersionValueFetcher(snapshot, check, memory);
       for (long count = lookAhead(ahead, values); count > 0; count = lookAhead(ahead, values)) {
         values.fetch();
         for (long i = 0; i < count && behind.next(); i++) {

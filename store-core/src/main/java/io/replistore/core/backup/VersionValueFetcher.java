@@ -4,6 +4,8 @@ import io.replistore.api.Bytes;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.codec.RecordCodec;
 import io.replistore.core.codec.RevisionCodec;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
@@ -20,15 +22,9 @@ import java.util.Queue;
  * one scan is much cheaper. Not thread-safe.
  */
 final class VersionValueFetcher {
-  /** The batch size: 1/16 of the heap, at least 2 MiB and at most 32 MiB. */
-  static final long BYTES_MAX =
-      Math.max(2L << 20, Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 16));
-
-  /** The approximate heap overhead per value. */
-  static final int OVERHEAD_BYTES = 100;
-
   private final StorageSnapshot snapshot;
   private final Runnable check;
+  private final long bytesMax;
   private final List<Wanted> wanted = new ArrayList<>();
   private final Queue<Bytes> found = new ArrayDeque<>();
   private long bytes;
@@ -40,20 +36,21 @@ final class VersionValueFetcher {
    *
    * @param check called for every value; throws to abort reading
    */
-  VersionValueFetcher(StorageSnapshot snapshot, Runnable check) {
+  VersionValueFetcher(StorageSnapshot snapshot, Runnable check, MemoryBudget memory) {
     this.snapshot = snapshot;
     this.check = check;
+    this.bytesMax = memory.bytes(Row.BACKUP) / 2;
   }
 
   /** Adds a version with a value of {@code valueLength} bytes to the next batch. */
   void want(long mod, int sub, int valueLength) {
     wanted.add(new Wanted(mod, sub, wanted.size()));
-    bytes += valueLength + OVERHEAD_BYTES;
+    bytes += valueLength + MemoryBudget.ENTRY_OVERHEAD_BYTES;
   }
 
   /** Whether the batch has reached its size limit. */
   boolean isFull() {
-    return bytes >= BYTES_MAX;
+    return bytes >= bytesMax;
   }
 
   /** Fetches the values of the batch. */

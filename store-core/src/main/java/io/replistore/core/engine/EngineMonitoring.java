@@ -12,6 +12,7 @@ import io.replistore.api.config.ConfigRejection;
 import io.replistore.core.engine.backup.BackupJobs;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.memory.MemoryBudget.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,6 +62,11 @@ record EngineMonitoring(
   @Override
   public List<BackupStatus> scheduledBackups() {
     return backups.status();
+  }
+
+  @Override
+  public long gatewayMemoryBytes() {
+    return state.memory().bytes(Row.GATEWAY);
   }
 
   @Override

@@ -57,7 +57,8 @@ final class EngineWatches implements Watches, AutoCloseable {
             state.threads()::callListener,
             callbacks,
             state.threads().background(),
-            state.ticker());
+            state.ticker(),
+            state.memory());
   }
 
   @Override

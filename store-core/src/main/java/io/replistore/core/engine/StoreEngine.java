@@ -152,7 +152,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.threads()::dispatch,
                 state.ticker(),
                 state.limits(),
-                state.ages()));
+                state.ages(),
+                state.memory()));
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =

@@ -6,6 +6,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.watch.Event;
 import io.replistore.core.codec.RecordCodec;
+import io.replistore.core.memory.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param previous whether events carry the previous entry, or the reason it is missing
  */
 public record EventSelection(KeyRange range, boolean puts, boolean deletes, boolean previous) {
-  /** The approximate size of an event on the heap, in addition to its keys and values. */
-  private static final int EVENT_OVERHEAD_BYTES = 200;
-
   /** Whether {@code record} is selected. */
   boolean includes(byte[] record) {
     return (RecordCodec.isTombstone(record) ? deletes : puts)
@@ -59,7 +57,9 @@ public record EventSelection(KeyRange range, boolean puts, boolean deletes, bool
 
   /** The approximate size of {@code event} on the heap. */
   static long bytes(Event event) {
-    return EVENT_OVERHEAD_BYTES + bytes(event.keyValue()) + bytes(event.previousKeyValue());
+    return MemoryBudget.ENTRY_OVERHEAD_BYTES
+        + bytes(event.keyValue())
+        + bytes(event.previousKeyValue());
   }
 
   private static long bytes(@Nullable KeyValue entry) {

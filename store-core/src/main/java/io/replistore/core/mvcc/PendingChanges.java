@@ -3,6 +3,7 @@ package io.replistore.core.mvcc;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.cache.EmptyRanges;
 import io.replistore.core.mvcc.cache.RangeCache;
 import io.replistore.core.mvcc.cache.ReadCache;
@@ -20,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class PendingChanges {
   /** The tracked size at which the changes should be committed. */
   private static final long BYTES_MAX = 8L << 20;
-
-  /** The approximate size of an entry on the heap, in addition to its key and value. */
-  private static final int ENTRY_OVERHEAD_BYTES = 200;
 
   private final long baseRevision;
 
@@ -69,13 +67,13 @@ final class PendingChanges {
 
   void put(Bytes key, IndexEntry entry) {
     latest.put(key, Optional.of(entry));
-    bytes += ENTRY_OVERHEAD_BYTES + key.length() + entry.valueLength();
+    bytes += MemoryBudget.ENTRY_OVERHEAD_BYTES + key.length() + entry.valueLength();
     revision = entry.mod();
   }
 
   void delete(Bytes key, long atRevision) {
     latest.put(key, Optional.empty());
-    bytes += ENTRY_OVERHEAD_BYTES + key.length();
+    bytes += MemoryBudget.ENTRY_OVERHEAD_BYTES + key.length();
     revision = atRevision;
   }
 

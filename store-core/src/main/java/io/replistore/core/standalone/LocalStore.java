@@ -20,6 +20,7 @@ import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.lease.LeaseProposals;
 import io.replistore.core.lease.Lessor;
 import io.replistore.core.lease.LessorOptions;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.time.Ticker;
@@ -49,7 +50,8 @@ public final class LocalStore {
       OrderedStorage storage,
       StoreLimits limits,
       Optional<Ticker> given,
-      AutoCompaction autoCompaction) {
+      AutoCompaction autoCompaction,
+      MemoryBudget memory) {
     threads =
         given.isPresent()
             ? Optional.empty()
@@ -70,7 +72,7 @@ public final class LocalStore {
               SELF,
               limits,
               storage,
-              CACHE_BYTES_MAX,
+              memory.withCacheBytes(Math.min(memory.cacheBytes(), CACHE_BYTES_MAX)),
               ticker,
               threads
                   .map(StoreThreads::ofState)
@@ -102,16 +104,17 @@ public final class LocalStore {
    */
   public static ReplicatedStore open(
       OrderedStorage storage, StoreLimits limits, Optional<Ticker> ticker) {
-    return open(storage, limits, ticker, AutoCompaction.off());
+    return open(storage, limits, ticker, AutoCompaction.off(), MemoryBudget.onHeap());
   }
 
-  /** Opens a store with automatic compaction. */
+  /** Opens a store with automatic compaction and a memory budget. */
   public static ReplicatedStore open(
       OrderedStorage storage,
       StoreLimits limits,
       Optional<Ticker> ticker,
-      AutoCompaction autoCompaction) {
-    return new LocalStore(storage, limits, ticker, autoCompaction).engine;
+      AutoCompaction autoCompaction,
+      MemoryBudget memory) {
+    return new LocalStore(storage, limits, ticker, autoCompaction, memory).engine;
   }
 
   private StoreEngine newEngine(Proposer writes) {

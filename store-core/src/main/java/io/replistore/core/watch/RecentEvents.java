@@ -1,6 +1,7 @@
 package io.replistore.core.watch;
 
 import io.replistore.api.watch.Event;
+import io.replistore.core.memory.MemoryBudget;
 
 /**
  * Bounds the total memory of all backlogs. Their sizes cannot be summed, because many may share an
@@ -15,12 +16,6 @@ import io.replistore.api.watch.Event;
  * <p>Guarded by the hub's lock.
  */
 final class RecentEvents {
-  /** 1/16 of the heap, and at least 4 MiB. */
-  static final long BYTES_MAX = Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 16);
-
-  /** The approximate size of an event on the heap, in addition to its keys and values. */
-  private static final int EVENT_OVERHEAD_BYTES = 200;
-
   /** The cost of one watcher's reference to a shared event. */
   private static final int SHARE_BYTES = 4;
 
@@ -44,7 +39,7 @@ final class RecentEvents {
 
   /** Accounts for an event that at least one watcher receives. */
   void add(Event event) {
-    bytes += EVENT_OVERHEAD_BYTES + Backlog.bytes(event);
+    bytes += MemoryBudget.ENTRY_OVERHEAD_BYTES + Backlog.bytes(event);
   }
 
   /** Accounts for {@code watchers} that share the same events. */

@@ -65,21 +65,10 @@ public final class WatchHub implements AutoCloseable {
    * @param backlogEventsMax how many events may be queued for a watcher before it falls behind; a
    *     single commit may always exceed it
    * @param watchersMax the maximum number of watchers
+   * @param waitingBytesMax the budget for the queued events of all watchers, and the same again for
+   *     the history pages that listeners hold
    */
   public WatchHub(
-      EventHistory history,
-      WatchThreads threads,
-      Ticker ticker,
-      int backlogEventsMax,
-      int watchersMax) {
-    this(history, threads, ticker, backlogEventsMax, watchersMax, RecentEvents.BYTES_MAX);
-  }
-
-  /**
-   * Creates a hub with a budget of {@code waitingBytesMax} for the queued events of all watchers,
-   * and the same again for the history pages that listeners hold.
-   */
-  WatchHub(
       EventHistory history,
       WatchThreads threads,
       Ticker ticker,

@@ -11,6 +11,7 @@ import io.replistore.core.backup.format.BackupHeaders;
 import io.replistore.core.backup.format.BackupWriter;
 import io.replistore.core.backup.format.FileHeader;
 import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StepCounter;
 import io.replistore.core.standalone.LocalStore;
@@ -29,7 +30,8 @@ class StoredVersionsTest {
   private static List<KeyVersion> versions(InMemoryStorage storage, long compactRevision) {
     List<KeyVersion> versions = new ArrayList<>();
     try (StorageSnapshot snapshot = storage.snapshot()) {
-      new StoredVersions(snapshot, () -> {}, versions::add).readAll(compactRevision);
+      new StoredVersions(snapshot, () -> {}, versions::add)
+          .readAll(compactRevision, MemoryBudget.onHeap());
     }
     return versions;
   }
@@ -56,7 +58,7 @@ class StoredVersionsTest {
               () ->
                   BackupWriter.write(
                       heading,
-                      new StoredState(copy, -1),
+                      new StoredState(copy, -1, MemoryBudget.onHeap()),
                       check,
                       OutputStream.nullOutputStream(),
                       false))

@@ -10,6 +10,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
@@ -32,7 +33,8 @@ class KeepForRestartTest {
         RocksDbStorage.open(directory, RocksDbOptions.DEFAULT),
         StoreLimits.DEFAULT,
         Optional.of(ticker),
-        rule);
+        rule,
+        MemoryBudget.onHeap());
   }
 
   /** Each run has a clock with another origin, and a wall clock that has jumped by a year. */

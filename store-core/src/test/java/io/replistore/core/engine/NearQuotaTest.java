@@ -15,6 +15,7 @@ import io.replistore.core.InMemoryOptions;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.engine.compaction.QuotaWarning;
 import io.replistore.core.engine.state.Quota;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -43,7 +44,7 @@ class NearQuotaTest {
 
   private ReplicatedStore open(OrderedStorage storage, AutoCompaction rule) {
     StoreLimits limits = StoreLimits.builder().quotaBytes(QUOTA).build();
-    return LocalStore.open(storage, limits, Optional.of(ticker), rule);
+    return LocalStore.open(storage, limits, Optional.of(ticker), rule, MemoryBudget.onHeap());
   }
 
   private void reopen(OrderedStorage storage, AutoCompaction rule) {

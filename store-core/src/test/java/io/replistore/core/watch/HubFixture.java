@@ -24,7 +24,7 @@ final class HubFixture {
   }
 
   HubFixture(int backlogEventsMax) {
-    this(backlogEventsMax, RecentEvents.BYTES_MAX);
+    this(backlogEventsMax, 64L << 20);
   }
 
   /** {@code waitingBytesMax} is for all watchers together. */
@@ -35,7 +35,7 @@ final class HubFixture {
   /** A hub whose watchers all have their turns on {@code executor}. */
   static WatchHub hub(
       EventHistory history, Executor executor, Ticker ticker, int backlogEventsMax) {
-    return hub(history, executor, ticker, backlogEventsMax, RecentEvents.BYTES_MAX);
+    return hub(history, executor, ticker, backlogEventsMax, 64L << 20);
   }
 
   static WatchHub hub(

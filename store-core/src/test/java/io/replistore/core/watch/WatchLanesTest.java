@@ -24,7 +24,8 @@ class WatchLanesTest {
           new WatchThreads(own, ownBehind, listeners, listenersBehind, true),
           new ManualTicker(),
           100,
-          1000);
+          1000,
+          64L << 20);
 
   @AfterEach
   void close() {

@@ -56,8 +56,7 @@ final class WatcherIndexTest {
 
   private HubWatcher add(KeyRange range) {
     DispatchQueues.Lane lane =
-        new DispatchQueues(WatchThreads.all(Runnable::run), store.ticker, RecentEvents.BYTES_MAX)
-            .listeners();
+        new DispatchQueues(WatchThreads.all(Runnable::run), store.ticker, 64L << 20).listeners();
     HubWatcher watcher =
         new HubWatcher(store.hub, range, WatchOptions.DEFAULT, signal -> {}, lane, 2);
     index.add(watcher);

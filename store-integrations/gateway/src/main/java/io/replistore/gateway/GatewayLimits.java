@@ -30,22 +30,15 @@ public record GatewayLimits(
     int connectionCallsMax,
     long watchBytesMax,
     long pendingBytesMax) {
-  private static final long QUARTER_OF_HEAP = Runtime.getRuntime().maxMemory() / 4;
-
-  /** The memory of an idle connection, rounded up. */
-  private static final int CONNECTION_BYTES = 16 << 10;
+  /** Stands for "derive it from the store". A value that nobody would choose as a limit. */
+  private static final int DERIVED = Integer.MAX_VALUE - 1;
 
   /**
-   * etcd's limits, and a quarter of the heap for each budget. 10,000 connections, or one per 64 KiB
-   * of a heap below 625 MiB.
+   * etcd's limits. The connection limit and the three memory budgets hold a placeholder: unless
+   * they are changed, the gateway derives them from the store's {@code memoryBytes}.
    */
   public static final GatewayLimits DEFAULT =
-      new GatewayLimits(
-          2 << 20,
-          (int) Math.min(10_000, QUARTER_OF_HEAP / CONNECTION_BYTES),
-          20_000,
-          QUARTER_OF_HEAP,
-          Duration.ofSeconds(7));
+      new GatewayLimits(2 << 20, DERIVED, 20_000, DERIVED, Duration.ofSeconds(7));
 
   /**
    * Validates the limits.
@@ -63,7 +56,7 @@ public record GatewayLimits(
     require("pendingBytesMax", pendingBytesMax);
   }
 
-  /** Creates limits with a quarter of the heap for watches, and another for pending requests. */
+  /** Creates limits with the default budgets for watches and pending requests. */
   public GatewayLimits(
       int requestBytesMax,
       int connectionsMax,
@@ -78,8 +71,8 @@ public record GatewayLimits(
         answerBytesMax,
         requestTimeout,
         connectionCallsMax,
-        QUARTER_OF_HEAP,
-        QUARTER_OF_HEAP);
+        DERIVED,
+        DERIVED);
   }
 
   /** Creates limits with no per-connection call limit. */

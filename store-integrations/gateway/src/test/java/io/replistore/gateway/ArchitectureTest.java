@@ -84,6 +84,10 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("io.replistore.core..", "io.replistore.raft..");
 
+  @ArchTest
+  static final ArchRule memoryLimits_comeFromTheStore =
+      noClasses().should().callMethod(Runtime.class, "maxMemory");
+
   /** The JDK's thread for that never ends, and keeps the classes of who needed it first. */
   @ArchTest
   static final ArchRule futures_doNotEndByTheClockOfTheJdk =

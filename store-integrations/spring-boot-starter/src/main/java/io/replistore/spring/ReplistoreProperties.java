@@ -47,6 +47,8 @@ import org.springframework.util.unit.DataSize;
  * @param history How long old revisions are retained, even if they fill the quota. Zero retains
  *     them forever. By default one hour, or less when the store gets close to its quota.
  * @param quota How much data the store may hold, history included.
+ * @param memoryBytes Memory budget of the store and its gateway, on the heap and native. By default
+ *     derived from the heap and the container's limit.
  * @param elections Elections that this instance joins, besides those of methods with OnLeader.
  * @param gateway The etcd API and the web console, if store-gateway is on the class path.
  * @param tls Encryption between the members.
@@ -78,6 +80,7 @@ record ReplistoreProperties(
     @DefaultValue("true") boolean selfRepair,
     @Nullable Duration history,
     @DefaultValue("2GB") DataSize quota,
+    @Nullable DataSize memoryBytes,
     @DefaultValue List<String> elections,
     @DefaultValue Gateway gateway,
     @DefaultValue Tls tls,

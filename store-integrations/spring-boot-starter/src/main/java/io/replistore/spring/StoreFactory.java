@@ -5,6 +5,7 @@ import io.replistore.api.StoreLimits;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.BackupFolder;
+import io.replistore.core.InMemoryOptions;
 import io.replistore.core.InMemoryStore;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.RaftStore;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.unit.DataSize;
 
 /** Opens the store that the properties describe. */
 final class StoreFactory {
@@ -77,10 +79,11 @@ final class StoreFactory {
   private ReplicatedStore openWithoutBackups(Stream<RaftStoreCustomizer> customizers) {
     if (properties.mode() == ReplistoreProperties.Mode.MEMORY) {
       written.requireExpanded("replistore.backup.");
-      return InMemoryStore.create(
-          o ->
-              o.limits(o.limits().toBuilder().quotaBytes(properties.quota().toBytes()).build())
-                  .autoCompaction(compaction()));
+      try {
+        return InMemoryStore.create(this::inMemoryOptions);
+      } catch (InvalidConfigException e) {
+        throw translate(e);
+      }
     }
     RaftStoreConfig complete = configure(customizers);
     opened = complete;
@@ -89,6 +92,14 @@ final class StoreFactory {
     } catch (InvalidConfigException e) {
       throw translate(e);
     }
+  }
+
+  private InMemoryOptions inMemoryOptions(InMemoryOptions defaults) {
+    StoreLimits limits =
+        defaults.limits().toBuilder().quotaBytes(properties.quota().toBytes()).build();
+    InMemoryOptions options = defaults.limits(limits).autoCompaction(compaction());
+    DataSize memory = properties.memoryBytes();
+    return memory == null ? options : options.memoryBytes(memory.toBytes());
   }
 
   /** The configuration of a replicated store. */
@@ -198,6 +209,9 @@ final class StoreFactory {
         .autoCompaction(compaction());
     if (discover != null) {
       config.discover(dns(discover));
+    }
+    if (properties.memoryBytes() != null) {
+      config.memoryBytes(properties.memoryBytes().toBytes());
     }
     if (properties.voters() != null) {
       config.voters(properties.voters());

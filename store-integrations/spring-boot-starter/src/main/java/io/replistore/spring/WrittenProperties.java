@@ -28,6 +28,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("forceNewCluster", List.of("force-new-cluster")),
           Map.entry("electionTimeout", List.of("election-timeout")),
           Map.entry("corruptionCheckInterval", List.of("corruption-check-interval")),
+          Map.entry("memoryBytes", List.of("memory-bytes")),
           Map.entry("listen", List.of("gateway.listen")));
 
   /** The properties that contain member names. */

@@ -67,6 +67,13 @@ class PropertiesTest {
   }
 
   @Test
+  void memoryBytes_isPassedToTheStore() {
+    set("memory-bytes", "128MB");
+
+    assertThat(config().memoryBytes()).isEqualTo(128L << 20);
+  }
+
+  @Test
   void restoreFrom_isABackupFolder() {
     assertThat(config().restoreFrom()).isEmpty();
 
@@ -144,6 +151,7 @@ class PropertiesTest {
           quota            | 2                | 2 bytes; write 2MB or 2GB
           quota            | lots             | such as 512MB
           quota            | 99999999999TB    | too large
+          memory-bytes     | 1MB              | at least
           voters           | three            | whole number
           voters           | 2                | 1, 3, 5 or 7
           mode             | disk             | [raft, memory]

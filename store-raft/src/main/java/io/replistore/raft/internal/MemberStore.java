@@ -9,6 +9,7 @@ import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.compaction.QuotaManager;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StoreThreads;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.util.Closer;
@@ -147,7 +148,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
         config.self(),
         config.limits(),
         storage,
-        config.cacheBytes(),
+        MemoryBudget.ofMember(config.memoryBytes()).withCacheBytes(config.cacheBytes()),
         threads.ticker(),
         threads.ofState(),
         current);

@@ -12,6 +12,8 @@ import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadBarrier;
 import io.replistore.core.engine.request.ReadYourWrites;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberClock;
@@ -19,7 +21,6 @@ import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.internal.jraft.JRaftNode;
-import io.replistore.raft.internal.jraft.JRaftOptions;
 import io.replistore.raft.internal.jraft.JRaftPort;
 import io.replistore.raft.internal.jraft.PeerIds;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
@@ -73,7 +74,11 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
     leadership = context.leadership();
     MemberClock timing = context.timing();
     members = context.members();
-    port = new JRaftPort(completer, patient, JRaftOptions.WAITING_BYTES_MAX);
+    port =
+        new JRaftPort(
+            completer,
+            patient,
+            MemoryBudget.ofMember(config.memoryBytes()).bytes(Row.UNAPPLIED_LOG));
     proposer =
         new RaftProposer(
             context,

@@ -72,7 +72,12 @@ public final class BackupCreator {
       BackupHeader header = header(copy, options.withHistory());
       long readableFrom = header.compactRevision().map(Revision::value).orElse(-1L);
       BackupSummary summary =
-          write(FileHeader.of(header), copy, new StoredState(copy, readableFrom), out, options);
+          write(
+              FileHeader.of(header),
+              copy,
+              new StoredState(copy, readableFrom, state.memory()),
+              out,
+              options);
       return new BackupResult(reader.header(copy.meta().revision()), summary);
     }
   }
@@ -87,7 +92,7 @@ public final class BackupCreator {
       throws IOException {
     awaitReady(options);
     try (StateCopy copy = state.store().copy()) {
-      StoredChanges changes = StoredChanges.read(copy, after.value());
+      StoredChanges changes = StoredChanges.read(copy, after.value(), state.memory());
       BackupHeader header = BackupHeaders.endingAt(changes.revision(), header(copy, true));
       return write(new FileHeader(header, Optional.of(after)), copy, changes, out, options);
     }

@@ -21,6 +21,8 @@ import io.replistore.core.health.DataCheck;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.LeaseTable;
@@ -51,21 +53,9 @@ import java.util.function.Supplier;
  * does not know how commands are replicated, nor when a read is linearizable.
  */
 public final class LocalState implements AutoCloseable {
-  /**
-   * The events of a commit are held for the watchers up to this many bytes: 1/32 of the heap, from
-   * 2 to 64 MiB. Those of a larger one are read from the storage.
-   */
-  private static final long EVENT_BYTES_MAX =
-      Math.max(2L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 32));
-
-  /**
-   * The total budget for read responses: 1/8 of the heap. In a small heap, 1 MiB values take up to
-   * twice their size.
-   */
-  private static final long ANSWER_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
-
   private final MemberId self;
   private final StoreLimits limits;
+  private final MemoryBudget memory;
   private final ResponseBudget responses;
   private final StateThreads threads;
   private final ServingState serving = new ServingState();
@@ -89,31 +79,49 @@ public final class LocalState implements AutoCloseable {
   private volatile DataCheck dataCheck = DataCheck.NONE;
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
+  /** Opens the state with the default memory budget, except for the size of the key cache. */
+  public LocalState(
+      MemberId self,
+      StoreLimits limits,
+      OrderedStorage storage,
+      long cacheBytes,
+      Ticker ticker,
+      StateThreads threads,
+      LeaseListener leaseListener) {
+    this(
+        self,
+        limits,
+        storage,
+        MemoryBudget.onHeap().withCacheBytes(cacheBytes),
+        ticker,
+        threads,
+        leaseListener);
+  }
+
   /**
    * Opens the state with the content of {@code storage}. The storage is closed with it, or
    * immediately if this throws.
-   *
-   * @param cacheBytesMax the size of the cache of newest versions on the heap
    */
   public LocalState(
       MemberId self,
       StoreLimits limits,
       OrderedStorage storage,
-      long cacheBytesMax,
+      MemoryBudget memory,
       Ticker ticker,
       StateThreads threads,
       LeaseListener leaseListener) {
     this.self = self;
     this.limits = limits;
+    this.memory = memory;
     this.quota = new Quota(limits.quotaBytes());
     this.quotaAlarm = new QuotaAlarm(quota);
-    this.responses = new ResponseBudget(limits.answerBytesMax(), ANSWER_BYTES_MAX);
+    this.responses = new ResponseBudget(limits.answerBytesMax(), memory.bytes(Row.RESPONSES));
     this.ticker = ticker;
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
     Commits commits = new Commits();
-    this.store = openStore(storage, commits, cacheBytesMax);
+    this.store = openStore(storage, commits, memory.cacheBytes());
     try {
       this.hub =
           new WatchHub(
@@ -121,7 +129,8 @@ public final class LocalState implements AutoCloseable {
               threads.ofWatchers(),
               ticker,
               limits.watcherBacklogEventsMax(),
-              limits.watchersMax());
+              limits.watchersMax(),
+              memory.bytes(Row.WATCH_EVENTS) / 2);
       this.gate = new RevisionGate(store.revision(), ticker, limits.waitingReadsMax());
       commits.ready = true;
       this.leases = readLeases(store);
@@ -176,7 +185,7 @@ public final class LocalState implements AutoCloseable {
 
     @Override
     public long eventBytesMax() {
-      return EVENT_BYTES_MAX;
+      return memory.bytes(Row.COMMIT_EVENTS);
     }
 
     @Override
@@ -216,6 +225,10 @@ public final class LocalState implements AutoCloseable {
 
   public StoreLimits limits() {
     return limits;
+  }
+
+  public MemoryBudget memory() {
+    return memory;
   }
 
   public Quota quota() {

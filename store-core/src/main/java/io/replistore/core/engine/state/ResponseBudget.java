@@ -1,8 +1,8 @@
 package io.replistore.core.engine.state;
 
 import io.replistore.api.error.OverloadedException;
+import io.replistore.core.memory.ByteBudget;
 import io.replistore.core.mvcc.read.ResponseSize;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -15,11 +15,10 @@ public final class ResponseBudget {
    * Budget is reserved in steps of this size. Smaller responses reserve nothing: they cannot fill
    * the heap, and large ones cannot starve them.
    */
-  static final int STEP = 16 << 10;
+  static final int STEP = ByteBudget.SMALL_BYTES;
 
   private final long answerBytesMax;
-  private final long bytesMax;
-  private final AtomicLong taken = new AtomicLong();
+  private final ByteBudget total;
 
   /**
    * Creates a budget.
@@ -29,7 +28,7 @@ public final class ResponseBudget {
    */
   ResponseBudget(long answerBytesMax, long bytesMax) {
     this.answerBytesMax = Math.min(answerBytesMax, bytesMax);
-    this.bytesMax = bytesMax;
+    this.total = new ByteBudget(bytesMax);
   }
 
   /**
@@ -37,7 +36,7 @@ public final class ResponseBudget {
    * it. The same limit applies to the total for writes that are applied together.
    */
   public long changeBytesMax() {
-    return Math.min(answerBytesMax, bytesMax / 2);
+    return Math.min(answerBytesMax, total.bytesMax() / 2);
   }
 
   /**
@@ -57,7 +56,7 @@ public final class ResponseBudget {
       use.accept(response);
       return response;
     } finally {
-      taken.addAndGet(-share.bytes);
+      total.release(share.bytes);
     }
   }
 
@@ -71,11 +70,9 @@ public final class ResponseBudget {
       if (more <= STEP) {
         return;
       }
-      long before = taken.getAndAdd(more);
-      if (before > bytes && before + more > bytesMax) {
-        taken.addAndGet(-more);
+      if (!total.tryGrow(bytes, more)) {
         throw new OverloadedException(
-            "the memory limit for responses being built, 1/8 of the heap (-Xmx),", bytesMax);
+            "the share of memoryBytes for responses being built", total.bytesMax());
       }
       bytes += more;
     }

@@ -2,6 +2,7 @@ package io.replistore.core.mvcc.cache;
 
 import io.replistore.api.Bytes;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.mvcc.read.KeyReader.Found;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +12,6 @@ import org.jspecify.annotations.Nullable;
  * content is immutable.
  */
 final class CachedRange {
-  /** The heap overhead per key, beyond its key and value bytes. */
-  private static final long KEY_OVERHEAD_BYTES = 180;
-
-  /** The heap overhead per span. */
-  private static final long OVERHEAD_BYTES = 200;
-
   private final Bytes start;
   private final @Nullable Bytes end;
   private final Found[] keys;
@@ -41,7 +36,9 @@ final class CachedRange {
         end,
         keys.toArray(Found[]::new),
         since,
-        OVERHEAD_BYTES + start.length() + keys.stream().mapToLong(CachedRange::bytes).sum());
+        MemoryBudget.ENTRY_OVERHEAD_BYTES
+            + start.length()
+            + keys.stream().mapToLong(CachedRange::bytes).sum());
   }
 
   private CachedRange(Bytes start, @Nullable Bytes end, Found[] keys, long since, long bytes) {
@@ -54,7 +51,9 @@ final class CachedRange {
 
   private static long bytes(Found found) {
     Bytes value = found.entry().value();
-    return KEY_OVERHEAD_BYTES + found.key().length() + (value == null ? 0 : value.length());
+    return (long) MemoryBudget.ENTRY_OVERHEAD_BYTES
+        + found.key().length()
+        + (value == null ? 0 : value.length());
   }
 
   Bytes start() {

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.core.codec.IndexEntry;
+import io.replistore.core.memory.MemoryBudget;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadCache {
   private static final int STRIPES = 4096;
-  private static final int ENTRY_OVERHEAD_BYTES = 160;
-
   private final Cache<Bytes, KeyValue> entries;
 
   /** For each stripe, the revision of its last change. */
@@ -46,7 +45,7 @@ public final class ReadCache {
   }
 
   private static int weigh(Bytes key, KeyValue newest) {
-    return ENTRY_OVERHEAD_BYTES + key.length() + newest.value().length();
+    return MemoryBudget.ENTRY_OVERHEAD_BYTES + key.length() + newest.value().length();
   }
 
   /**

@@ -16,6 +16,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.Nonces;
@@ -36,10 +37,6 @@ public final class QueueStorage {
   /** The heap size of an item in the consumers' index. */
   private static final int ITEM_BYTES = 400;
 
-  /** The capacity of a queue's index in a consuming process: at most 1/16 of the heap. */
-  private static final int KNOWN_ITEMS_MAX =
-      (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 16 / ITEM_BYTES);
-
   private final SessionSource sessions;
   private final ItemOrder order;
   private final String name;
@@ -48,7 +45,11 @@ public final class QueueStorage {
   private final int knownItemsMax;
 
   public QueueStorage(SessionSource sessions, ItemOrder order, String name, QueueOptions options) {
-    this(sessions, order, name, options, KNOWN_ITEMS_MAX);
+    this(sessions, order, name, options, indexCapacity(sessions.context().memory()));
+  }
+
+  private static int indexCapacity(MemoryBudget memory) {
+    return (int) Math.min(Integer.MAX_VALUE, memory.queueIndexBytes() / ITEM_BYTES);
   }
 
   QueueStorage(

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.session;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
@@ -13,12 +14,18 @@ import java.util.concurrent.Executor;
  * @param ticker the clock for renewals and timeouts
  * @param limits the limits of the store
  * @param ages the ages of the store's revisions
+ * @param memory the memory budget of the store
  */
 public record RecipeContext(
-    Executor listeners, Executor own, Ticker ticker, StoreLimits limits, RevisionAges ages) {
+    Executor listeners,
+    Executor own,
+    Ticker ticker,
+    StoreLimits limits,
+    RevisionAges ages,
+    MemoryBudget memory) {
   /** A context that knows only the ages that recipes record themselves. */
   public RecipeContext(Executor listeners, Executor own, Ticker ticker, StoreLimits limits) {
-    this(listeners, own, ticker, limits, new RevisionAges(ticker, () -> {}));
+    this(listeners, own, ticker, limits, new RevisionAges(ticker, () -> {}), MemoryBudget.onHeap());
   }
 
   /** One executor for all, and the default limits. */

@@ -7,6 +7,7 @@ import io.replistore.api.Revision;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.view.ViewOptions;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.threads.Tasks;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,9 +25,6 @@ final class RangeLister {
 
   /** The heap overhead per entry, beyond its key and value. */
   private static final long ENTRY_OVERHEAD_BYTES = 250;
-
-  /** A larger view would leave the member too little heap and force it to stop. */
-  private static final long HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
 
   private final ViewContext context;
   private final KeyRange range;
@@ -98,13 +96,13 @@ final class RangeLister {
       KeyValue old = EntryTree.get(before, entry.key());
       entries.add(old != null && old.equals(entry) ? old : entry);
       bytes += EntryTree.bytes(entry);
-      check(entries.size(), bytes, options);
+      check(entries.size(), bytes, options, context.memory());
     }
     return new TreeSnapshot(EntryTree.of(entries), revision);
   }
 
   /** Rejects a view that exceeds {@code options}, or the heap limit unless bytesMax was changed. */
-  static void check(long entries, long bytes, ViewOptions options) {
+  static void check(long entries, long bytes, ViewOptions options, MemoryBudget memory) {
     if (entries > options.entriesMax()) {
       throw new LimitExceededException("entriesMax", entries, options.entriesMax());
     }
@@ -113,9 +111,11 @@ final class RangeLister {
     }
     long onHeap = bytes + entries * ENTRY_OVERHEAD_BYTES;
     boolean isChosen = options.bytesMax() != ViewOptions.DEFAULT.bytesMax();
-    if (onHeap > HEAP_BYTES_MAX && !isChosen) {
+    if (onHeap > memory.viewBytes() && !isChosen) {
       throw new LimitExceededException(
-          "half of the heap (or the bytesMax of the view)", onHeap, HEAP_BYTES_MAX);
+          "the share of memoryBytes for a view, by default half of the heap (or its bytesMax)",
+          onHeap,
+          memory.viewBytes());
     }
   }
 }

@@ -52,7 +52,7 @@ public final class RangeView implements LiveView {
     this.range = range;
     this.onEnd = onEnd;
     RangeLister lister = new RangeLister(context, range, options, this::snapshot);
-    ViewUpdater updater = new ViewUpdater(this, lister, options);
+    ViewUpdater updater = new ViewUpdater(this, lister, options, context.memory());
     this.listWatch = new ListWatch(context::watches, range, context.ticker(), updater);
     this.waiters = new RevisionWaiters(context.callbacks());
   }

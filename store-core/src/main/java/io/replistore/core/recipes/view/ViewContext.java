@@ -3,6 +3,7 @@ package io.replistore.core.recipes.view;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
 import io.replistore.api.watch.Watches;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
 
@@ -16,6 +17,7 @@ import java.util.concurrent.Executor;
  * @param callbacks completes the futures returned to the application
  * @param background runs the listings
  * @param ticker schedules retries
+ * @param memory limits the size of a view
  */
 public record ViewContext(
     KeyValueStore reads,
@@ -24,4 +26,5 @@ public record ViewContext(
     Executor listeners,
     Executor callbacks,
     Executor background,
-    Ticker ticker) {}
+    Ticker ticker,
+    MemoryBudget memory) {}

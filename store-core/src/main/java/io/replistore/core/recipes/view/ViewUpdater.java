@@ -9,6 +9,7 @@ import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Event;
 import io.replistore.api.watch.WatchOptions;
 import io.replistore.api.watch.WatchSignal;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.ListWatch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,11 +20,13 @@ final class ViewUpdater implements ListWatch.Handler {
   private final RangeView view;
   private final RangeLister lister;
   private final ViewOptions options;
+  private final MemoryBudget memory;
 
-  ViewUpdater(RangeView view, RangeLister lister, ViewOptions options) {
+  ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, MemoryBudget memory) {
     this.view = view;
     this.lister = lister;
     this.options = options;
+    this.memory = memory;
   }
 
   @Override
@@ -50,7 +53,7 @@ final class ViewUpdater implements ListWatch.Handler {
   public void onEvents(WatchSignal.Events signal) {
     EntryTree tree = applied(view.snapshot().tree(), signal.events());
     try {
-      RangeLister.check(EntryTree.size(tree), EntryTree.bytes(tree), options);
+      RangeLister.check(EntryTree.size(tree), EntryTree.bytes(tree), options, memory);
     } catch (LimitExceededException e) {
       view.end(e);
       return;

@@ -18,6 +18,7 @@ import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.view.RangeView;
@@ -154,7 +155,8 @@ class ConfigListenerTest implements ConfigListener<Limits> {
                 Runnable::run,
                 callbacks::add,
                 background::add,
-                ticker),
+                ticker,
+                MemoryBudget.onHeap()),
             KeyRange.prefix("/config/"),
             ViewOptions.DEFAULT,
             ended -> {});

@@ -15,6 +15,7 @@ import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.view.LiveView.State;
 import io.replistore.api.view.ViewOptions;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.threads.StarvedExecutor;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.InvocationTargetException;
@@ -46,7 +47,8 @@ class RangeViewRetryTest {
               Runnable::run,
               Runnable::run,
               Runnable::run,
-              ticker),
+              ticker,
+              MemoryBudget.onHeap()),
           KeyRange.prefix("/a/"),
           ViewOptions.DEFAULT,
           ended::add);
@@ -179,7 +181,14 @@ class RangeViewRetryTest {
   private RangeView viewReadBy(Executor background) {
     return new RangeView(
         new ViewContext(
-            store.kv(), failing(), store.watch(), Runnable::run, Runnable::run, background, ticker),
+            store.kv(),
+            failing(),
+            store.watch(),
+            Runnable::run,
+            Runnable::run,
+            background,
+            ticker,
+            MemoryBudget.onHeap()),
         KeyRange.prefix("/a/"),
         ViewOptions.DEFAULT,
         ended::add);

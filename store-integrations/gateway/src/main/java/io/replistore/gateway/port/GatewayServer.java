@@ -111,7 +111,8 @@ public final class GatewayServer implements AutoCloseable {
     this.parts = parts;
     this.threads = new GatewayThreads();
     parts.add(threads::close);
-    GatewayLimits limits = config.limits();
+    GatewayMemory memory = GatewayMemory.of(store, config.limits());
+    GatewayLimits limits = memory.limits();
     Authenticator guard =
         new Authenticator(
             store,
@@ -154,7 +155,8 @@ public final class GatewayServer implements AutoCloseable {
     ClientTraffic traffic = new ClientTraffic();
     StoreLatencies times = new StoreLatencies(identity);
     parts.add(store.monitoring().addTimingListener(times));
-    SendBudget budget = new SendBudget(limits.answerBytesMax(), threads.responses());
+    SendBudget budget =
+        new SendBudget(limits.answerBytesMax(), memory.revisionBytesMax(), threads.responses());
     Future<?> unused =
         threads
             .timer()

@@ -1,10 +1,12 @@
 package io.replistore.raft.internal.disk;
 
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.rocksdb.NativeLibrary;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
@@ -23,7 +25,8 @@ final class LogOptions {
   private static final long MIB = 1L << 20;
 
   /** The size of a write buffer. Two column families have up to two each; one is rarely used. */
-  private static final long WRITE_BUFFER_BYTES = 16 * MIB;
+  private static final long WRITE_BUFFER_BYTES =
+      MemoryBudget.ofMember(OptionalLong.empty()).logBytes() / 3;
 
   private static final long WAL_BYTES_MAX = 64 * MIB;
   private static final long BLOCK_BYTES = 16 * 1024;

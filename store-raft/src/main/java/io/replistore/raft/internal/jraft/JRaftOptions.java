@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.jraft;
 
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
@@ -13,16 +15,9 @@ import java.time.Duration;
 
 /** Creates the options of a Raft node, and explains those that differ from the defaults. */
 public final class JRaftOptions {
-  /**
-   * The limit on log bytes waiting to be applied. More are rejected, so that a slow member does not
-   * run out of memory. The same amount may be in flight to the other members.
-   */
-  public static final long WAITING_BYTES_MAX =
-      Math.max(8L << 20, Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8));
-
   private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
 
-  private static final int MESSAGES_ON_THEIR_WAY_MAX = 32;
+  private static final int IN_FLIGHT_MESSAGES_MAX = 32;
 
   /** An append message ends with the entry that exceeds this size. */
   private static final int MESSAGE_BYTES = 512 << 10;
@@ -84,8 +79,9 @@ public final class JRaftOptions {
 
   /** Divides the in-flight budget among the current members. */
   static void share(RaftOptions options, RaftStoreConfig config, Members members) {
+    long bytesMax = MemoryBudget.ofMember(config.memoryBytes()).bytes(Row.REPLICATION);
     options.setMaxReplicatorInflightMsgs(
-        messagesOnTheirWay(config.limits().requestBytesMax(), members.others().size()));
+        inFlightMessages(bytesMax, config.limits().requestBytesMax(), members.others().size()));
   }
 
   private static RaftOptions raftOptions(RaftStoreConfig config) {
@@ -94,7 +90,8 @@ public final class JRaftOptions {
     options.setSyncMeta(true);
     options.setEnableLogEntryChecksum(true);
     options.setOpenStatistics(false);
-    options.setMaxLogsInMemoryBytes(WAITING_BYTES_MAX);
+    options.setMaxLogsInMemoryBytes(
+        MemoryBudget.ofMember(config.memoryBytes()).bytes(Row.UNAPPLIED_LOG));
     options.setMaxByteCountPerRpc(SNAPSHOT_CHUNK_BYTES);
     options.setMaxBodySize(MESSAGE_BYTES);
     options.setApplyBatch(64);
@@ -109,9 +106,9 @@ public final class JRaftOptions {
    * The limit on in-flight append messages for each of {@code others} members. Members that are
    * paused, or lagging on a slow network, must not exhaust the leader's heap.
    */
-  static int messagesOnTheirWay(int requestBytesMax, int others) {
-    long fitting = WAITING_BYTES_MAX / (MESSAGE_BYTES + requestBytesMax) / Math.max(1, others);
-    return (int) Math.max(2, Math.min(MESSAGES_ON_THEIR_WAY_MAX, fitting));
+  static int inFlightMessages(long bytesMax, int requestBytesMax, int others) {
+    long fitting = bytesMax / (MESSAGE_BYTES + requestBytesMax) / Math.max(1, others);
+    return (int) Math.max(2, Math.min(IN_FLIGHT_MESSAGES_MAX, fitting));
   }
 
   /**

@@ -149,7 +149,7 @@ public final class JRaftPort implements RaftPort {
 
     private StoreException busy() {
       return new OverloadedException(
-          "bytes in the log that wait to be applied, up to 1/8 of the heap (-Xmx),", logBytesMax);
+          "the share of memoryBytes for bytes in the log that wait to be applied", logBytesMax);
     }
 
     /**

@@ -8,6 +8,9 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.engine.request.Proposer;
 import io.replistore.core.engine.request.ReadYourWrites;
+import io.replistore.core.memory.ByteBudget;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.memory.MemoryBudget.Row;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.OpenRequests;
 import io.replistore.raft.internal.context.LeaderTracker;
@@ -34,19 +37,6 @@ import org.jspecify.annotations.Nullable;
  * deduplicate retries.
  */
 public final class RaftProposer implements Proposer {
-  /**
-   * The limit on the bytes of pending commands, so that many concurrent large writes do not fill
-   * the heap: a member holds up to five copies of each until it is applied.
-   */
-  private static final long PENDING_BYTES_MAX =
-      Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 10);
-
-  /**
-   * Commands up to this size bypass the byte limit: their count is limited, and large ones must not
-   * starve them.
-   */
-  static final int SMALL = 16 << 10;
-
   private final LeaderTracker leadership;
   private final LongSupplier appliedIndex;
   private final ReadYourWrites readYourWrites;
@@ -55,11 +45,10 @@ public final class RaftProposer implements Proposer {
   private final LogQueue log;
   private final ForwardQueue forwards;
   private final int pendingMax;
-  private final long pendingBytesMax;
   private final long session = new SecureRandom().nextLong();
   private final AtomicLong sequence = new AtomicLong();
   private final AtomicInteger pendingCount = new AtomicInteger();
-  private final AtomicLong pendingBytes = new AtomicLong();
+  private final ByteBudget pendingBytes;
   private final OpenRequests<PendingProposal> pending;
   private volatile @Nullable StoreException rejection;
 
@@ -75,7 +64,12 @@ public final class RaftProposer implements Proposer {
       RaftPort port,
       LongSupplier appliedIndex,
       ReadYourWrites readYourWrites) {
-    this(context, port, appliedIndex, readYourWrites, PENDING_BYTES_MAX);
+    this(
+        context,
+        port,
+        appliedIndex,
+        readYourWrites,
+        MemoryBudget.ofMember(context.config().memoryBytes()).bytes(Row.PENDING_WRITES));
   }
 
   /** A proposer with a limit of {@code pendingBytesMax} for large pending commands. */
@@ -85,7 +79,7 @@ public final class RaftProposer implements Proposer {
       LongSupplier appliedIndex,
       ReadYourWrites readYourWrites,
       long pendingBytesMax) {
-    this.pendingBytesMax = pendingBytesMax;
+    this.pendingBytes = new ByteBudget(pendingBytesMax);
     this.leadership = context.leadership();
     this.appliedIndex = appliedIndex;
     this.readYourWrites = readYourWrites;
@@ -165,7 +159,7 @@ public final class RaftProposer implements Proposer {
       pendingCount.decrementAndGet();
       return CompletableFuture.failedFuture(
           new OverloadedException(
-              "bytes of pending writes, 1/10 of the heap (-Xmx),", pendingBytesMax));
+              "the share of memoryBytes for pending writes", pendingBytes.bytesMax()));
     }
     pending.add(one);
     one.begin();
@@ -180,10 +174,8 @@ public final class RaftProposer implements Proposer {
   /** Reserves bytes for a proposal. A single proposal always fits. */
   private boolean takeBytes(PendingProposal one) {
     int length = one.length();
-    if (length > SMALL) {
-      long before = pendingBytes.getAndAdd(length);
-      if (before > 0 && before + length > pendingBytesMax) {
-        pendingBytes.addAndGet(-length);
+    if (length > ByteBudget.SMALL_BYTES) {
+      if (!pendingBytes.tryReserve(length)) {
         return false;
       }
       one.bytesTaken = length;
@@ -244,7 +236,7 @@ public final class RaftProposer implements Proposer {
   /** Releases the capacity that {@code one} held. */
   void onOver(PendingProposal one) {
     pending.remove(one);
-    pendingBytes.addAndGet(-one.bytesTaken);
+    pendingBytes.release(one.bytesTaken);
     pendingCount.decrementAndGet();
   }
 }

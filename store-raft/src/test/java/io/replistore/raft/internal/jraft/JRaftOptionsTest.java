@@ -11,8 +11,8 @@ class JRaftOptionsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void messagesOnTheirWay_ofLargeRequests_takeNoMoreThanTheLogItself(int others) {
-    int messages = JRaftOptions.messagesOnTheirWay(LARGEST_REQUEST, others);
+  void inFlightMessages_ofLargeRequests_takeNoMoreThanTheLogItself(int others) {
+    int messages = JRaftOptions.inFlightMessages(64L << 20, LARGEST_REQUEST, others);
 
     assertThat(messages).isGreaterThan(1);
     assertThat((long) messages * others * LARGEST_REQUEST).isLessThanOrEqualTo(64L << 20);

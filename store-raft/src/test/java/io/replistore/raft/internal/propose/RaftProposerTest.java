@@ -21,6 +21,7 @@ import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
 import io.replistore.core.members.MemberChange;
+import io.replistore.core.memory.ByteBudget;
 import io.replistore.core.time.ManualTicker;
 import io.replistore.raft.internal.context.Failure;
 import io.replistore.raft.internal.context.FakeCalls;
@@ -208,19 +209,19 @@ class RaftProposerTest {
   @Test
   void propose_tooManyBytesPending_largeOnesAreRejectedUntilOneIsDone_smallOnesNever() {
     leadership.lead(3);
-    RaftProposer small = fixture.newProposerOfBytes(5L * RaftProposer.SMALL);
-    CompletableFuture<Outcome> larger = small.propose(put(6 * RaftProposer.SMALL), TIMEOUT);
+    RaftProposer small = fixture.newProposerOfBytes(5L * ByteBudget.SMALL_BYTES);
+    CompletableFuture<Outcome> larger = small.propose(put(6 * ByteBudget.SMALL_BYTES), TIMEOUT);
     assertThat(larger).isNotDone(); // the only one always fits
-    assertThat(Failure.of(small.propose(put(2 * RaftProposer.SMALL), TIMEOUT)))
+    assertThat(Failure.of(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)))
         .isInstanceOf(OverloadedException.class)
-        .hasMessageContainingAll("1/10 of the heap", "was not applied", "reduce concurrency");
+        .hasMessageContainingAll("memoryBytes", "was not applied", "reduce concurrency");
     assertThat(small.propose(COMMAND, TIMEOUT)).isNotDone();
     assertThat(small.pendingCount()).isEqualTo(2);
 
     port.lastProposal().applied(OUTCOME);
     assertThat(larger).isCompletedWithValue(OUTCOME);
-    assertThat(small.propose(put(2 * RaftProposer.SMALL), TIMEOUT)).isNotDone();
-    assertThat(small.propose(put(2 * RaftProposer.SMALL), TIMEOUT)).isNotDone();
+    assertThat(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)).isNotDone();
+    assertThat(small.propose(put(2 * ByteBudget.SMALL_BYTES), TIMEOUT)).isNotDone();
   }
 
   private static Command put(int bytes) {

@@ -23,6 +23,7 @@ public final class SendBudget {
   private static final long LARGE_MAX = 1 << 30;
 
   private final long bytesMax;
+  private final long largeBytesMax;
   private final AtomicLong taken = new AtomicLong();
   private final AtomicLong waiting = new AtomicLong();
   private final Executor executor;
@@ -39,8 +40,12 @@ public final class SendBudget {
    */
   private record Waiter(Runnable begin, Runnable giveUp) {}
 
-  /** A budget of {@code bytesMax}; waiters are resumed on {@code executor}. */
-  public SendBudget(long bytesMax, Executor executor) {
+  /**
+   * A budget of {@code bytesMax}, in which {@link #makeLarge} may build {@code largeBytesMax};
+   * waiters are resumed on {@code executor}.
+   */
+  public SendBudget(long bytesMax, long largeBytesMax, Executor executor) {
+    this.largeBytesMax = Math.min(largeBytesMax, LARGE_MAX);
     this.bytesMax = bytesMax;
     this.executor = executor;
   }
@@ -78,7 +83,7 @@ public final class SendBudget {
       return false;
     }
     try {
-      return action.test(Math.min(bytesMax / 2, LARGE_MAX));
+      return action.test(largeBytesMax);
     } finally {
       isMakingLarge.set(false);
       grantWaiters();

@@ -30,7 +30,8 @@ public class ResponseQueueTest {
         public void end(Status status) {}
       };
 
-  private final SendBudget budget = new SendBudget(4L * SendBudget.STREAM_MAX, Runnable::run);
+  private final SendBudget budget =
+      new SendBudget(4L * SendBudget.STREAM_MAX, (4L * SendBudget.STREAM_MAX) / 2, Runnable::run);
 
   private ResponseQueue<WatchResponse> stream(List<Boolean> reported) {
     ResponseQueue<WatchResponse> responses = new ResponseQueue<>(STUCK, budget);

@@ -48,7 +48,8 @@ class ClientWatchTest {
           null);
 
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(new ManualTicker()));
-  private final SendBudget budget = new SendBudget(8L * SendBudget.STREAM_MAX, Runnable::run);
+  private final SendBudget budget =
+      new SendBudget(8L * SendBudget.STREAM_MAX, (8L * SendBudget.STREAM_MAX) / 2, Runnable::run);
   private final ResponseQueue<WatchResponse> others =
       new ResponseQueue<>(ResponseQueueTest.STUCK, budget);
 
@@ -108,7 +109,9 @@ class ClientWatchTest {
   @Test
   void largeRevision_fragmentsRequested_comesInParts() {
     List<WatchResponse> read = new ArrayList<>();
-    SendBudget enough = new SendBudget(32L * SendBudget.STREAM_MAX, Runnable::run);
+    SendBudget enough =
+        new SendBudget(
+            32L * SendBudget.STREAM_MAX, (32L * SendBudget.STREAM_MAX) / 2, Runnable::run);
     watch(reader(enough, read), largeDelete(store).setFragment(true));
     assertThat(read).hasSize(10).allMatch(part -> part.getEventsCount() == 1);
     assertThat(read.stream().filter(WatchResponse::getFragment)).hasSize(9);
