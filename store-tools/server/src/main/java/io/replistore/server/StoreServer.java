@@ -54,10 +54,6 @@ final class StoreServer implements AutoCloseable {
     return store;
   }
 
-  EtcdGateway gateway() {
-    return gateway;
-  }
-
   /**
    * Waits for a leader, then logs etcd's readiness lines: scripts wait for the last one, and etcd's
    * own tests, up to 3.4, for the earlier ones.

@@ -78,10 +78,6 @@ public final class BackupReader implements RevisionFilter.Closing {
     return heading.header();
   }
 
-  public FileHeader heading() {
-    return heading;
-  }
-
   /** The next lease, in the order of their ids; null after the last one. */
   public @Nullable BackedUpLease nextLease() {
     return blocks.hasMore(BackupFormat.LEASES) ? blocks.read(BackedUpLease::read) : null;

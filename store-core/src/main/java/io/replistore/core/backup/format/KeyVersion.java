@@ -44,10 +44,6 @@ public record KeyVersion(
         value);
   }
 
-  KeyVersion withValue(Bytes found) {
-    return new KeyVersion(key, mod, sub, deleted, create, version, lease, found);
-  }
-
   /** The version, which is not a delete, as the API shows it. */
   public KeyValue toKeyValue() {
     return new KeyValue(

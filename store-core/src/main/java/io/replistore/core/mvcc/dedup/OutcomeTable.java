@@ -83,11 +83,6 @@ public final class OutcomeTable {
     return forgottenIndex;
   }
 
-  /** How many outcomes are remembered. */
-  public int size() {
-    return outcomes.size();
-  }
-
   /** Remembers the outcome of a command that is not remembered yet. */
   public void add(RememberedOutcome outcome) {
     long forgotten = outcomes.add(outcome);

@@ -34,10 +34,6 @@ final class RevisionWaiters {
     }
   }
 
-  boolean isEmpty() {
-    return waiting.isEmpty();
-  }
-
   /**
    * Removes the waiters whose revision was reached. Run the result without the lock to complete
    * them.
