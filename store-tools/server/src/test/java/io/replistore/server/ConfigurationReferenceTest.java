@@ -68,8 +68,8 @@ class ConfigurationReferenceTest {
   @Test
   void flags_areDocumented() throws Exception {
     ConfigurationReference.assertLists(
-        "## `store-server` flags", flags("USED", "REFUSED", "IGNORED"));
-    ConfigurationReference.assertLists("### Rejected flags", flags("REFUSED"));
+        "## `store-server` flags", flags("USED", "REJECTED", "IGNORED"));
+    ConfigurationReference.assertLists("### Rejected flags", flags("REJECTED"));
     ConfigurationReference.assertLists("### Ignored flags", flags("IGNORED"));
   }
 
