@@ -51,7 +51,7 @@ class OutcomesCodecTest {
         .containsExactly(
             "1CHANGED",
             "2UNCHANGED",
-            "3REFUSED",
+            "3REJECTED",
             "4KEY_NOT_FOUND",
             "5LEASE_NOT_FOUND",
             "6LEASE_EXISTS",
