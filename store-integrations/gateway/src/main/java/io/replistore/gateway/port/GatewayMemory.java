@@ -6,8 +6,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.gateway.GatewayLimits;
 
 /**
- * Divides the gateway's share of the store's memory budget: a quarter each for requests, responses,
- * watches and watch events. A limit that the application has set overrides its quarter.
+ * Divides the gateway's share of the store's memory budget: a quarter each for responses and watch
+ * events, an eighth for requests, and the rest for watches, whose rejection a retry does not cure. A limit that the application has set overrides its part.
  *
  * @param limits the limits without placeholders
  * @param revisionBytesMax the events of one revision, of which only one is built at a time
@@ -29,10 +29,10 @@ record GatewayMemory(GatewayLimits limits, long revisionBytesMax) {
       revisionBytesMax = share / 3 * 2; // as large as the store's largest response
     }
     if (given.watchBytesMax() == DEFAULT.watchBytesMax()) {
-      limits = limits.withWatchBytesMax(share / 4);
+      limits = limits.withWatchBytesMax(share / 8 * 3);
     }
     if (given.pendingBytesMax() == DEFAULT.pendingBytesMax()) {
-      limits = limits.withPendingBytesMax(share / 4);
+      limits = limits.withPendingBytesMax(share / 8);
     }
     if (given.connectionsMax() == DEFAULT.connectionsMax()) {
       limits =

@@ -21,8 +21,8 @@ class GatewayMemoryTest {
     GatewayLimits expected =
         GatewayLimits.DEFAULT
             .withAnswerBytesMax(3 * MIB)
-            .withWatchBytesMax(3 * MIB)
-            .withPendingBytesMax(3 * MIB)
+            .withWatchBytesMax(9 * MIB / 2)
+            .withPendingBytesMax(3 * MIB / 2)
             .withConnectionsMax(1024);
 
     assertThat(of(GatewayLimits.DEFAULT)).isEqualTo(new GatewayMemory(expected, 8 * MIB));
