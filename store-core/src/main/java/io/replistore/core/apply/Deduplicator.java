@@ -56,8 +56,8 @@ final class Deduplicator {
 
   /** Whether a response will be rebuilt, which requires all earlier changes to be committed. */
   boolean willReplay(LogEntry entry) {
-    RequestId origin = entry.origin();
-    return origin != null && entry.awaited() && table.get(id(origin)) != null;
+    RequestId requestId = entry.requestId();
+    return requestId != null && entry.awaited() && table.get(id(requestId)) != null;
   }
 
   /**
@@ -67,38 +67,39 @@ final class Deduplicator {
    * @param execute applies or rejects the command
    */
   Outcome apply(LogEntry entry, MvccWriter writer, Supplier<Outcome> execute) {
-    RequestId origin = entry.origin();
-    if (origin == null) {
+    RequestId requestId = entry.requestId();
+    if (requestId == null) {
       return execute.get();
     }
-    RememberedOutcome then = table.get(id(origin));
+    RememberedOutcome then = table.get(id(requestId));
     if (then != null) {
       return duplicateResponses.replay(entry, then);
     }
-    if (mayBeForgotten(origin, entry)) {
+    if (mayBeForgotten(requestId, entry)) {
       return new Outcome.Forgotten(entry.index());
     }
     long before = writer.revision();
     Outcome outcome = execute.get();
-    table.add(remember(entry, origin, outcome, before, writer.revision()));
+    table.add(remember(entry, requestId, outcome, before, writer.revision()));
     return outcome;
   }
 
-  private boolean mayBeForgotten(RequestId origin, LogEntry entry) {
+  private boolean mayBeForgotten(RequestId requestId, LogEntry entry) {
     // A copy cannot be at or before its afterIndex; our proposers never send that.
-    return table.forgottenIndex() > origin.afterIndex() || origin.afterIndex() >= entry.index();
+    return table.forgottenIndex() > requestId.afterIndex()
+        || requestId.afterIndex() >= entry.index();
   }
 
-  private static RememberedOutcome.Id id(RequestId origin) {
-    return new RememberedOutcome.Id(origin.session(), origin.sequence());
+  private static RememberedOutcome.Id id(RequestId requestId) {
+    return new RememberedOutcome.Id(requestId.session(), requestId.sequence());
   }
 
   private static RememberedOutcome remember(
-      LogEntry entry, RequestId origin, Outcome outcome, long before, long after) {
+      LogEntry entry, RequestId requestId, Outcome outcome, long before, long after) {
     if (outcome instanceof Outcome.Rejected rejected) {
-      return RejectionCodec.remember(id(origin), entry, after, rejected.reason());
+      return RejectionCodec.remember(id(requestId), entry, after, rejected.reason());
     }
     Kind kind = after > before ? Kind.CHANGED : Kind.UNCHANGED;
-    return new RememberedOutcome(id(origin), entry.index(), entry.term(), after, kind);
+    return new RememberedOutcome(id(requestId), entry.index(), entry.term(), after, kind);
   }
 }

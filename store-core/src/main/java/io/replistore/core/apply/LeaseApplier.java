@@ -29,9 +29,9 @@ final class LeaseApplier {
   private final LeaseListener listener;
 
   /** The notifications of the current batch, delivered after the commit. */
-  private final List<Runnable> news = new ArrayList<>();
+  private final List<Runnable> notifications = new ArrayList<>();
 
-  /** The notifications in {@link #news} that report a grant. */
+  /** The notifications in {@link #notifications} that report a grant. */
   private final Map<LeaseId, Runnable> grants = new TreeMap<>();
 
   LeaseApplier(MvccStore store, LeaseTable leases, LeaseListener listener) {
@@ -46,8 +46,8 @@ final class LeaseApplier {
 
   /** Notifies the listener of the committed changes. */
   void publish() {
-    news.forEach(Runnable::run);
-    news.clear();
+    notifications.forEach(Runnable::run);
+    notifications.clear();
     grants.clear();
   }
 
@@ -60,7 +60,7 @@ final class LeaseApplier {
     leases.put(id, lease);
     GrantedLease granted = new GrantedLease(id, index);
     Runnable reported = () -> listener.onGranted(granted, ttlMillis);
-    news.add(reported);
+    notifications.add(reported);
     grants.put(id, reported);
   }
 
@@ -108,11 +108,11 @@ final class LeaseApplier {
     leases.remove(id);
     Runnable unreported = grants.remove(id);
     if (unreported == null) {
-      news.add(() -> listener.onEnded(id));
+      notifications.add(() -> listener.onEnded(id));
     } else {
       // The same log entry may grant the ID again, and the two leases would be indistinguishable.
       // So the listener must not learn of the ended one, or it would propose its expiry.
-      news.remove(unreported);
+      notifications.remove(unreported);
     }
   }
 
@@ -139,7 +139,7 @@ final class LeaseApplier {
             new LeaseCodec.Entry(lease.ttlMillis(), remaining, lease.grantedIndex());
         writer.putLease(id, changed);
         leases.put(id, changed);
-        news.add(() -> listener.onCheckpointed(id, remaining));
+        notifications.add(() -> listener.onCheckpointed(id, remaining));
       }
     }
   }

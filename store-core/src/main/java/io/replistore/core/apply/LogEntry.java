@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  *     those has an origin
  * @param term the term in which it was proposed
  * @param command the command
- * @param origin its identity for deduplication; null if it is proposed at most once
+ * @param requestId its identity for deduplication; null if it is proposed at most once
  * @param awaited whether a caller on this member waits for the response; if not, none is built.
  *     This affects neither the state nor whether the command is rejected
  */
 public record LogEntry(
-    long index, long term, Command command, @Nullable RequestId origin, boolean awaited) {
+    long index, long term, Command command, @Nullable RequestId requestId, boolean awaited) {
   /** An entry whose command is proposed once at most. */
   public LogEntry(long index, long term, Command command, boolean awaited) {
     this(index, term, command, null, awaited);

@@ -14,10 +14,10 @@ import java.util.Comparator;
  * A scheduled backup file with a valid header.
  *
  * @param name its name in the target
- * @param heading its header
+ * @param fileHeader its header
  * @param source its content
  */
-public record ArchiveFile(BackupName name, FileHeader heading, BackupSource source) {
+public record ArchiveFile(BackupName name, FileHeader fileHeader, BackupSource source) {
   /** Orders the files of one cluster by revision, because any member's clock may be wrong. */
   public static final Comparator<ArchiveFile> NEWEST_FIRST =
       Comparator.comparing(ArchiveFile::revision)
@@ -33,11 +33,11 @@ public record ArchiveFile(BackupName name, FileHeader heading, BackupSource sour
    */
   public static ArchiveFile read(BackupTarget target, BackupName name) {
     BackupSource source = BackupSource.of(name.text(), () -> target.read(name.text()));
-    return new ArchiveFile(name, BackupReader.headingOf(source), source);
+    return new ArchiveFile(name, BackupReader.headerOf(source), source);
   }
 
   public BackupHeader header() {
-    return heading.header();
+    return fileHeader.header();
   }
 
   public Revision revision() {
@@ -50,7 +50,7 @@ public record ArchiveFile(BackupName name, FileHeader heading, BackupSource sour
   }
 
   public boolean isFull() {
-    return heading.after().isEmpty();
+    return fileHeader.after().isEmpty();
   }
 
   /**

@@ -139,7 +139,7 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
   }
 
   private static Revision start(ArchiveFile file) {
-    return file.heading().after().orElse(file.revision());
+    return file.fileHeader().after().orElse(file.revision());
   }
 
   /**

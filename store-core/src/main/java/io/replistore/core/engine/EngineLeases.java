@@ -132,8 +132,8 @@ final class EngineLeases implements Leases {
   }
 
   private <T> CompletableFuture<T> measured(
-      Operation operation, InFlightLimit admission, Supplier<CompletableFuture<T>> request) {
-    return state.timings().measureLater(operation, () -> admission.admit(request));
+      Operation operation, InFlightLimit inFlight, Supplier<CompletableFuture<T>> request) {
+    return state.timings().measureLater(operation, () -> inFlight.admit(request));
   }
 
   @Override

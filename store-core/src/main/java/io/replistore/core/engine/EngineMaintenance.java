@@ -25,13 +25,13 @@ import java.util.function.UnaryOperator;
 final class EngineMaintenance implements Maintenance {
   private final LocalState state;
   private final LocalReader reader;
-  private final BackupCreator maker;
+  private final BackupCreator creator;
   private final BackupJobs jobs;
 
-  EngineMaintenance(LocalState state, LocalReader reader, BackupCreator maker, BackupJobs jobs) {
+  EngineMaintenance(LocalState state, LocalReader reader, BackupCreator creator, BackupJobs jobs) {
     this.state = state;
     this.reader = reader;
-    this.maker = maker;
+    this.creator = creator;
     this.jobs = jobs;
   }
 
@@ -44,12 +44,12 @@ final class EngineMaintenance implements Maintenance {
 
   @Override
   public BackupResult backup(Path file, UnaryOperator<BackupOptions> options) {
-    return maker.write(file, options.apply(BackupOptions.DEFAULT));
+    return creator.write(file, options.apply(BackupOptions.DEFAULT));
   }
 
   @Override
   public BackupResult backup(OutputStream out, UnaryOperator<BackupOptions> options) {
-    return maker.write(Objects.requireNonNull(out, "out"), options.apply(BackupOptions.DEFAULT));
+    return creator.write(Objects.requireNonNull(out, "out"), options.apply(BackupOptions.DEFAULT));
   }
 
   @Override

@@ -133,9 +133,9 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     Callbacks callbacks = Callbacks.ofApplication(seams.callbacks());
     Callbacks ownCallbacks = Callbacks.ofLibrary(seams.ownCallbacks());
     this.watches = new EngineWatches(state, keyValues, callbacks, ownCallbacks);
-    BackupCreator backupMaker = new BackupCreator(state, reader, seams.cluster(), timeout);
-    this.backups = new BackupJobs(state, backupMaker, seams.cluster());
-    this.maintenance = new EngineMaintenance(state, reader, backupMaker, backups);
+    BackupCreator backupCreator = new BackupCreator(state, reader, seams.cluster(), timeout);
+    this.backups = new BackupJobs(state, backupCreator, seams.cluster());
+    this.maintenance = new EngineMaintenance(state, reader, backupCreator, backups);
     this.async = new Async(callbacks, keyValues, committer, leases);
     this.inner = newInner(ownCallbacks, committer, leases);
     RequestProposer reserved = requests.withReserve();

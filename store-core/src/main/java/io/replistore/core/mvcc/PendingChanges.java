@@ -126,7 +126,7 @@ final class PendingChanges {
    * evicted when they were deleted.
    */
   void bringUpToDate(
-      ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, EmptyRanges gaps) {
+      ReadCache readCache, WriteCache writeCache, RangeCache rangeCache, EmptyRanges emptyRanges) {
     List<Bytes> newKeys = new ArrayList<>();
     List<Bytes> deleted = new ArrayList<>();
     latest.forEach(
@@ -144,6 +144,6 @@ final class PendingChanges {
           }
         });
     rangeCache.update(latest, revision);
-    gaps.onChange(deletedRanges.toList(), newKeys, deleted, revision);
+    emptyRanges.onChange(deletedRanges.toList(), newKeys, deleted, revision);
   }
 }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class PublishedView {
   private final Supplier<OrderedStorage> storage;
   private final RangeCounts counts = new RangeCounts();
-  private final EmptyRanges gaps = new EmptyRanges();
+  private final EmptyRanges emptyRanges = new EmptyRanges();
   private final RangeCache ranges;
 
   /** Held while the content is being replaced. New readers wait on it. */
@@ -42,7 +42,8 @@ final class PublishedView {
   }
 
   private ReadView newest() {
-    return new ReadView(storedMeta(storage.get()), storage.get().snapshot(), counts, gaps, ranges);
+    return new ReadView(
+        storedMeta(storage.get()), storage.get().snapshot(), counts, emptyRanges, ranges);
   }
 
   /** The metadata that {@code storage} holds. */
@@ -56,8 +57,8 @@ final class PublishedView {
   }
 
   /** The key ranges known to be empty. */
-  EmptyRanges gaps() {
-    return gaps;
+  EmptyRanges emptyRanges() {
+    return emptyRanges;
   }
 
   /**
@@ -95,7 +96,7 @@ final class PublishedView {
   /** Publishes what was just committed, together with {@code meta}. */
   void publish(StoreMeta meta) {
     ReadView old = view;
-    view = new ReadView(meta, storage.get().snapshot(), counts, gaps, ranges);
+    view = new ReadView(meta, storage.get().snapshot(), counts, emptyRanges, ranges);
     old.retire();
     if (closed) {
       view.retire();
@@ -124,7 +125,7 @@ final class PublishedView {
       awaitReaders();
       replacement.run();
       counts.clear();
-      gaps.clear(storedMeta(storage.get()).revision());
+      emptyRanges.clear(storedMeta(storage.get()).revision());
       view = newest();
     } catch (RuntimeException | Error e) {
       keepOldContent(e);

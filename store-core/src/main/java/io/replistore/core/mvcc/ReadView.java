@@ -25,7 +25,7 @@ public final class ReadView extends KeyReader implements AutoCloseable {
   private final StoreMeta meta;
   private final StorageSnapshot snapshot;
   private final RangeCounts counts;
-  private final EmptyRanges gaps;
+  private final EmptyRanges emptyRanges;
   private final RangeCache ranges;
   private final RefCount readers;
 
@@ -33,12 +33,12 @@ public final class ReadView extends KeyReader implements AutoCloseable {
       StoreMeta meta,
       StorageSnapshot snapshot,
       RangeCounts counts,
-      EmptyRanges gaps,
+      EmptyRanges emptyRanges,
       RangeCache ranges) {
     this.meta = meta;
     this.snapshot = snapshot;
     this.counts = counts;
-    this.gaps = gaps;
+    this.emptyRanges = emptyRanges;
     this.ranges = ranges;
     this.readers = new RefCount(snapshot::close);
   }
@@ -118,16 +118,16 @@ public final class ReadView extends KeyReader implements AutoCloseable {
 
   @Override
   public EntryCursor latest(KeyRange range) {
-    if (gaps.isEmpty()) {
+    if (emptyRanges.isEmpty()) {
       return ranges.walk(snapshot, range, revision());
     }
-    KeyRange rest = gaps.skip(range, revision());
+    KeyRange rest = emptyRanges.skip(range, revision());
     if (rest.isEmpty()) {
       return EntryCursor.NONE;
     }
     EntryCursor cursor = ranges.walk(snapshot, rest, revision());
     Bytes first = cursor.isValid() ? cursor.key() : rest.endExclusive();
-    gaps.found(rest.start(), first, revision());
+    emptyRanges.found(rest.start(), first, revision());
     return cursor;
   }
 

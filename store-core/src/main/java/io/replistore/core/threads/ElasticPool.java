@@ -277,11 +277,11 @@ public final class ElasticPool extends DaemonPool {
   private boolean awaitEnd(Deadline deadline) {
     boolean interrupted = false;
     boolean ended = false;
-    boolean isGivenUp = false;
-    while (!ended && !isGivenUp) {
+    boolean isAbandoned = false;
+    while (!ended && !isAbandoned) {
       try {
         ended = awaitTermination(CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-        isGivenUp = deadline.isOver() || isOnlyExiting();
+        isAbandoned = deadline.isOver() || isOnlyExiting();
       } catch (InterruptedException e) {
         interrupted = true;
       }

@@ -111,7 +111,7 @@ final class Backlog {
   }
 
   /** Drops all events. Queued progress signals are sent again once the events have been reread. */
-  void giveUp() {
+  void abandon() {
     for (WatchSignal signal : signals) {
       if (signal instanceof Progress progress) {
         requestProgress(progress.revision().value());

@@ -218,13 +218,13 @@ final class HubWatcher implements Watcher {
    * If the backlog holds any event up to {@code revision}, drops the whole backlog and makes the
    * watcher read it from the history. Returns whether it did. Called with the hub's lock held.
    */
-  boolean giveUpEvents(long revision) {
+  boolean dropEvents(long revision) {
     synchronized (lock) {
       long first = backlog.firstRevision();
       if (first > revision) {
         return false;
       }
-      backlog.giveUp();
+      backlog.abandon();
       fallBehind(first);
       return true;
     }

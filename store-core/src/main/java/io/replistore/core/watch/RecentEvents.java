@@ -55,9 +55,9 @@ final class RecentEvents {
     if (bytes < bytesMax / 2) {
       return 0;
     }
-    long givenUp = middle;
+    long dropped = middle;
     middle = revision;
     bytes = 0;
-    return givenUp;
+    return dropped;
   }
 }

@@ -112,7 +112,7 @@ final class WatcherRegistry {
       boolean lacksPrevious = wantsPrevious && FanOut.lacksPrevious(events);
       fanOut.deliver(events, revision, lacksPrevious).forEach(index::remove);
       moveHead(revision);
-      giveUpOldEvents(revision);
+      dropOldEvents(revision);
     } else {
       jump(revision);
     }
@@ -141,18 +141,18 @@ final class WatcherRegistry {
     for (WatcherGroup group : ranges) {
       List.copyOf(group.watchers()).forEach(watcher -> leaveBehind(watcher, offered));
     }
-    giveUpOldEvents(offered);
+    dropOldEvents(offered);
   }
 
   /**
    * Makes watchers whose queued events are too old reread them from the history later. A stalled
    * client therefore cannot exhaust the heap, however many watches it has.
    */
-  private void giveUpOldEvents(long revision) {
+  private void dropOldEvents(long revision) {
     long old = recent.endCommit(revision);
     if (old > 0) {
       for (HubWatcher watcher : List.copyOf(watchers)) {
-        if (watcher.giveUpEvents(old)) {
+        if (watcher.dropEvents(old)) {
           index.remove(watcher);
         }
       }

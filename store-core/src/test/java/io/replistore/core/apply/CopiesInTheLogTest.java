@@ -52,24 +52,24 @@ class CopiesInTheLogTest {
       if (!seen.isEmpty() && random.nextInt(3) == 0) {
         int back = 1 + random.nextInt(random.nextInt(8) == 0 ? 300 : 30);
         LogEntry copy = seen.get(Math.max(0, seen.size() - back));
-        entry = new LogEntry(index, 1 + index / 50, copy.command(), copy.origin(), true);
+        entry = new LogEntry(index, 1 + index / 50, copy.command(), copy.requestId(), true);
       } else {
         long after = Math.max(0, index - 1 - random.nextInt(random.nextInt(8) == 0 ? 100 : 10));
-        RequestId origin = new RequestId(random.nextInt(3), sequence, after);
+        RequestId requestId = new RequestId(random.nextInt(3), sequence, after);
         Command command = commands.next(sequence / 2 + 1);
         entry =
             new LogEntry(
                 index,
                 1 + index / 50,
                 command,
-                !isJoined && random.nextInt(10) == 0 ? null : origin,
+                !isJoined && random.nextInt(10) == 0 ? null : requestId,
                 true);
         sequence++;
-        if (entry.origin() != null) {
+        if (entry.requestId() != null) {
           seen.add(entry);
         }
       }
-      hasOrigin = entry.origin() != null;
+      hasOrigin = entry.requestId() != null;
       log.add(entry);
     }
     return log;
@@ -123,11 +123,11 @@ class CopiesInTheLogTest {
       String where = what + " entry " + entry;
       Outcome outcome = single.machine.apply(List.of(entry)).get(0);
       outcomes.add(outcome.toString());
-      String original = entry.origin() == null ? null : first.get(entry.origin());
+      String original = entry.requestId() == null ? null : first.get(entry.requestId());
       if (outcome instanceof Outcome.Forgotten) {
         forgotten++;
         if (original == null) {
-          first.put(entry.origin(), outcome.toString());
+          first.put(entry.requestId(), outcome.toString());
         }
       } else if (original != null) {
         retold++;
@@ -143,8 +143,8 @@ class CopiesInTheLogTest {
                 .apply(List.of(new LogEntry(entry.index(), entry.term(), entry.command(), true)))
                 .get(0);
         assertThat(outcome).as(where).hasToString(expected.toString());
-        if (entry.origin() != null) {
-          first.put(entry.origin(), outcome.toString());
+        if (entry.requestId() != null) {
+          first.put(entry.requestId(), outcome.toString());
         }
       }
       assertThat(single.store.revision()).as(where).isEqualTo(reference.store.revision());
@@ -166,7 +166,7 @@ class CopiesInTheLogTest {
       boolean awaited = random.nextBoolean();
       List<LogEntry> batch = new ArrayList<>();
       for (LogEntry e : log.subList(at, end)) {
-        batch.add(new LogEntry(e.index(), e.term(), e.command(), e.origin(), awaited));
+        batch.add(new LogEntry(e.index(), e.term(), e.command(), e.requestId(), awaited));
       }
       List<Outcome> reported = member.machine.apply(batch);
       for (int i = 0; i < reported.size(); i++) {

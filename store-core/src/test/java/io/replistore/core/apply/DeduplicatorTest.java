@@ -40,7 +40,7 @@ class DeduplicatorTest {
 
   @TempDir Path directory;
 
-  private static RequestId origin(long sequence, long afterIndex) {
+  private static RequestId requestId(long sequence, long afterIndex) {
     return new RequestId(SESSION, sequence, afterIndex);
   }
 
@@ -48,17 +48,17 @@ class DeduplicatorTest {
     return new Command.Put((Op.Put) Op.put(key, value), 0);
   }
 
-  private static Outcome apply(OneMember member, Command command, RequestId origin) {
-    return apply(member, command, origin, true);
+  private static Outcome apply(OneMember member, Command command, RequestId requestId) {
+    return apply(member, command, requestId, true);
   }
 
   private static Outcome apply(
-      OneMember member, Command command, RequestId origin, boolean awaited) {
+      OneMember member, Command command, RequestId requestId, boolean awaited) {
     long index = member.machine.appliedIndex() + 1;
     // Each entry of a term of its own, so that one can tell whose term an answer has.
     return member
         .machine
-        .apply(List.of(new LogEntry(index, index, command, origin, awaited)))
+        .apply(List.of(new LogEntry(index, index, command, requestId, awaited)))
         .get(0);
   }
 
@@ -117,11 +117,11 @@ class DeduplicatorTest {
   void apply_secondCopyLater_changesNothingAndHasTheFirstOutcome(Command command) {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       fill(member);
-      Outcome first = apply(member, command, origin(3, 1));
+      Outcome first = apply(member, command, requestId(3, 1));
       changeEverything(member);
       var before = member.meta();
 
-      Outcome second = apply(member, command, origin(3, 1));
+      Outcome second = apply(member, command, requestId(3, 1));
 
       assertThat(second).hasSameClassAs(first).hasToString(first.toString());
       assertThat(member.meta()).isEqualTo(before);
@@ -152,10 +152,10 @@ class DeduplicatorTest {
       List<Outcome> outcomes =
           member.machine.apply(
               List.of(
-                  new LogEntry(1, 1, put("a", "0"), origin(0, 0), true),
-                  new LogEntry(2, 1, put, origin(1, 0), true),
-                  new LogEntry(3, 2, put, origin(1, 0), true),
-                  new LogEntry(4, 2, put, origin(1, 0), false)));
+                  new LogEntry(1, 1, put("a", "0"), requestId(0, 0), true),
+                  new LogEntry(2, 1, put, requestId(1, 0), true),
+                  new LogEntry(3, 2, put, requestId(1, 0), true),
+                  new LogEntry(4, 2, put, requestId(1, 0), false)));
 
       assertThat(outcomes.get(2)).isEqualTo(outcomes.get(1));
       PutResult result = (PutResult) ((Outcome.Done) outcomes.get(2)).result();
@@ -173,9 +173,9 @@ class DeduplicatorTest {
       Command delete =
           new Command.Delete(
               new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT.withPrevious()), MIB);
-      apply(member, delete, origin(1, 1), false);
+      apply(member, delete, requestId(1, 1), false);
 
-      assertThat(apply(member, delete, origin(1, 1)).toString())
+      assertThat(apply(member, delete, requestId(1, 1)).toString())
           .contains("deleted=1", "revision=3", "term=2", "value=0");
     }
   }
@@ -197,10 +197,10 @@ class DeduplicatorTest {
       member.apply(put("a", "0"));
       Command delete =
           new Command.Delete(new Op.Delete(KeyRange.all(), DeleteOptions.DEFAULT), MIB);
-      apply(member, delete, origin(1, 0));
+      apply(member, delete, requestId(1, 0));
       member.apply(new Command.Compact(3));
 
-      assertThat(apply(member, delete, origin(1, 0)))
+      assertThat(apply(member, delete, requestId(1, 0)))
           .isInstanceOfSatisfying(
               Outcome.ResponseLost.class,
               lost -> assertThat(lost.header().revision().value()).isEqualTo(3));
@@ -212,11 +212,11 @@ class DeduplicatorTest {
   void apply_reasonCompactedSince_isStillARejection() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       Command keeps = new Command.Put(new Op.Put(Bytes.utf8("none"), null, PutOptions.DEFAULT), 0);
-      apply(member, keeps, origin(1, 0));
+      apply(member, keeps, requestId(1, 0));
       member.apply(put("a", "0"));
       member.apply(new Command.Compact(2));
 
-      assertThat(apply(member, keeps, origin(1, 0)))
+      assertThat(apply(member, keeps, requestId(1, 0)))
           .isInstanceOfSatisfying(
               Outcome.Rejected.class,
               r -> assertThat(r.reason()).isInstanceOf(UnavailableException.class));
@@ -227,12 +227,13 @@ class DeduplicatorTest {
   void apply_copyOfWhatIsForgotten_isNotExecuted() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
-        apply(member, put("k" + i, "v"), origin(i, i));
+        apply(member, put("k" + i, "v"), requestId(i, i));
       }
       long revision = member.store.revision();
 
-      assertThat(apply(member, put("k0", "v"), origin(0, 0))).isEqualTo(new Outcome.Forgotten(6));
-      assertThat(apply(member, put("k1", "v"), origin(1, 1))).isInstanceOf(Outcome.Done.class);
+      assertThat(apply(member, put("k0", "v"), requestId(0, 0)))
+          .isEqualTo(new Outcome.Forgotten(6));
+      assertThat(apply(member, put("k1", "v"), requestId(1, 1))).isInstanceOf(Outcome.Done.class);
       assertThat(member.store.revision()).isEqualTo(revision);
     }
   }
@@ -241,11 +242,12 @@ class DeduplicatorTest {
   void apply_newCommandMadeBeforeWhatIsForgotten_isNotExecutedUntilMadeAnew() {
     try (OneMember member = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
-        apply(member, put("k" + i, "v"), origin(i, i));
+        apply(member, put("k" + i, "v"), requestId(i, i));
       }
       // The outcome of entry 1 is forgotten: nobody knows whether there was a copy at 1.
-      assertThat(apply(member, put("n", "v"), origin(99, 0))).isEqualTo(new Outcome.Forgotten(6));
-      assertThat(apply(member, put("n", "v"), origin(99, 1))).isInstanceOf(Outcome.Done.class);
+      assertThat(apply(member, put("n", "v"), requestId(99, 0)))
+          .isEqualTo(new Outcome.Forgotten(6));
+      assertThat(apply(member, put("n", "v"), requestId(99, 1))).isInstanceOf(Outcome.Done.class);
       assertThat(member.store.revision()).isEqualTo(2 + OUTCOMES_MAX + 1);
     }
   }
@@ -253,8 +255,8 @@ class DeduplicatorTest {
   @Test
   void apply_copyThatClaimsToLieBeforeItself_isNotExecuted() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
-      assertThat(apply(member, put("a", "1"), origin(1, 1))).isEqualTo(new Outcome.Forgotten(1));
-      assertThat(apply(member, put("a", "1"), origin(1, Long.MAX_VALUE)))
+      assertThat(apply(member, put("a", "1"), requestId(1, 1))).isEqualTo(new Outcome.Forgotten(1));
+      assertThat(apply(member, put("a", "1"), requestId(1, Long.MAX_VALUE)))
           .isEqualTo(new Outcome.Forgotten(2));
       assertThat(member.store.revision()).isEqualTo(1);
     }
@@ -265,7 +267,7 @@ class DeduplicatorTest {
     OrderedStorage storage = open("db");
     try (OneMember member = new OneMember(storage, OUTCOMES_MAX)) {
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
-        apply(member, put("k" + i, "v"), origin(i, i));
+        apply(member, put("k" + i, "v"), requestId(i, i));
       }
       member.machine.flush();
     }
@@ -281,14 +283,14 @@ class DeduplicatorTest {
     try (OneMember member = new OneMember(open("db"))) {
       member.apply(put("a", "1"));
       member.apply(put("b", "1"));
-      apply(member, rejected, origin(1, 1));
+      apply(member, rejected, requestId(1, 1));
       member.machine.flush();
     }
     try (OneMember member = new OneMember(open("db"))) {
       assertThat(member.machine.appliedIndex()).isEqualTo(3);
       member.apply(
           new Command.Delete(new Op.Delete(KeyRange.single("a"), DeleteOptions.DEFAULT), 1));
-      assertThat(apply(member, rejected, origin(1, 1)))
+      assertThat(apply(member, rejected, requestId(1, 1)))
           .isInstanceOfSatisfying(
               Outcome.Rejected.class,
               r -> assertThat(r.reason()).isInstanceOf(AnswerTooLargeException.class));
@@ -301,7 +303,7 @@ class DeduplicatorTest {
         OneMember other = new OneMember(new InMemoryStorage(), OUTCOMES_MAX)) {
       apply(other, put("own", "v"), new RequestId(4, 4, 0));
       for (int i = 0; i <= OUTCOMES_MAX; i++) {
-        apply(member, put("k" + i, "v"), origin(i, i));
+        apply(member, put("k" + i, "v"), requestId(i, i));
       }
       member.machine.saveSnapshot(directory.resolve("snapshot"));
       other.machine.loadSnapshot(directory.resolve("snapshot"));
@@ -317,9 +319,11 @@ class DeduplicatorTest {
   private static void assertRemembersAllButTheFirst(OneMember member) {
     long revision = member.store.revision();
     for (int i = 1; i <= OUTCOMES_MAX; i++) {
-      assertThat(apply(member, put("k" + i, "v"), origin(i, i))).isInstanceOf(Outcome.Done.class);
+      assertThat(apply(member, put("k" + i, "v"), requestId(i, i)))
+          .isInstanceOf(Outcome.Done.class);
     }
-    assertThat(apply(member, put("k0", "v"), origin(0, 0))).isInstanceOf(Outcome.Forgotten.class);
+    assertThat(apply(member, put("k0", "v"), requestId(0, 0)))
+        .isInstanceOf(Outcome.Forgotten.class);
     assertThat(member.store.revision()).isEqualTo(revision);
   }
 
@@ -333,15 +337,16 @@ class DeduplicatorTest {
         new Command.Delete(new Op.Delete(KeyRange.prefix("a"), DeleteOptions.DEFAULT), MIB);
     List<LogEntry> entries =
         List.of(
-            new LogEntry(1, 1, put("b", "0"), origin(0, 0), true),
-            new LogEntry(2, 1, put("a", "1"), origin(1, 0), true),
-            new LogEntry(2, 1, new Command.Compact(1), origin(2, 0), true),
-            new LogEntry(2, 1, deleteAll, origin(3, 0), true),
-            new LogEntry(2, 1, new Command.LeaseGrant(LeaseId.of(5), 5_000, 0), origin(4, 0), true),
-            new LogEntry(2, 1, new Command.LeaseRevoke(LeaseId.of(5)), origin(5, 0), true),
-            new LogEntry(2, 1, put("a", "2"), origin(6, 0), true),
-            new LogEntry(2, 1, deleteAll, origin(3, 0), true),
-            new LogEntry(3, 1, put("c", "1"), origin(7, 0), true));
+            new LogEntry(1, 1, put("b", "0"), requestId(0, 0), true),
+            new LogEntry(2, 1, put("a", "1"), requestId(1, 0), true),
+            new LogEntry(2, 1, new Command.Compact(1), requestId(2, 0), true),
+            new LogEntry(2, 1, deleteAll, requestId(3, 0), true),
+            new LogEntry(
+                2, 1, new Command.LeaseGrant(LeaseId.of(5), 5_000, 0), requestId(4, 0), true),
+            new LogEntry(2, 1, new Command.LeaseRevoke(LeaseId.of(5)), requestId(5, 0), true),
+            new LogEntry(2, 1, put("a", "2"), requestId(6, 0), true),
+            new LogEntry(2, 1, deleteAll, requestId(3, 0), true),
+            new LogEntry(3, 1, put("c", "1"), requestId(7, 0), true));
     try (OneMember whole = new OneMember(new InMemoryStorage())) {
       List<Outcome> outcomes = whole.machine.apply(entries);
       assertThat(outcomes.get(7)).isEqualTo(outcomes.get(3));
@@ -369,7 +374,7 @@ class DeduplicatorTest {
       assertThat(member.hash()).isEqualTo(whole.hash());
     }
     try (OneMember member = new OneMember(storage)) {
-      entries.forEach(entry -> apply(member, entry.command(), entry.origin()));
+      entries.forEach(entry -> apply(member, entry.command(), entry.requestId()));
       assertThat(member.store.revision())
           .as("all are remembered")
           .isEqualTo(whole.store.revision());
@@ -380,10 +385,10 @@ class DeduplicatorTest {
   void apply_keyNotFound_reportsTheKeyAgain() {
     try (OneMember member = new OneMember(new InMemoryStorage())) {
       Command keeps = new Command.Put(new Op.Put(Bytes.utf8("none"), null, PutOptions.DEFAULT), 0);
-      apply(member, keeps, origin(1, 0));
+      apply(member, keeps, requestId(1, 0));
       member.apply(put("none", "1"));
 
-      Outcome.Rejected again = (Outcome.Rejected) apply(member, keeps, origin(1, 0));
+      Outcome.Rejected again = (Outcome.Rejected) apply(member, keeps, requestId(1, 0));
       assertThat(((KeyNotFoundException) again.reason()).key()).isEqualTo(Bytes.utf8("none"));
     }
   }

@@ -130,7 +130,7 @@ class DamagedBackupTest {
 
   @Test
   void backup_withKeysInAnotherOrder_isNotRestored() throws Exception {
-    FileHeader heading =
+    FileHeader fileHeader =
         FileHeader.of(Backup.open("it", () -> new ByteArrayInputStream(good)).header());
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     BackupContent content =
@@ -139,7 +139,7 @@ class DamagedBackupTest {
             blocks.add(new KeyVersion(Bytes.utf8(key), 2, 0, false, 2, 1, 0, Bytes.utf8("value")));
           }
         };
-    BackupWriter.write(heading, content, () -> {}, out, false);
+    BackupWriter.write(fileHeader, content, () -> {}, out, false);
     Backup unordered = Backup.open("it", () -> new ByteArrayInputStream(out.toByteArray()));
 
     assertThatThrownBy(() -> InMemoryStore.restore(unordered))

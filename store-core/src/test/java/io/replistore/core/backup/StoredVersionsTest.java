@@ -47,7 +47,7 @@ class StoredVersionsTest {
       }
       StepCounter steps = new StepCounter();
       StateCopy copy = StateCopy.of(steps.counting(storage));
-      FileHeader heading =
+      FileHeader fileHeader =
           FileHeader.of(BackupHeaders.of(copy, "c", MemberId.of("m"), true, Instant.EPOCH));
       Runnable check =
           () -> {
@@ -57,7 +57,7 @@ class StoredVersionsTest {
       assertThatThrownBy(
               () ->
                   BackupWriter.write(
-                      heading,
+                      fileHeader,
                       new StoredState(copy, -1, MemoryBudget.onHeap()),
                       check,
                       OutputStream.nullOutputStream(),

@@ -11,7 +11,7 @@ class ListenerNotifierTest {
   private final List<String> received = new ArrayList<>();
   private String newest = "first";
 
-  private final ListenerNotifier turn =
+  private final ListenerNotifier notifier =
       new ListenerNotifier("a listener of the test", Runnable::run) {
         @Override
         protected void report() {
@@ -28,9 +28,9 @@ class ListenerNotifierTest {
 
   @Test
   void notifyNews_aCallFails_theNextOnesAreMade() {
-    turn.signal();
+    notifier.signal();
     newest = "second";
-    turn.signal();
+    notifier.signal();
 
     assertThat(received).containsExactly("first", "after first", "second", "after second");
   }

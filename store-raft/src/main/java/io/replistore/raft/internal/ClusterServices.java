@@ -63,7 +63,7 @@ final class ClusterServices {
   private final HealthView health;
   private final MemberChangeRequests changes;
   private final MembershipView membership;
-  private final SettingsReporter announcer;
+  private final SettingsReporter reporter;
   private final Autopilot autopilot;
   private final AutopilotView autopilotView;
   private final MemberAttributes attributes;
@@ -120,20 +120,20 @@ final class ClusterServices {
     corruptionCheck = new CorruptionCheck(context, state);
     state.checkDataWith(corruptionCheck);
     attributes = new MemberAttributes(context);
-    announcer = new SettingsReporter(context, () -> state.serving().failure() == null);
-    autopilot = new Autopilot(context, leader, reports, replication, announcer);
+    reporter = new SettingsReporter(context, () -> state.serving().failure() == null);
+    autopilot = new Autopilot(context, leader, reports, replication, reporter);
     AddressUpdates addresses = new AddressUpdates(context, leader, reports);
     AddressLookup lookup = new AddressLookup(context, events);
-    RejoinCoordinator renewals =
+    RejoinCoordinator rejoins =
         new RejoinCoordinator(context, leader, others::incarnation, this::isResponding);
     ReplicationWatchdog watchdog =
         new ReplicationWatchdog(context, reports, replication, others::withoutData);
-    autopilotView = new AutopilotView(context, autopilot, announcer);
+    autopilotView = new AutopilotView(context, autopilot, reporter);
     readiness =
         new Readiness(
             context,
             reports,
-            new ReadinessSources(state, node, others, context.calls(), announcer, autopilotView));
+            new ReadinessSources(state, node, others, context.calls(), reporter, autopilotView));
     monitor =
         new HealthMonitor(
             context,
@@ -142,7 +142,7 @@ final class ClusterServices {
             readiness::state,
             watchdog::isStalled,
             others::withoutData,
-            () -> onRound(watchdog, addresses, lookup, renewals));
+            () -> onRound(watchdog, addresses, lookup, rejoins));
     autopilot.pollWith(monitor::pollNow);
     health = new HealthView(context, monitor, reports, readiness);
     changes = new MemberChangeRequests(context, leader, state.serving()::reason);
@@ -178,14 +178,14 @@ final class ClusterServices {
       ReplicationWatchdog watchdog,
       AddressUpdates addresses,
       AddressLookup lookup,
-      RejoinCoordinator renewals) {
-    renewals.check();
+      RejoinCoordinator rejoins) {
+    rejoins.check();
     peers.onRound();
     splitBrain.onRound();
     watchdog.check();
     addresses.check();
     lookup.check();
-    announcer.check();
+    reporter.check();
     autopilot.onRound();
     readiness.onRound();
     corruptionCheck.onRound();
@@ -197,7 +197,7 @@ final class ClusterServices {
 
   private void onLeadership(LeaderTracker.View view) {
     leader.onLeadership(view);
-    announcer.onLeadership(view);
+    reporter.onLeadership(view);
     context.timing().retries().soon(readiness::onChange);
     if (view.isLeading()) {
       others.onLeading();
@@ -265,8 +265,8 @@ final class ClusterServices {
     return leader;
   }
 
-  SettingsReporter announcer() {
-    return announcer;
+  SettingsReporter reporter() {
+    return reporter;
   }
 
   Autopilot autopilot() {

@@ -78,7 +78,7 @@ final class MemberAssembly implements AutoCloseable {
   private final ClusterView cluster;
   private final BootstrapAssembly bootstrap;
   private final MemberMetrics metrics;
-  private final PeerReportCollector surveyor;
+  private final PeerReportCollector collector;
 
   /**
    * What the components are built on. The caller closes it after them.
@@ -150,7 +150,7 @@ final class MemberAssembly implements AutoCloseable {
               clusterParts.health(),
               clusterParts.attributes(),
               base.storeThreads().events());
-      surveyor = new PeerReportCollector(context, others);
+      collector = new PeerReportCollector(context, others);
       state.whenFailed(this::onFailure);
       CloneCheck clones = new CloneCheck(context, disk::recordClone);
       MemberConnections connections =
@@ -257,7 +257,7 @@ final class MemberAssembly implements AutoCloseable {
 
   private void checkSuperseded() {
     if (!members.isVoter() && state.serving().failure() == null && !cluster.isReady()) {
-      surveyor.checkSuperseded(state::fail);
+      collector.checkSuperseded(state::fail);
     }
   }
 
@@ -364,8 +364,8 @@ final class MemberAssembly implements AutoCloseable {
     return leadership.view().isLeading();
   }
 
-  CompletableFuture<PeerReports> survey() {
-    return surveyor.survey();
+  CompletableFuture<PeerReports> collectReports() {
+    return collector.collectReports();
   }
 
   /** This member's cluster ID; 0 if there is none. */

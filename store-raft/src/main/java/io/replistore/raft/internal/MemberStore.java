@@ -199,8 +199,8 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<PeerReports> survey() {
-    return parts().survey();
+  public CompletableFuture<PeerReports> collectReports() {
+    return parts().collectReports();
   }
 
   @Override

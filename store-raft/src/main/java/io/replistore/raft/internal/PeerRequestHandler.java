@@ -167,7 +167,7 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   @Override
   public CompletableFuture<Boolean> announce(MemberSettings settings, boolean isForAnybody) {
     return isForAnybody && !leadership.view().isLeading()
-        ? cluster.announcer().passOn(settings)
+        ? cluster.reporter().passOn(settings)
         : cluster.autopilot().onSettings(settings);
   }
 

@@ -21,7 +21,7 @@ record ReadinessSources(
     MemberNode node,
     PeerIdentities others,
     LeaderCalls calls,
-    SettingsReporter announcer,
+    SettingsReporter reporter,
     AutopilotView autopilot)
     implements Readiness.Sources {
   @Override
@@ -52,7 +52,7 @@ record ReadinessSources(
 
   @Override
   public boolean isWaiting() {
-    return announcer.isWaiting();
+    return reporter.isWaiting();
   }
 
   @Override

@@ -42,7 +42,7 @@ public final class TestCluster implements AutoCloseable {
   private final InProcessNetwork wires;
   private final List<TestMember> members;
   private final TestNetwork network;
-  private final Convergence agreement;
+  private final Convergence convergence;
 
   private TestCluster(ClusterDirectory context, TestClusterOptions options) {
     this.context = context;
@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
         new CopyOnWriteArrayList<>(
             names.stream().map(name -> newMember(name, c -> c.peers(list(names)))).toList());
     network = new TestNetwork(wires, members);
-    agreement = new Convergence(members, options.patience());
+    convergence = new Convergence(members, options.patience());
   }
 
   private String[] list(List<String> names) {
@@ -109,7 +109,7 @@ public final class TestCluster implements AutoCloseable {
       int first = new Random(cluster.options.seed()).nextInt(cluster.members.size());
       cluster.members.get(first).campaign(cluster.members);
       // The others may bootstrap without a late member, which becomes a voter only later.
-      cluster.agreement.leader(
+      cluster.convergence.leader(
           cluster.members.size(),
           leader ->
               cluster.members.stream()
@@ -183,7 +183,7 @@ public final class TestCluster implements AutoCloseable {
    *     has the state of each member
    */
   public TestMember leader() {
-    return agreement.leader(Convergence.MAJORITY, member -> true);
+    return convergence.leader(Convergence.MAJORITY, member -> true);
   }
 
   /**
@@ -192,7 +192,7 @@ public final class TestCluster implements AutoCloseable {
    * @throws AssertionError as {@link #leader} does
    */
   public TestMember leaderOtherThan(TestMember old) {
-    return agreement.leader(Convergence.MAJORITY, member -> !member.equals(old));
+    return convergence.leader(Convergence.MAJORITY, member -> !member.equals(old));
   }
 
   /** Waits for a {@link #leader}, and returns all other members that are up. */
@@ -209,7 +209,7 @@ public final class TestCluster implements AutoCloseable {
    *     soon as two members have different content at the same revision
    */
   public void awaitConverged() {
-    agreement.converged();
+    convergence.converged();
   }
 
   /**

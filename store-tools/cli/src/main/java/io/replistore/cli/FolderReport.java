@@ -90,7 +90,7 @@ record FolderReport(
   private static List<File> files(ArchiveFiles cluster) {
     return cluster.files().stream()
         .sorted(ArchiveFile.NEWEST_FIRST.reversed())
-        .map(it -> new File(it.name().text(), it.time(), it.heading().after(), it.revision()))
+        .map(it -> new File(it.name().text(), it.time(), it.fileHeader().after(), it.revision()))
         .toList();
   }
 

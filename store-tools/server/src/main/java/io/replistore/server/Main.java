@@ -46,14 +46,14 @@ public final class Main {
 
   private static void serve(List<String> words) throws InterruptedException {
     Signals.exitGracefully();
-    Shutdown ending = Shutdown.watch(Shutdown.CLOSE_MAX);
+    Shutdown shutdown = Shutdown.watch(Shutdown.CLOSE_MAX);
     Flags flags = Flags.of(words, System.getenv());
     StoreServer server = flags.use(() -> open(flags));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(server), "shutdown"));
     Thread ready = new Thread(server::awaitReady, "ready");
     ready.setDaemon(true); // A removed member would wait for a leader forever.
     ready.start();
-    ending.await(
+    shutdown.await(
         () -> server.store().status().failure(), RemovalWatch.watch(server.store().cluster()));
   }
 

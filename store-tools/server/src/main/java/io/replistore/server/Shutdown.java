@@ -34,21 +34,21 @@ final class Shutdown {
    * is unknown, and limits shutdown to {@code closeMax}.
    */
   static Shutdown watch(Duration closeMax) {
-    Shutdown ending = new Shutdown();
+    Shutdown shutdown = new Shutdown();
     // Started now, because there may be no memory for a thread when it is needed.
-    Thread limit = new Thread(() -> ending.limit(closeMax), "end");
+    Thread limit = new Thread(() -> shutdown.limit(closeMax), "end");
     limit.setDaemon(true);
     limit.start();
-    Runtime.getRuntime().addShutdownHook(new Thread(ending.begun::countDown, "begin-end"));
+    Runtime.getRuntime().addShutdownHook(new Thread(shutdown.begun::countDown, "begin-end"));
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> {
           if (failure instanceof OutOfMemoryError) {
-            ending.fail("out of memory; increase the heap (-Xmx) and restart: " + failure);
+            shutdown.fail("out of memory; increase the heap (-Xmx) and restart: " + failure);
           }
           System.err.print("Exception in thread \"" + thread.getName() + "\" ");
           failure.printStackTrace();
         });
-    return ending;
+    return shutdown;
   }
 
   /**

@@ -12,13 +12,13 @@ final class EndingProgram {
   public static void main(String[] arguments) throws InterruptedException {
     switch (arguments[0]) {
       case "thread-without-memory" -> {
-        Shutdown ending = Shutdown.watch(Shutdown.CLOSE_MAX);
+        Shutdown shutdown = Shutdown.watch(Shutdown.CLOSE_MAX);
         new Thread(
                 () -> {
                   throw new OutOfMemoryError("Java heap space");
                 })
             .start();
-        ending.await(Optional::empty, () -> false);
+        shutdown.await(Optional::empty, () -> false);
       }
       case "member-without-memory" ->
           Shutdown.watch(Shutdown.CLOSE_MAX)

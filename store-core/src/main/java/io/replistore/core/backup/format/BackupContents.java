@@ -19,12 +19,12 @@ import java.util.OptionalLong;
 public final class BackupContents {
   private final BackupSource source;
   private final BackupHeader header;
-  private final BlockIndex marks;
+  private final BlockIndex blockIndex;
 
-  private BackupContents(BackupSource source, BackupHeader header, BlockIndex marks) {
+  private BackupContents(BackupSource source, BackupHeader header, BlockIndex blockIndex) {
     this.source = source;
     this.header = header;
-    this.marks = marks;
+    this.blockIndex = blockIndex;
   }
 
   /**
@@ -39,17 +39,18 @@ public final class BackupContents {
     }
     try {
       OptionalLong size = source.size();
-      BlockIndex marks = size.isEmpty() ? new BlockIndex() : readMarks(source, size.getAsLong());
-      return new BackupContents(source, header, marks);
+      BlockIndex blockIndex =
+          size.isEmpty() ? new BlockIndex() : readIndex(source, size.getAsLong());
+      return new BackupContents(source, header, blockIndex);
     } catch (InvalidBackupException e) {
       // A full read either finds the exact problem or, if bytes were appended, the real end.
-      return new BackupContents(source, header, readMarks(source, verify(source).bytes()));
+      return new BackupContents(source, header, readIndex(source, verify(source).bytes()));
     } catch (IOException e) {
       throw BackupInput.failure(source.name(), e);
     }
   }
 
-  private static BlockIndex readMarks(BackupSource source, long size) {
+  private static BlockIndex readIndex(BackupSource source, long size) {
     try {
       long trailer = Math.max(0, size - BackupFormat.TRAILER_BYTES);
       long offset;
@@ -120,7 +121,7 @@ public final class BackupContents {
    */
   public RevisionFilter keys(Bytes start, Revision revision) {
     checkReadable(header, revision);
-    long offset = marks.before(start);
+    long offset = blockIndex.before(start);
     if (offset < 0) {
       BackupReader reader = BackupReader.open(source);
       return new RevisionFilter(reader::nextVersion, start, revision.value(), reader);

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupReader implements RevisionFilter.Closing {
   private final BackupInput in;
-  private final FileHeader heading;
+  private final FileHeader fileHeader;
   private final BlockInput blocks;
   private final VersionCodec codec;
 
-  private BackupReader(BackupInput in, FileHeader heading) {
+  private BackupReader(BackupInput in, FileHeader fileHeader) {
     this.in = in;
-    this.heading = heading;
+    this.fileHeader = fileHeader;
     this.blocks = new BlockInput(in);
-    this.codec = new VersionCodec(heading.header().revision().value());
+    this.codec = new VersionCodec(fileHeader.header().revision().value());
   }
 
   /** Opens the full backup in {@code source}. */
   public static BackupReader open(BackupSource source) {
     BackupReader reader = openAny(source);
-    if (reader.heading.after().isPresent()) {
+    if (reader.fileHeader.after().isPresent()) {
       reader.close();
       throw new InvalidBackupException(
           source.name(),
@@ -44,7 +44,7 @@ public final class BackupReader implements RevisionFilter.Closing {
   /** Opens the incremental backup in {@code source}. */
   public static BackupReader openChanges(BackupSource source) {
     BackupReader reader = openAny(source);
-    if (reader.heading.after().isEmpty()) {
+    if (reader.fileHeader.after().isEmpty()) {
       reader.close();
       throw new InvalidBackupException(
           source.name(),
@@ -55,7 +55,7 @@ public final class BackupReader implements RevisionFilter.Closing {
   }
 
   /** Reads only the header of the full or incremental backup in {@code source}. */
-  public static FileHeader headingOf(BackupSource source) {
+  public static FileHeader headerOf(BackupSource source) {
     try (BackupInput in = BackupInput.open(source)) {
       return HeaderCodec.read(in);
     }
@@ -75,7 +75,7 @@ public final class BackupReader implements RevisionFilter.Closing {
   }
 
   public BackupHeader header() {
-    return heading.header();
+    return fileHeader.header();
   }
 
   /** The next lease, in the order of their ids; null after the last one. */
@@ -108,7 +108,7 @@ public final class BackupReader implements RevisionFilter.Closing {
     long bytes = in.position();
     in.checkEnd();
     return new BackupSummary(
-        heading.header(),
+        fileHeader.header(),
         counts.keys(),
         counts.versions(),
         counts.leases(),

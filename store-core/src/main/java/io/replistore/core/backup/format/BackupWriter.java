@@ -12,12 +12,12 @@ import java.util.function.Consumer;
  * and a slow or blocked target cannot keep the store's snapshot pinned.
  */
 public final class BackupWriter implements AutoCloseable {
-  private final FileHeader heading;
+  private final FileHeader fileHeader;
   private final BlockOutput out;
-  private final BlockIndex marks = new BlockIndex();
+  private final BlockIndex blockIndex = new BlockIndex();
 
-  private BackupWriter(FileHeader heading, OutputStream out) {
-    this.heading = heading;
+  private BackupWriter(FileHeader fileHeader, OutputStream out) {
+    this.fileHeader = fileHeader;
     this.out = new BlockOutput(out);
   }
 
@@ -29,13 +29,13 @@ public final class BackupWriter implements AutoCloseable {
    * @throws IOException if {@code out} fails
    */
   public static BackupSummary write(
-      FileHeader heading,
+      FileHeader fileHeader,
       BackupContent content,
       Runnable check,
       OutputStream out,
       boolean hasThreads)
       throws IOException {
-    try (BackupWriter writer = new BackupWriter(heading, out)) {
+    try (BackupWriter writer = new BackupWriter(fileHeader, out)) {
       BackupCounts counts =
           hasThreads
               ? writer.writeFromThread(content, check)
@@ -45,7 +45,7 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   private void writeHeader() throws IOException {
-    byte[] lines = HeaderCodec.encode(heading);
+    byte[] lines = HeaderCodec.encode(fileHeader);
     out.write(lines, lines.length);
   }
 
@@ -82,14 +82,14 @@ public final class BackupWriter implements AutoCloseable {
   }
 
   private BackupCounts read(BackupContent content, Runnable check, Consumer<Block> sink) {
-    BlockBuilder blocks = new BlockBuilder(heading.header().revision().value(), check, sink);
+    BlockBuilder blocks = new BlockBuilder(fileHeader.header().revision().value(), check, sink);
     content.addTo(blocks);
     return blocks.end();
   }
 
   private void write(Block block) throws IOException {
     if (block.firstKey() != null) {
-      marks.add(block.firstKey(), out.position());
+      blockIndex.add(block.firstKey(), out.position());
     }
     out.writeBlock(block);
   }
@@ -97,14 +97,14 @@ public final class BackupWriter implements AutoCloseable {
   private BackupSummary finish(BackupCounts counts) throws IOException {
     ByteWriter content = new ByteWriter(BackupFormat.BLOCK_BYTES);
     long marksAt = out.position();
-    marks.writeTo(content);
+    blockIndex.writeTo(content);
     out.writeBlock(new Block(BackupFormat.MARKS, null, content));
     ByteWriter end = new ByteWriter(BackupFormat.BLOCK_BYTES);
     counts.writeTo(end);
     out.writeBlock(new Block(BackupFormat.END, null, end));
     String digest = HexFormat.of().formatHex(out.finish(marksAt));
     return new BackupSummary(
-        heading.header(),
+        fileHeader.header(),
         counts.keys(),
         counts.versions(),
         counts.leases(),

@@ -49,8 +49,8 @@ final class HeaderCodec {
 
   private HeaderCodec() {}
 
-  static byte[] encode(FileHeader heading) {
-    BackupHeader header = heading.header();
+  static byte[] encode(FileHeader fileHeader) {
+    BackupHeader header = fileHeader.header();
     String lines =
         String.join(
             "\n",
@@ -64,7 +64,7 @@ final class HeaderCodec {
             "bytes=" + header.liveBytes(),
             "created=" + header.createdAt(),
             "release=" + header.release(),
-            heading.after().map(after -> "after=" + after + "\n").orElse(""));
+            fileHeader.after().map(after -> "after=" + after + "\n").orElse(""));
     return (lines + CHECKSUM + "=" + checksum(lines) + "\n\n").getBytes(UTF_8);
   }
 

@@ -118,7 +118,7 @@ public final class BackupCreator {
   }
 
   private BackupSummary write(
-      FileHeader heading,
+      FileHeader fileHeader,
       StateCopy copy,
       BackupContent content,
       OutputStream out,
@@ -128,7 +128,7 @@ public final class BackupCreator {
     boolean hasThreads = state.threads().dispatcher().hasThreads();
     try {
       return BackupWriter.write(
-          heading, content, () -> state.checkReadable(copy), paced, hasThreads);
+          fileHeader, content, () -> state.checkReadable(copy), paced, hasThreads);
     } catch (RuntimeException e) {
       state.store().onFailure(e);
       throw e;

@@ -54,7 +54,7 @@ final class BackupJob implements ScheduledBackups {
   /** Lets the task that requested the check finish before the next one starts. */
   private static final Duration WAKE_DELAY = Duration.ofMillis(10);
 
-  private final BackupCreator maker;
+  private final BackupCreator creator;
   private final ClusterState cluster;
   private final Ticker ticker;
   private final BackupTarget target;
@@ -88,22 +88,23 @@ final class BackupJob implements ScheduledBackups {
    * @param whenClosed shuts the executor down
    */
   BackupJob(
-      BackupCreator maker,
+      BackupCreator creator,
       ClusterState cluster,
       Ticker ticker,
       BackupTarget target,
       BackupSchedule schedule,
       Executor executor,
       Runnable whenClosed) {
-    this.maker = maker;
+    this.creator = creator;
     this.cluster = cluster;
     this.ticker = ticker;
     this.target = target;
     this.schedule = schedule;
     this.executor = executor;
     this.whenClosed = whenClosed;
-    this.ownFiles = new ClusterBackupFilter(target, maker, cluster);
-    this.changes = new IncrementalBackupJob(maker, ticker, target, schedule, () -> newName(false));
+    this.ownFiles = new ClusterBackupFilter(target, creator, cluster);
+    this.changes =
+        new IncrementalBackupJob(creator, ticker, target, schedule, () -> newName(false));
     this.interval =
         Stream.of(
                 schedule.every().dividedBy(CHECKS_PER_BACKUP).plusNanos(1),
@@ -154,7 +155,7 @@ final class BackupJob implements ScheduledBackups {
       if (!progress.isInCharge()) {
         takeCharge();
       }
-      if (maker.dataCheck().isDisputed()) {
+      if (creator.dataCheck().isDisputed()) {
         // Retention would replace the last backups that are known to be correct.
         check = null;
         if (isDue() || !hasFailed) {
@@ -200,7 +201,7 @@ final class BackupJob implements ScheduledBackups {
    */
   private boolean isChecked() {
     if (check == null) {
-      check = maker.dataCheck().compare();
+      check = creator.dataCheck().compare();
       Duration waitMax = progress.newest().isPresent() ? CHECK_WAIT_MAX : FIRST_CHECK_WAIT_MAX;
       checkDeadlineNanos =
           ticker.nanos() + Math.min(waitMax.toNanos(), schedule.every().toNanos() / 4);
@@ -212,7 +213,7 @@ final class BackupJob implements ScheduledBackups {
       return false;
     }
     check = null;
-    return !maker.dataCheck().isDisputed();
+    return !creator.dataCheck().isDisputed();
   }
 
   private boolean isDue() {
@@ -254,7 +255,7 @@ final class BackupJob implements ScheduledBackups {
     BackupName name = newName(true);
     BackupSummary made =
         CheckedFiles.write(
-            target, name.text(), out -> maker.write(out, schedule.options()).summary());
+            target, name.text(), out -> creator.write(out, schedule.options()).summary());
     progress = progress.succeeded(begun, name.time(), schedule.every());
     changes.onBackup(made.revision());
     log.info("backup completed name={} revision={}", name.text(), made.revision());

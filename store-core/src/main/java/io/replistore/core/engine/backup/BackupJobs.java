@@ -18,14 +18,14 @@ public final class BackupJobs implements AutoCloseable {
   private static final int TARGET_THREADS = 8;
 
   private final LocalState state;
-  private final BackupCreator maker;
+  private final BackupCreator creator;
   private final ClusterState cluster;
   private final List<BackupJob> jobs = new CopyOnWriteArrayList<>();
   private volatile boolean isClosed;
 
-  public BackupJobs(LocalState state, BackupCreator maker, ClusterState cluster) {
+  public BackupJobs(LocalState state, BackupCreator creator, ClusterState cluster) {
     this.state = state;
-    this.maker = maker;
+    this.creator = creator;
     this.cluster = cluster;
     state.raiseNoBackupWhen(() -> jobs.stream().anyMatch(BackupJob::needsAttention));
   }
@@ -49,7 +49,7 @@ public final class BackupJobs implements AutoCloseable {
     ExecutorService pool = DaemonThreads.pool("replistore-scheduled-backup", 1);
     ExecutorService calls = DaemonThreads.pool("replistore-scheduled-backup-io", TARGET_THREADS);
     return new BackupJob(
-        maker,
+        creator,
         cluster,
         state.ticker(),
         new TimedTarget(target, calls, TimedTarget.timeoutFor(schedule.every())),
@@ -66,7 +66,7 @@ public final class BackupJobs implements AutoCloseable {
 
   private BackupJob withoutThread(BackupTarget target, BackupSchedule schedule) {
     return new BackupJob(
-        maker,
+        creator,
         cluster,
         state.ticker(),
         target,

@@ -30,7 +30,7 @@ final class ClusterBackupFilter {
   private static final Logger log = LoggerFactory.getLogger(ClusterBackupFilter.class);
 
   private final BackupTarget target;
-  private final BackupCreator maker;
+  private final BackupCreator creator;
   private final ClusterState cluster;
 
   /** Cached headers, because rereading every file could be slow. Empty if damaged. */
@@ -39,9 +39,9 @@ final class ClusterBackupFilter {
   /** The timestamps in the names of all files, including those of other clusters. */
   private final Set<Instant> taken = new HashSet<>();
 
-  ClusterBackupFilter(BackupTarget target, BackupCreator maker, ClusterState cluster) {
+  ClusterBackupFilter(BackupTarget target, BackupCreator creator, ClusterState cluster) {
     this.target = target;
-    this.maker = maker;
+    this.creator = creator;
     this.cluster = cluster;
   }
 
@@ -53,8 +53,8 @@ final class ClusterBackupFilter {
     List<BackupName> names = listNames();
     known.keySet().retainAll(Set.copyOf(names));
     names.stream().filter(name -> !known.containsKey(name)).forEach(this::read);
-    Optional<String> id = maker.clusterId();
-    Revision revision = maker.revision();
+    Optional<String> id = creator.clusterId();
+    Revision revision = creator.revision();
     return known.values().stream()
         .flatMap(Optional::stream)
         .filter(file -> file.header().founding().equals(id) && !file.revision().isAfter(revision))

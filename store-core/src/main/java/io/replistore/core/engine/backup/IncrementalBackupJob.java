@@ -27,7 +27,7 @@ final class IncrementalBackupJob {
   /** After this many files a full backup is taken, because merging opens all of them at once. */
   private static final int FILES_MAX = 500;
 
-  private final BackupCreator maker;
+  private final BackupCreator creator;
   private final Ticker ticker;
   private final BackupTarget target;
   private final BackupSchedule schedule;
@@ -45,12 +45,12 @@ final class IncrementalBackupJob {
    * @param names generates the names of new files
    */
   IncrementalBackupJob(
-      BackupCreator maker,
+      BackupCreator creator,
       Ticker ticker,
       BackupTarget target,
       BackupSchedule schedule,
       Supplier<BackupName> names) {
-    this.maker = maker;
+    this.creator = creator;
     this.ticker = ticker;
     this.target = target;
     this.schedule = schedule;
@@ -92,7 +92,7 @@ final class IncrementalBackupJob {
       return false;
     }
     dueNanos = ticker.nanos() + schedule.changesEvery().orElseThrow().toNanos();
-    Revision newest = maker.revision();
+    Revision newest = creator.revision();
     try {
       while (kept.isPresent() && kept.get().isBefore(newest) && files < FILES_MAX) {
         kept = Optional.of(writeAfter(kept.get()));
@@ -110,7 +110,7 @@ final class IncrementalBackupJob {
 
   private Revision writeAfter(Revision after) throws IOException {
     return CheckedFiles.write(
-            target, names.get().text(), out -> maker.writeChanges(out, after, schedule.options()))
+            target, names.get().text(), out -> creator.writeChanges(out, after, schedule.options()))
         .revision();
   }
 }

@@ -131,14 +131,14 @@ final class BarrierRounds {
    */
   Member join(BoundSession session, Bytes key, Deadline deadline) {
     ConflictRetry retry = new ConflictRetry();
-    Revision known = session.gate().revision();
+    Revision known = session.fenceKey().revision();
     TxnResult joined = putUnlessReady(session, known, key, deadline);
     while (!joined.succeeded()) {
       Revision gate = FenceKey.of(joined);
       if (gate.equals(known)) {
         deleteReadyOf(joined, deadline);
       }
-      session.gate().isAt(gate);
+      session.fenceKey().isAt(gate);
       retry.failed();
       known = gate;
       joined = putUnlessReady(session, known, key, deadline);
@@ -155,10 +155,10 @@ final class BarrierRounds {
     try {
       return store
           .txn()
-          .when(session.gate().unmoved(gate), Compare.notExists(ready))
+          .when(session.fenceKey().unmoved(gate), Compare.notExists(ready))
           .then(Op.put(key, Bytes.empty(), o -> o.lease(session.lease())))
           .then(Op.range(waiting, RangeOptions::countOnly))
-          .orElse(session.gate().check())
+          .orElse(session.fenceKey().check())
           .orElse(Op.range(waiting, RangeOptions::countOnly), Op.get(ready))
           .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
     } catch (LeaseNotFoundException e) {

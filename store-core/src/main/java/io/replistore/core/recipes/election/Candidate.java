@@ -103,7 +103,7 @@ final class Candidate implements Candidacy {
     Acquisition taken =
         new Acquisition(new QueuedKey(session, key, value, predecessors), Mode.WAIT);
     if (!adopt(taken)) {
-      taken.giveTicketBack();
+      taken.releaseTicket();
       return;
     }
     CompletableFuture<?> unused =
@@ -185,7 +185,7 @@ final class Candidate implements Candidacy {
       lock.unlock();
     }
     if (isLate) {
-      won.giveUp();
+      won.abandon();
       return;
     }
     tasks.run();
@@ -256,7 +256,7 @@ final class Candidate implements Candidacy {
     if (held != null) {
       resign(held);
     } else if (last != null && !last.abandon(new HoldLostException(LossReason.CLOSED))) {
-      new QueueLeadership(name, last, this).giveUp();
+      new QueueLeadership(name, last, this).abandon();
     }
   }
 

@@ -89,7 +89,7 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     try {
       session.sessionLease().checkSpace();
     } catch (OverloadedException e) {
-      giveTicketBack();
+      releaseTicket();
       abandon(e);
       return;
     }
@@ -123,8 +123,8 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /**
    * Frees the key for reuse. It must not exist, and no request that changes it may be in flight.
    */
-  public void giveTicketBack() {
-    session.sessionLease().tickets().giveBack(key());
+  public void releaseTicket() {
+    session.sessionLease().tickets().release(key());
   }
 
   /** The revision at which it was taken, once it is held. */

@@ -97,7 +97,7 @@ public abstract class LockHandle implements Fenced {
               .kv()
               .delete(
                   KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
-      acquisition.giveTicketBack();
+      acquisition.releaseTicket();
     } catch (StoreException e) {
       session.gracePeriod().onNoResponse();
       // The delete failed or its outcome is unknown; keep retrying in the background.
@@ -106,7 +106,7 @@ public abstract class LockHandle implements Fenced {
   }
 
   /** Releases it if it is held, without blocking. */
-  public final void giveUp() {
+  public final void abandon() {
     if (acquisition.release()) {
       PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.NONE);
     }

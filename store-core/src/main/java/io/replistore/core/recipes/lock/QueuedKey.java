@@ -48,7 +48,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
    * @param gate the expected revision of the gate
    */
   TxnRequest enterIfEmpty(Revision gate) {
-    return TxnRequest.when(isFree(gate)).then(put()).orElse(session.gate().check());
+    return TxnRequest.when(isFree(gate)).then(put()).orElse(session.fenceKey().check());
   }
 
   /**
@@ -56,8 +56,8 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
    * on every member would grow with the queue.
    */
   TxnRequest enter(Revision gate) {
-    List<Compare> compares = new ArrayList<>(List.of(session.gate().unmoved(gate), isAbsent()));
-    List<Op> reads = new ArrayList<>(List.of(session.gate().check()));
+    List<Compare> compares = new ArrayList<>(List.of(session.fenceKey().unmoved(gate), isAbsent()));
+    List<Op> reads = new ArrayList<>(List.of(session.fenceKey().check()));
     for (KeyRange conflict : predecessors.conflicts()) {
       compares.add(Compare.notExists(conflict));
       reads.add(Op.range(conflict, o -> o.keysOnly().limit(1)));
@@ -70,7 +70,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
   /** The queue is usually empty, and then every additional compare wastes time on every member. */
   private Compare[] isFree(Revision gate) {
     Compare isEmpty = Compare.notExists(predecessors.range());
-    Compare unmoved = session.gate().unmoved(gate);
+    Compare unmoved = session.fenceKey().unmoved(gate);
     return predecessors.range().contains(key)
         ? new Compare[] {isEmpty, unmoved}
         : new Compare[] {isEmpty, unmoved, isAbsent()};
@@ -134,7 +134,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     /** Sends an attempt. */
     void send() {
       attempts++;
-      gate = session.gate().revision();
+      gate = session.fenceKey().revision();
       sender.send(onlyIfFree ? queued.enterIfEmpty(gate) : queued.enter(gate), this::onResponse);
     }
 
@@ -174,7 +174,7 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
             new UnavailableException(
                 "acquisition failed; the attempt is being rolled back; safe to retry", failure));
       } else if (failure != null) {
-        acquisition.giveTicketBack();
+        acquisition.releaseTicket();
         acquisition.abandon(failure);
       }
     }
@@ -182,12 +182,12 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     private void onRejected(Revision actual) {
       boolean hasMoved = !actual.equals(gate);
       if (hasMoved && attempts < ATTEMPTS_MAX && !acquisition.isEnded()) {
-        session.gate().isAt(actual);
+        session.fenceKey().isAt(actual);
         send();
         return;
       }
       if (hasMoved || onlyIfFree) { // otherwise another writer has created this exact key
-        acquisition.giveTicketBack();
+        acquisition.releaseTicket();
       }
       if (onlyIfFree && !hasMoved) {
         acquisition.onNotFree();

@@ -81,7 +81,7 @@ final class Claimer {
       if (isInDoubt && claim.isEmpty()) {
         undo();
       }
-      monitor.giveBack(item.mark(), settled);
+      monitor.release(item.mark(), settled);
     }
   }
 
@@ -92,12 +92,12 @@ final class Claimer {
   private TxnResult commit(Op... also) {
     ConflictRetry retry = new ConflictRetry();
     while (true) {
-      Revision gate = session.gate().revision();
+      Revision gate = session.fenceKey().revision();
       TxnResult result = commit(gate, also);
       if (result.succeeded() || isOwn(result) || FenceKey.of(result).equals(gate)) {
         return result;
       }
-      session.gate().isAt(FenceKey.of(result));
+      session.fenceKey().isAt(FenceKey.of(result));
       retry.failed();
     }
   }
@@ -111,7 +111,7 @@ final class Claimer {
         throw e;
       }
       Op[] more = Arrays.copyOf(also, also.length + 1);
-      more[also.length] = session.gate().move();
+      more[also.length] = session.fenceKey().move();
       return Txns.commit(ReserveAccess.of(storage.store()), request(gate, more), timing);
     }
   }
@@ -121,7 +121,7 @@ final class Claimer {
     Bytes claim = keys.claim(item.mark());
     Op value = Op.get(keys.value(item.mark()));
     return TxnRequest.when(
-            session.gate().unmoved(gate),
+            session.fenceKey().unmoved(gate),
             Compare.notExists(claim),
             Compare.createRevision(keys.item(item.mark())).isEqualTo(item.added()))
         .then(
@@ -129,7 +129,7 @@ final class Claimer {
             Op.put(claim, own, o -> o.lease(session.lease())),
             Op.nested(TxnRequest.when().then(also)))
         .orElse(
-            session.gate().check(),
+            session.fenceKey().check(),
             Op.get(claim),
             Op.nested(TxnRequest.when(Compare.value(claim).isEqualTo(own)).then(value)));
   }

@@ -75,7 +75,7 @@ final class ItemAssigner {
     remove(turn);
     Item unused = given.remove(turn);
     if (unused != null) {
-      index.giveBack(unused.mark(), Revision.ZERO);
+      index.release(unused.mark(), Revision.ZERO);
       match();
     }
   }

@@ -139,11 +139,11 @@ final class QueueFollower {
           () ->
               inspectOrRead(
                   turn.threads(),
-                  () -> turn.check(monitor.turns()),
+                  () -> turn.check(monitor.assigner()),
                   timing,
-                  new ConsumerStep.GiveUp()));
+                  new ConsumerStep.Abandon()));
     } finally {
-      endIfUnused(() -> monitor.turns().leave(turn));
+      endIfUnused(() -> monitor.assigner().leave(turn));
     }
   }
 

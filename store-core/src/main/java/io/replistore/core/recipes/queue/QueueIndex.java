@@ -232,7 +232,7 @@ final class QueueIndex {
   }
 
   /** Ends a reservation. The consumer has seen the item's state up to {@code known}. */
-  void giveBack(String mark, Revision known) {
+  void release(String mark, Revision known) {
     inHand.remove(mark);
     if (known.isAfter(revision)) {
       settled.put(mark, known);

@@ -21,7 +21,7 @@ final class QueueMonitor {
   // Guarded by lock, down to "awaited".
   private final QueueIndex index;
   private final HeldClaims held;
-  private final ItemAssigner turns;
+  private final ItemAssigner assigner;
 
   /** The conditions of all waiting threads. */
   private final Set<Condition> sleeping = new HashSet<>();
@@ -43,10 +43,10 @@ final class QueueMonitor {
     this.onUnused = onUnused;
     this.index = storage.newIndex();
     this.held = new HeldClaims(storage.keys(), index);
-    this.turns = new ItemAssigner(index, storage.ticker(), () -> change(List::of));
+    this.assigner = new ItemAssigner(index, storage.ticker(), () -> change(List::of));
   }
 
-  /** Requires the lock, as do {@link #held} and {@link #turns}. */
+  /** Requires the lock, as do {@link #held} and {@link #assigner}. */
   QueueIndex index() {
     return index;
   }
@@ -55,8 +55,8 @@ final class QueueMonitor {
     return held;
   }
 
-  ItemAssigner turns() {
-    return turns;
+  ItemAssigner assigner() {
+    return assigner;
   }
 
   /** Whether an item is claimed, or about to be. Called with the lock. */
@@ -98,7 +98,7 @@ final class QueueMonitor {
             () -> {
               List<Runnable> gone = change.get();
               wakeAwaited();
-              turns.match();
+              assigner.match();
               if (index.isUsedUp()) {
                 wakeAll(); // one of the waiting threads lists the next items
               }
@@ -128,10 +128,10 @@ final class QueueMonitor {
   }
 
   /** Ends the reservation of an item whose state in the store is known as of {@code known}. */
-  void giveBack(String mark, Revision known) {
+  void release(String mark, Revision known) {
     change(
         () -> {
-          index.giveBack(mark, known);
+          index.release(mark, known);
           return List.of();
         });
     onUnused.run();

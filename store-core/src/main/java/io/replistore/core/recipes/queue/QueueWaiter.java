@@ -91,11 +91,11 @@ final class QueueWaiter implements AutoCloseable {
   }
 
   /** The next step; null to keep waiting. Called with the monitor's lock held. */
-  @Nullable ConsumerStep check(ItemAssigner turns) {
+  @Nullable ConsumerStep check(ItemAssigner assigner) {
     if (session.sessionLease().loss().reason() != null) {
       return new ConsumerStep.CheckSession();
     }
-    Item item = turns.next(this);
+    Item item = assigner.next(this);
     if (item != null) {
       return new ConsumerStep.Take(item);
     }
@@ -103,7 +103,7 @@ final class QueueWaiter implements AutoCloseable {
       return null; // list the queue before waiting or giving up
     }
     if (deadline.isOver()) {
-      return new ConsumerStep.GiveUp();
+      return new ConsumerStep.Abandon();
     }
     return threads.isInLine(this) && place == null && !isWithoutPlace
         ? new ConsumerStep.LineUp()
@@ -115,15 +115,15 @@ final class QueueWaiter implements AutoCloseable {
     String mark = Nonces.next();
     Bytes key = storage.keys().line(mark);
     TxnRequest request =
-        TxnRequest.when(session.gate().unmoved(session.gate().revision()))
+        TxnRequest.when(session.fenceKey().unmoved(session.fenceKey().revision()))
             .then(Op.put(key, Bytes.empty(), o -> o.lease(session.lease())))
-            .orElse(session.gate().check());
+            .orElse(session.fenceKey().check());
     try {
       TxnResult result = Txns.commit(storage.store(), request, timing);
       if (result.succeeded()) {
         place = mark;
       } else {
-        session.gate().isAt(FenceKey.of(result));
+        session.fenceKey().isAt(FenceKey.of(result));
       }
     } catch (NoSpaceException e) {
       isWithoutPlace = true;
@@ -169,7 +169,7 @@ final class QueueWaiter implements AutoCloseable {
     record LineUp() implements ConsumerStep {}
 
     /** Returns without an item. */
-    record GiveUp() implements ConsumerStep {}
+    record Abandon() implements ConsumerStep {}
 
     /** Checks the session, which may have ended. */
     record CheckSession() implements ConsumerStep {}

@@ -51,7 +51,7 @@ final class StoreConsumer implements QueueConsumer {
           continue;
         }
         session.checkUsable();
-        if (step instanceof ConsumerStep.GiveUp) {
+        if (step instanceof ConsumerStep.Abandon) {
           return Optional.empty();
         }
         if (step instanceof ConsumerStep.LineUp) {

@@ -33,13 +33,13 @@ public final class BoundSession implements SessionSource {
   private final SessionLease lease;
   private final ReplicatedStore part;
   private final SessionRegistry registry;
-  private final FenceKey gate;
+  private final FenceKey fenceKey;
 
   public BoundSession(SessionLease lease, ReplicatedStore part, SessionRegistry registry) {
     this.lease = lease;
     this.part = part;
     this.registry = registry;
-    this.gate = new FenceKey(lease, part);
+    this.fenceKey = new FenceKey(lease, part);
   }
 
   public SessionLease sessionLease() {
@@ -109,8 +109,8 @@ public final class BoundSession implements SessionSource {
   }
 
   /** The gate that fences requests with an unknown outcome. */
-  public FenceKey gate() {
-    return gate;
+  public FenceKey fenceKey() {
+    return fenceKey;
   }
 
   /**

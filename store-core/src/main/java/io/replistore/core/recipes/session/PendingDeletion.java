@@ -58,7 +58,7 @@ public final class PendingDeletion implements SessionLease.Dependent {
   /** Removes {@code key}. Does not block. */
   public static void remove(BoundSession session, Bytes key, Doubt doubt) {
     Runnable onUnused =
-        doubt != Doubt.OTHER ? () -> session.sessionLease().tickets().giveBack(key) : () -> {};
+        doubt != Doubt.OTHER ? () -> session.sessionLease().tickets().release(key) : () -> {};
     new PendingDeletion(session, Op.delete(key), doubt, onUnused).begin();
   }
 
@@ -78,7 +78,7 @@ public final class PendingDeletion implements SessionLease.Dependent {
     }
     TxnRequest request =
         doubt == Doubt.CREATION
-            ? TxnRequest.when().then(session.gate().move(), deletion)
+            ? TxnRequest.when().then(session.fenceKey().move(), deletion)
             : TxnRequest.when().then(deletion);
     session.send(request, this::onResponse);
   }

@@ -107,7 +107,7 @@ public record RecipeKeys(Bytes directory) {
      * has completed or is fenced by the {@link FenceKey}. Otherwise it could change the next user's
      * key.
      */
-    public void giveBack(Bytes key) {
+    public void release(Bytes key) {
       taken.remove(key);
     }
   }

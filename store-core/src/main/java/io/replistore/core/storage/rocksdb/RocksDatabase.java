@@ -139,14 +139,14 @@ final class RocksDatabase {
     return Objects.requireNonNull(familyIds.get(table), "a family for each table");
   }
 
-  /** An empty heap batch, to be returned with {@link #giveBack}. */
+  /** An empty heap batch, to be returned with {@link #release}. */
   SerializedBatch takeHeapBatch() {
     SerializedBatch idle = idleBatch.getAndSet(null);
     return idle == null ? new SerializedBatch() : idle;
   }
 
   /** Keeps {@code batch} for reuse; the next batch rarely needs a larger buffer. */
-  void giveBack(SerializedBatch batch) {
+  void release(SerializedBatch batch) {
     batch.clear();
     idleBatch.set(batch);
   }

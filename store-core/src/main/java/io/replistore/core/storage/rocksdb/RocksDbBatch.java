@@ -88,7 +88,7 @@ final class RocksDbBatch implements StorageBatch {
       if (nativeBatch != null) {
         nativeBatch.close();
       }
-      database.giveBack(heapBatch);
+      database.release(heapBatch);
       database.uses().release();
     }
   }

@@ -8,18 +8,18 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class InFlightLimitTest {
-  private final InFlightLimit admission = new InFlightLimit("limit", 1);
+  private final InFlightLimit inFlight = new InFlightLimit("limit", 1);
 
   @Test
   void admit_tooMany_isRejectedUntilOneGetsAResponse() {
     CompletableFuture<String> first = new CompletableFuture<>();
-    assertThat(admission.admit(() -> first)).isNotDone();
+    assertThat(inFlight.admit(() -> first)).isNotDone();
 
-    assertThatThrownBy(admission.admit(() -> first)::join)
+    assertThatThrownBy(inFlight.admit(() -> first)::join)
         .cause()
         .isInstanceOf(OverloadedException.class);
     first.complete("answer");
-    assertThat(admission.admit(() -> first)).isCompletedWithValue("answer");
+    assertThat(inFlight.admit(() -> first)).isCompletedWithValue("answer");
   }
 
   @Test
@@ -27,7 +27,7 @@ class InFlightLimitTest {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(
               () ->
-                  admission.admit(
+                  inFlight.admit(
                       () -> {
                         throw new IllegalStateException("broken");
                       }))

@@ -17,43 +17,43 @@ class EmptyRangesTest {
   private static final KeyRange QUEUE = KeyRange.prefix("queue/");
   private static final Bytes SEVENTH = Bytes.utf8("queue/7");
 
-  private final EmptyRanges gaps = new EmptyRanges();
+  private final EmptyRanges emptyRanges = new EmptyRanges();
   private long revision;
 
   private void delete(String key) {
-    gaps.onChange(List.of(), List.of(), List.of(Bytes.utf8(key)), ++revision);
+    emptyRanges.onChange(List.of(), List.of(), List.of(Bytes.utf8(key)), ++revision);
   }
 
   private void create(String key) {
-    gaps.onChange(List.of(), List.of(Bytes.utf8(key)), List.of(), ++revision);
+    emptyRanges.onChange(List.of(), List.of(Bytes.utf8(key)), List.of(), ++revision);
   }
 
   @Test
   void skip_whereAWalkHasPassedDeletedKeys_beginsWithTheFirstOneThatIsThere() {
     delete("queue/1");
     delete("queue/2");
-    assertThat(gaps.skip(QUEUE, revision)).isEqualTo(QUEUE);
+    assertThat(emptyRanges.skip(QUEUE, revision)).isEqualTo(QUEUE);
 
-    gaps.found(QUEUE.start(), SEVENTH, revision);
+    emptyRanges.found(QUEUE.start(), SEVENTH, revision);
 
-    assertThat(gaps.skip(QUEUE, revision).start()).isEqualTo(SEVENTH);
+    assertThat(emptyRanges.skip(QUEUE, revision).start()).isEqualTo(SEVENTH);
 
     create("queue/5");
 
-    assertThat(gaps.skip(QUEUE, revision).start()).isEqualTo(Bytes.utf8("queue/5"));
+    assertThat(emptyRanges.skip(QUEUE, revision).start()).isEqualTo(Bytes.utf8("queue/5"));
   }
 
   @Test
   void skip_ofALockThatIsFreeAgain_leavesNothing() {
     delete("queue/1");
-    gaps.found(QUEUE.start(), QUEUE.endExclusive(), revision);
+    emptyRanges.found(QUEUE.start(), QUEUE.endExclusive(), revision);
     for (int i = 0; i < 3; i++) {
       create("queue/1");
-      assertThat(gaps.skip(QUEUE, revision).contains(Bytes.utf8("queue/1"))).isTrue();
+      assertThat(emptyRanges.skip(QUEUE, revision).contains(Bytes.utf8("queue/1"))).isTrue();
 
       delete("queue/1");
 
-      assertThat(gaps.skip(QUEUE, revision).isEmpty()).isTrue();
+      assertThat(emptyRanges.skip(QUEUE, revision).isEmpty()).isTrue();
     }
   }
 
@@ -61,18 +61,18 @@ class EmptyRangesTest {
   void skip_inAStateBeforeTheDeletion_leavesOutNothing() {
     delete("queue/1");
 
-    gaps.found(QUEUE.start(), SEVENTH, revision);
+    emptyRanges.found(QUEUE.start(), SEVENTH, revision);
 
-    assertThat(gaps.skip(QUEUE, revision - 1)).isEqualTo(QUEUE);
+    assertThat(emptyRanges.skip(QUEUE, revision - 1)).isEqualTo(QUEUE);
   }
 
   @Test
   void found_ofAWalkWithoutDeletedKeys_isNotRemembered() {
     delete("other");
 
-    gaps.found(QUEUE.start(), SEVENTH, revision);
+    emptyRanges.found(QUEUE.start(), SEVENTH, revision);
 
-    assertThat(gaps.skip(QUEUE, revision)).isEqualTo(QUEUE);
+    assertThat(emptyRanges.skip(QUEUE, revision)).isEqualTo(QUEUE);
   }
 
   /**
@@ -96,12 +96,12 @@ class EmptyRangesTest {
         int state = random.nextInt(states.size());
         long at = revision - (states.size() - 1 - state);
         KeyRange range = range(random, keysMax);
-        KeyRange rest = gaps.skip(range, at);
+        KeyRange rest = emptyRanges.skip(range, at);
         Bytes expected = first(states.get(state), range);
         assertThat(first(states.get(state), rest)).as("%s at %s", range, at).isEqualTo(expected);
         skipped += rest.equals(range) ? 0 : 1;
         if (!rest.isEmpty()) {
-          gaps.found(rest.start(), expected == null ? rest.endExclusive() : expected, at);
+          emptyRanges.found(rest.start(), expected == null ? rest.endExclusive() : expected, at);
         }
       }
     }
@@ -129,7 +129,7 @@ class EmptyRangesTest {
         created.add(key);
       }
     }
-    gaps.onChange(ranges, created, deleted, ++revision);
+    emptyRanges.onChange(ranges, created, deleted, ++revision);
   }
 
   private static Bytes first(NavigableSet<Bytes> keys, KeyRange range) {

@@ -206,7 +206,7 @@ class LockFaultTest {
   void giveUp_deletedTwiceAndOnceMuchLater_doesNotReleaseTheNextHold() {
     HeldLock held = lock.lock(LONG);
     process.network.next(Fault.EXECUTED_LATE);
-    ((LockHandle) held).giveUp();
+    ((LockHandle) held).abandon();
     clock.advance(TTL.dividedBy(3)); // the next renewal deletes it again
     assertThat(keys()).isZero();
     HeldLock next = lock.lock(LONG);

@@ -111,9 +111,9 @@ class QueueModelTest {
       if (dice < 25) {
         enter(process);
       } else if (dice < 45) {
-        giveBack();
+        release();
       } else if (dice < 48) {
-        giveUp();
+        abandon();
       } else if (dice < 68) {
         write();
       } else if (dice < 82) {
@@ -160,14 +160,14 @@ class QueueModelTest {
       }
     }
 
-    private void giveBack() {
+    private void release() {
       List<LockHandle.Lock> now = everHeld.stream().filter(LockHandle::isHeld).toList();
       if (!now.isEmpty()) {
         now.get(random.nextInt(now.size())).close();
       }
     }
 
-    private void giveUp() {
+    private void abandon() {
       if (!places.isEmpty()) {
         Acquisition acquisition = places.get(random.nextInt(places.size()));
         acquisition.abandon(new HoldLostException(LossReason.CLOSED));

@@ -205,7 +205,7 @@ class LongQueueTest extends QueueFixture {
 
     assertThat(new StoreQueue.Fifo(observed).consumer().poll()).isPresent();
 
-    assertThat(step.get()).isInstanceOf(ConsumerStep.GiveUp.class);
+    assertThat(step.get()).isInstanceOf(ConsumerStep.Abandon.class);
   }
 
   @Test

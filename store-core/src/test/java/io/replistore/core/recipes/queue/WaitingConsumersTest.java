@@ -204,7 +204,7 @@ class WaitingConsumersTest {
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     QueueFollower follower = QueueFollower.join(storage);
     QueueIndex index = storage.newIndex();
-    ItemAssigner turns = new ItemAssigner(index, fixture.clock, () -> {});
+    ItemAssigner assigner = new ItemAssigner(index, fixture.clock, () -> {});
     List<QueueWaiter> two = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       Deadline deadline = Deadline.after(Duration.ofHours(1), fixture.clock);
@@ -220,12 +220,12 @@ class WaitingConsumersTest {
         .monitor()
         .run(
             () -> {
-              assertThat(two).allSatisfy(turn -> assertThat(turns.next(turn)).isNull());
+              assertThat(two).allSatisfy(turn -> assertThat(assigner.next(turn)).isNull());
               index.reset(read, added);
-              turns.match();
-              assertThat(turns.next(two.get(1))).isNull();
-              turns.leave(two.get(0));
-              assertThat(turns.next(two.get(1))).isNotNull();
+              assigner.match();
+              assertThat(assigner.next(two.get(1))).isNull();
+              assigner.leave(two.get(0));
+              assertThat(assigner.next(two.get(1))).isNotNull();
             });
   }
 }

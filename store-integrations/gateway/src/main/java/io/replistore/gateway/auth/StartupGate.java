@@ -63,7 +63,7 @@ final class StartupGate {
       query();
     }
     if (!turn.isDone()) {
-      limit(turn, () -> giveUp(turn), timeout, timer);
+      limit(turn, () -> abandon(turn), timeout, timer);
     }
     return turn;
   }
@@ -76,23 +76,23 @@ final class StartupGate {
     }
   }
 
-  /** Runs {@code giveUp} unless {@code future} completes within {@code timeout}. */
+  /** Runs {@code abandon} unless {@code future} completes within {@code timeout}. */
   static void limit(
       CompletableFuture<?> future,
-      Runnable giveUp,
+      Runnable abandon,
       Duration timeout,
       ScheduledExecutorService timer) {
     // CompletableFuture's own timeout thread never exits, and pins the classes of the first
     // application that used it.
     try {
-      Future<?> end = timer.schedule(giveUp, timeout.toMillis(), TimeUnit.MILLISECONDS);
+      Future<?> end = timer.schedule(abandon, timeout.toMillis(), TimeUnit.MILLISECONDS);
       CompletableFuture<?> unused = future.whenComplete((done, failure) -> end.cancel(false));
     } catch (RejectedExecutionException e) {
       // The gateway is being closed, which ends all calls.
     }
   }
 
-  private void giveUp(CompletableFuture<Boolean> turn) {
+  private void abandon(CompletableFuture<Boolean> turn) {
     turn.completeExceptionally(EtcdStatus.NO_LEADER.exception());
     synchronized (waiting) {
       // Waiters are released in order.

@@ -35,20 +35,20 @@ public final class ConsolePages {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private final ConsoleFiles files = new ConsoleFiles();
-  private final CallLimiter gate;
+  private final CallLimiter limiter;
   private final Function<Caller, ClusterOverview> state;
   private final Executor blocking;
 
   /**
    * Creates the pages.
    *
-   * @param gate rejects unauthorized clients
+   * @param limiter rejects unauthorized clients
    * @param state returns the cluster status; may query other members
    * @param blocking runs blocking tasks
    */
   public ConsolePages(
-      CallLimiter gate, Function<Caller, ClusterOverview> state, Executor blocking) {
-    this.gate = gate;
+      CallLimiter limiter, Function<Caller, ClusterOverview> state, Executor blocking) {
+    this.limiter = limiter;
     this.state = state;
     this.blocking = blocking;
   }
@@ -127,7 +127,7 @@ public final class ConsolePages {
   /** Responds with the result of {@code read}, if the client is authorized for {@code request}. */
   private void respond(Exchange exchange, Caller caller, Message request, Supplier<?> read) {
     CompletableFuture<String> response =
-        gate.respondLike(
+        limiter.respondLike(
             request,
             caller,
             () -> CompletableFuture.supplyAsync(() -> GSON.toJson(read.get()), blocking));

@@ -36,7 +36,7 @@ final class Exchange {
   private final ChannelHandlerContext context;
   private final HttpHeaders requested;
   private final boolean keepsAlive;
-  private final OriginCheck browsers;
+  private final OriginCheck originCheck;
   private final Runnable onEnd;
   private final QueryStringDecoder target;
   private final HttpHeaders further = new DefaultHttpHeaders();
@@ -53,13 +53,13 @@ final class Exchange {
   Exchange(
       ChannelHandlerContext context,
       FullHttpRequest request,
-      OriginCheck browsers,
+      OriginCheck originCheck,
       Runnable onEnd) {
     this.context = context;
     this.requested = request.headers();
     // Nothing after a malformed request is read.
     this.keepsAlive = HttpUtil.isKeepAlive(request) && request.decoderResult().isSuccess();
-    this.browsers = browsers;
+    this.originCheck = originCheck;
     this.onEnd = onEnd;
     this.target = new QueryStringDecoder(request.uri());
   }
@@ -211,7 +211,7 @@ final class Exchange {
         .add(further)
         .set(HttpHeaderNames.CONTENT_TYPE, type)
         .set("X-Content-Type-Options", "nosniff");
-    browsers.allow(requested, response.headers());
+    originCheck.allow(requested, response.headers());
     HttpUtil.setKeepAlive(response, keepsAlive);
   }
 

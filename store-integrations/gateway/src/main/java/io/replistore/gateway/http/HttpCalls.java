@@ -19,7 +19,7 @@ public final class HttpCalls {
 
   private final JsonCalls json;
   private final Pages pages;
-  private final OriginCheck browsers;
+  private final OriginCheck originCheck;
   private final CallerFactory callers;
   private final UploadLimits uploads;
 
@@ -28,19 +28,19 @@ public final class HttpCalls {
    *
    * @param json the etcd API calls
    * @param pages all other endpoints
-   * @param browsers the host and origin checks
+   * @param originCheck the host and origin checks
    * @param callers identifies callers
    * @param uploads the limits of a request that is still arriving
    */
   public HttpCalls(
       JsonCalls json,
       Pages pages,
-      OriginCheck browsers,
+      OriginCheck originCheck,
       CallerFactory callers,
       UploadLimits uploads) {
     this.json = json;
     this.pages = pages;
-    this.browsers = browsers;
+    this.originCheck = originCheck;
     this.callers = callers;
     this.uploads = uploads;
   }
@@ -65,7 +65,7 @@ public final class HttpCalls {
       new HttpConnection(
           takesCalls ? json : null,
           takesCalls ? pages : pages.forMonitoring(),
-          browsers,
+          originCheck,
           callers,
           session,
           connection)

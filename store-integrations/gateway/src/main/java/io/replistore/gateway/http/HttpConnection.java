@@ -33,7 +33,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
 
   private final @Nullable JsonCalls json;
   private final Pages pages;
-  private final OriginCheck browsers;
+  private final OriginCheck originCheck;
   private final CallerFactory callers;
   private final List<X509Certificate> certificates;
   private final boolean isEncrypted;
@@ -46,14 +46,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   HttpConnection(
       @Nullable JsonCalls json,
       Pages pages,
-      OriginCheck browsers,
+      OriginCheck originCheck,
       CallerFactory callers,
       @Nullable SSLSession session,
       ConnectionResources connection) {
     this.connection = connection;
     this.json = json;
     this.pages = pages;
-    this.browsers = browsers;
+    this.originCheck = originCheck;
     this.callers = callers;
     this.certificates = CallerFactory.certificates(session);
     this.isEncrypted = session != null;
@@ -73,7 +73,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   }
 
   private void handle(ChannelHandlerContext context, Request request) {
-    Exchange exchange = new Exchange(context, request, browsers, () -> next(context));
+    Exchange exchange = new Exchange(context, request, originCheck, () -> next(context));
     present = exchange;
     exchange.whenOver(request::free);
     exchange.attempt(() -> route(exchange, request));
@@ -85,7 +85,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
     if (request.decoderResult().isFailure()) {
       HttpResponseStatus problem = problem(request.decoderResult().cause());
       exchange.respond(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
-    } else if (!browsers.admits(request.headers(), isEncrypted || json == null)) {
+    } else if (!originCheck.admits(request.headers(), isEncrypted || json == null)) {
       exchange.fail(Status.PERMISSION_DENIED.withDescription("this host or origin is not allowed"));
     } else if (EtcdStatus.TOO_LARGE.status().equals(rejection)) {
       exchange.respond(413, "application/json", ErrorText.of(EtcdStatus.TOO_LARGE.status()));

@@ -40,19 +40,19 @@ public final class JsonCalls {
 
   private final Map<String, String> names = JsonPaths.all();
   private final Map<String, Call<?, ?>> calls;
-  private final CallLimiter gate;
+  private final CallLimiter limiter;
   private final SendBudget budget;
-  private final ConcurrencyLimit turns;
+  private final ConcurrencyLimit concurrency;
 
   /**
-   * Serves {@code calls} through {@code gate}, with responses limited by {@code budget}.
+   * Serves {@code calls} through {@code limiter}, with responses limited by {@code budget}.
    *
    * @param runningMax the maximum number of concurrent calls
    */
-  public JsonCalls(List<Call<?, ?>> calls, CallLimiter gate, SendBudget budget, int runningMax) {
-    this.gate = gate;
+  public JsonCalls(List<Call<?, ?>> calls, CallLimiter limiter, SendBudget budget, int runningMax) {
+    this.limiter = limiter;
     this.budget = budget;
-    this.turns = new ConcurrencyLimit(runningMax);
+    this.concurrency = new ConcurrencyLimit(runningMax);
     this.calls =
         calls.stream()
             .collect(
@@ -69,9 +69,9 @@ public final class JsonCalls {
       // Browsers follow links unprompted, and pages need no CORS permission for that.
       exchange.fail(Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
     } else if (call instanceof Call.Single<?, ?> single) {
-      turns.take(exchange, () -> respond(single, body, exchange, caller));
+      concurrency.take(exchange, () -> respond(single, body, exchange, caller));
     } else if (call instanceof Call.Streamed<?, ?> streamed) {
-      turns.take(exchange, () -> stream(streamed, body, exchange, caller));
+      concurrency.take(exchange, () -> stream(streamed, body, exchange, caller));
     } else {
       exchange.fail(Status.NOT_FOUND.withDescription("Not Found"));
     }
@@ -79,7 +79,7 @@ public final class JsonCalls {
 
   private <Q extends Message, A extends Message> void respond(
       Call.Single<Q, A> call, String body, Exchange exchange, Caller caller) {
-    CompletableFuture<A> response = gate.respond(call, parse(call.method(), body), caller);
+    CompletableFuture<A> response = limiter.respond(call, parse(call.method(), body), caller);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
     exchange.whenOver(
@@ -110,7 +110,7 @@ public final class JsonCalls {
     boolean isOne = call.method().getType().clientSendsOneMessage();
     Iterator<String> bodies = isOne ? List.of(body).iterator() : new JsonObjects(body);
     ResponseQueue<A> responses = new ResponseQueue<>(new JsonSink<>(exchange), budget);
-    Call.Requests<Q> requests = gate.open(call, responses, caller);
+    Call.Requests<Q> requests = limiter.open(call, responses, caller);
     exchange.whenWritable(responses::drain);
     exchange.whenOver(
         () -> {

@@ -7,7 +7,8 @@ import io.replistore.gateway.GatewayLimits;
 
 /**
  * Divides the gateway's share of the store's memory budget: a quarter each for responses and watch
- * events, an eighth for requests, and the rest for watches, whose rejection a retry does not cure. A limit that the application has set overrides its part.
+ * events, an eighth for requests, and the rest for watches, whose rejection a retry does not cure.
+ * A limit that the application has set overrides its part.
  *
  * @param limits the limits without placeholders
  * @param revisionBytesMax the events of one revision, of which only one is built at a time

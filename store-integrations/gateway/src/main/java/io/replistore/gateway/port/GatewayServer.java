@@ -72,7 +72,7 @@ public final class GatewayServer implements AutoCloseable {
   private static final long LARGEST_REQUESTS = 8;
 
   private final GatewayThreads threads;
-  private final CallLimiter gate;
+  private final CallLimiter limiter;
   private final Parts parts;
   private final Server server;
   private final GatewayConfig config;
@@ -104,7 +104,7 @@ public final class GatewayServer implements AutoCloseable {
       ReplicatedStore store,
       GatewayConfig config,
       List<ListenEndpoint> listeners,
-      OriginCheck browsers,
+      OriginCheck originCheck,
       Parts parts)
       throws IOException {
     this.config = config;
@@ -113,7 +113,7 @@ public final class GatewayServer implements AutoCloseable {
     parts.add(threads::close);
     GatewayMemory memory = GatewayMemory.of(store, config.limits());
     GatewayLimits limits = memory.limits();
-    Authenticator guard =
+    Authenticator authenticator =
         new Authenticator(
             store,
             config.auth(),
@@ -122,12 +122,12 @@ public final class GatewayServer implements AutoCloseable {
             threads.timer(),
             threads.responses(),
             threads.passwords());
-    parts.add(guard::close);
+    parts.add(authenticator::close);
     LeaderAbsence absence = new LeaderAbsence(store.cluster(), threads.timer(), ABSENCE_MAX);
     parts.add(absence::close);
     EtcdIds identity = new EtcdIds(store.cluster().name(), store.cluster().self());
-    MemberMetadata notes = new MemberMetadata(store, identity, MemberMetadata.CALM);
-    DelayedExecutor later = new DelayedExecutor(threads.timer(), threads.blocking());
+    MemberMetadata metadata = new MemberMetadata(store, identity, MemberMetadata.CALM);
+    DelayedExecutor delayed = new DelayedExecutor(threads.timer(), threads.blocking());
     GatewayContext context =
         new GatewayContext(
             identity,
@@ -135,9 +135,9 @@ public final class GatewayServer implements AutoCloseable {
             threads.backups(),
             config.progressInterval(),
             urls(),
-            notes,
-            new PendingMembers(notes, later),
-            guard,
+            metadata,
+            new PendingMembers(metadata, delayed),
+            authenticator,
             new AtomicReference<>());
     CallerFactory callers =
         new CallerFactory(
@@ -146,7 +146,7 @@ public final class GatewayServer implements AutoCloseable {
             limits.requestTimeout());
     List<Call<?, ?>> calls = EtcdServices.all(context);
     CallCounts counts = new CallCounts(calls);
-    this.gate = new CallLimiter(limits.callsMax(), absence, counts, new Authorizer(context));
+    this.limiter = new CallLimiter(limits.callsMax(), absence, counts, new Authorizer(context));
     config
         .tls()
         .ifPresent(
@@ -167,9 +167,9 @@ public final class GatewayServer implements AutoCloseable {
             limits.requestBytesMax(), limits.requestTimeout().multipliedBy(UPLOAD_TIMEOUTS));
     HttpCalls http =
         new HttpCalls(
-            new JsonCalls(calls, gate, budget, limits.connectionCallsMax()),
+            new JsonCalls(calls, limiter, budget, limits.connectionCallsMax()),
             new Pages(
-                new HealthPages(guard::failure),
+                new HealthPages(authenticator::failure),
                 new MetricsPage(
                     counts,
                     new MetricsPage.Clients(
@@ -177,7 +177,7 @@ public final class GatewayServer implements AutoCloseable {
                     times,
                     threads.blocking()),
                 config.hasConsole() ? Optional.of(console(store, context)) : Optional.empty()),
-            browsers,
+            originCheck,
             callers,
             uploads);
     NettyServerBuilder builder = builder(listeners, limits);
@@ -191,24 +191,27 @@ public final class GatewayServer implements AutoCloseable {
                     tls -> new ServerTls(tls, config.certificatesNameUsers(), threads.responses())),
             listeners,
             connections));
-    new GrpcServices(gate, new GrpcCallers(callers), budget).of(calls).forEach(builder::addService);
+    new GrpcServices(limiter, new GrpcCallers(callers), budget)
+        .of(calls)
+        .forEach(builder::addService);
     this.server = builder.build();
     server.start();
     parts.add(server::shutdownNow);
     context.urls().publish(store.cluster());
-    parts.add(notes.follow(this::clientUrls, later));
-    context.invitations().resume(store.cluster());
+    parts.add(metadata.follow(this::clientUrls, delayed));
+    context.pendingMembers().resume(store.cluster());
   }
 
   /** Opens a gateway. */
   public static GatewayServer open(ReplicatedStore store, GatewayConfig config) {
     // Validate the configuration before anything is opened.
     List<ListenEndpoint> listeners = ListenAddresses.of(config);
-    OriginCheck browsers = new OriginCheck(config.clientUrls(), config.hosts(), config.origins());
+    OriginCheck originCheck =
+        new OriginCheck(config.clientUrls(), config.hosts(), config.origins());
     config.tls().ifPresent(tls -> Objects.requireNonNull(tls.contexts().get(), "context"));
     Parts parts = new Parts();
     try {
-      return new GatewayServer(store, config, listeners, browsers, parts);
+      return new GatewayServer(store, config, listeners, originCheck, parts);
     } catch (IOException e) {
       parts.close();
       throw new AddressInUseException(String.join(", ", config.addresses()));
@@ -252,7 +255,7 @@ public final class GatewayServer implements AutoCloseable {
             .scheduleWithFixedDelay(
                 () -> metrics.sample(store), millis, millis, TimeUnit.MILLISECONDS);
     return new ConsolePages(
-        gate,
+        limiter,
         caller -> ClusterOverview.of(caller.store(), metrics, context.lastSnapshot().get()),
         threads.blocking());
   }
@@ -278,7 +281,7 @@ public final class GatewayServer implements AutoCloseable {
   @Override
   public void close() {
     server.shutdown();
-    gate.close();
+    limiter.close();
     boolean isInterrupted = false;
     try {
       if (!server.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {

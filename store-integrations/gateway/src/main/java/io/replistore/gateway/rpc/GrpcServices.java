@@ -23,13 +23,13 @@ import java.util.concurrent.CompletableFuture;
 
 /** Exposes the calls as gRPC services. */
 public final class GrpcServices {
-  private final CallLimiter gate;
+  private final CallLimiter limiter;
   private final GrpcCallers callers;
   private final SendBudget budget;
 
-  /** Services whose calls pass {@code gate}. */
-  public GrpcServices(CallLimiter gate, GrpcCallers callers, SendBudget budget) {
-    this.gate = gate;
+  /** Services whose calls pass {@code limiter}. */
+  public GrpcServices(CallLimiter limiter, GrpcCallers callers, SendBudget budget) {
+    this.limiter = limiter;
     this.callers = callers;
     this.budget = budget;
   }
@@ -67,7 +67,7 @@ public final class GrpcServices {
 
   private <Q extends Message, A extends Message> void respond(
       Call.Single<Q, A> call, Q request, Caller caller, ServerCallStreamObserver<A> client) {
-    CompletableFuture<A> response = gate.respond(call, request, caller);
+    CompletableFuture<A> response = limiter.respond(call, request, caller);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
     client.setOnCancelHandler(
@@ -108,7 +108,7 @@ public final class GrpcServices {
     client.disableAutoRequest();
     client.setOnReadyHandler(responses::drain);
     try {
-      Call.Requests<Q> requests = gate.open(call, responses, caller);
+      Call.Requests<Q> requests = limiter.open(call, responses, caller);
       return new ClientRequests<>(requests, responses, client);
     } catch (RuntimeException e) {
       client.onError(ErrorMapping.status(e).asRuntimeException());

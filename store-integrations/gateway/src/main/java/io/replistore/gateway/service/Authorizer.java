@@ -24,12 +24,12 @@ import java.util.function.Supplier;
  */
 public final class Authorizer {
   private final GatewayContext context;
-  private final Authenticator guard;
+  private final Authenticator authenticator;
 
   /** Authenticates clients with the guard of {@code context}. */
   public Authorizer(GatewayContext context) {
     this.context = context;
-    this.guard = context.guard();
+    this.authenticator = context.authenticator();
   }
 
   /**
@@ -60,7 +60,7 @@ public final class Authorizer {
 
   private Permit permit(Message request, Caller caller) {
     return new Permit(
-        guard,
+        authenticator,
         caller,
         new Permit.Rule() {
           @Override
@@ -94,9 +94,9 @@ public final class Authorizer {
     if (Permissions.isOpen(request)) {
       return Permit.GRANTED;
     }
-    return guard.isReady()
+    return authenticator.isReady()
         ? authorize(request, caller, permit)
-        : guard
+        : authenticator
             .ready(!Permissions.isLocal(request))
             .thenCompose(known -> authorize(request, caller, permit));
   }
@@ -110,7 +110,7 @@ public final class Authorizer {
     if (Permissions.timing(request) == Permissions.Timing.AFTER_BARRIER) {
       return permit.refresh(caller.timeout());
     }
-    CompletableFuture<Boolean> first = permit.check(guard.users().now());
+    CompletableFuture<Boolean> first = permit.check(authenticator.users().now());
     if (first == Permit.GRANTED) {
       return first;
     }
@@ -134,7 +134,7 @@ public final class Authorizer {
                 return CompletableFuture.failedFuture(failure);
               }
               return Permissions.isLocal(request)
-                  ? guard.current().applied().thenCompose(permit::check)
+                  ? authenticator.current().applied().thenCompose(permit::check)
                   : permit.refresh(caller.timeout());
             });
   }

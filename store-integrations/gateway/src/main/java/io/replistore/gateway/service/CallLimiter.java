@@ -41,7 +41,7 @@ public final class CallLimiter implements AutoCloseable {
   private final int callsMax;
   private final LeaderAbsence absence;
   private final CallCounts counts;
-  private final Authorizer admission;
+  private final Authorizer authorizer;
   private final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger streams = new AtomicInteger();
   private final AtomicInteger waiters = new AtomicInteger();
@@ -55,13 +55,14 @@ public final class CallLimiter implements AutoCloseable {
    *     calls
    * @param absence ends the calls that need a leader
    * @param counts counts the calls
-   * @param admission rejects unauthorized calls
+   * @param authorizer rejects unauthorized calls
    */
-  public CallLimiter(int callsMax, LeaderAbsence absence, CallCounts counts, Authorizer admission) {
+  public CallLimiter(
+      int callsMax, LeaderAbsence absence, CallCounts counts, Authorizer authorizer) {
     this.callsMax = callsMax;
     this.absence = absence;
     this.counts = counts;
-    this.admission = admission;
+    this.authorizer = authorizer;
   }
 
   /** Executes a call. Cancel the returned future if the client disconnects. */
@@ -107,7 +108,7 @@ public final class CallLimiter implements AutoCloseable {
     }
     // Once it has the response, the client may send its next request, which needs the slot.
     return Outcomes.after(
-        admission.pass(request, caller, action),
+        authorizer.pass(request, caller, action),
         (result, failure) -> {
           place.close();
           onOver.accept(failure);
@@ -210,7 +211,7 @@ public final class CallLimiter implements AutoCloseable {
 
     @Override
     public CompletableFuture<?> next(Q request) {
-      return admission
+      return authorizer
           .passInStream(request, caller, () -> requests.next(request).thenApply(done -> true))
           .exceptionally(
               failure -> {

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param backups runs calls that last as long as a client reads; may reject tasks
  * @param progressInterval the idle time after which a watch sends a progress notification
  * @param urls the members' URLs
- * @param notes member metadata shared between gateways
- * @param invitations announced members that have not joined yet
- * @param guard authenticates users
+ * @param metadata member metadata shared between gateways
+ * @param pendingMembers announced members that have not joined yet
+ * @param authenticator authenticates users
  * @param lastSnapshot when a client last downloaded a complete snapshot; null before the first one
  */
 public record GatewayContext(
@@ -39,9 +39,9 @@ public record GatewayContext(
     Executor backups,
     Duration progressInterval,
     MemberUrls urls,
-    MemberMetadata notes,
-    PendingMembers invitations,
-    Authenticator guard,
+    MemberMetadata metadata,
+    PendingMembers pendingMembers,
+    Authenticator authenticator,
     AtomicReference<@Nullable Instant> lastSnapshot) {
   private static final Bytes ANY_KEY = Bytes.of((byte) 0);
 

@@ -28,7 +28,7 @@ public final class Permit implements AutoCloseable {
   /** The result of a check that had nothing to wait for. */
   public static final CompletableFuture<Boolean> GRANTED = CompletableFuture.completedFuture(true);
 
-  private final Authenticator guard;
+  private final Authenticator authenticator;
   private final Caller caller;
   private final Rule rule;
 
@@ -51,23 +51,23 @@ public final class Permit implements AutoCloseable {
 
   private record Grant(Users users, Access access) {}
 
-  Permit(Authenticator guard, Caller caller, Rule rule) {
-    this.guard = guard;
+  Permit(Authenticator authenticator, Caller caller, Rule rule) {
+    this.authenticator = authenticator;
     this.caller = caller;
     this.rule = rule;
   }
 
   /** Grants a permit for {@code rule}, which needs no lease, or throws the rejection. */
-  public static Permit granted(Authenticator guard, Caller caller, Consumer<Access> rule) {
+  public static Permit granted(Authenticator authenticator, Caller caller, Consumer<Access> rule) {
     Permit permit =
         new Permit(
-            guard,
+            authenticator,
             caller,
             access -> {
               rule.accept(access);
               return GRANTED;
             });
-    permit.require(guard.users().now());
+    permit.require(authenticator.users().now());
     return permit;
   }
 
@@ -99,8 +99,8 @@ public final class Permit implements AutoCloseable {
         before != null && users.asOf().isBefore(before.users().asOf()) ? before.users() : users;
     Access access =
         before == null
-            ? guard.access(newest, caller.token(), caller.certificates())
-            : guard.renewed(
+            ? authenticator.access(newest, caller.token(), caller.certificates())
+            : authenticator.renewed(
                 before.users(), before.access(), newest, caller.token(), caller.certificates());
     CompletableFuture<Boolean> checked = access.isUnlimited() ? GRANTED : rule.check(access);
     grant = new Grant(newest, access);
@@ -130,24 +130,24 @@ public final class Permit implements AutoCloseable {
 
   /** Whether the client uses the store that has the users, and not a view of {@code viewFor}. */
   boolean seesUsers() {
-    return guard.isWhole(caller.store());
+    return authenticator.isWhole(caller.store());
   }
 
   /** Checks against all that the cluster has committed. */
   CompletableFuture<Boolean> refresh(Duration timeout) {
-    return CancellableFuture.of(guard.current().committed(timeout)).then(this::check);
+    return CancellableFuture.of(authenticator.current().committed(timeout)).then(this::check);
   }
 
   /** Checks against all that this member has applied, and so against all that was read here. */
   public CompletableFuture<Boolean> confirm() {
-    return guard.current().applied().thenCompose(this::checkIfChanged);
+    return authenticator.current().applied().thenCompose(this::checkIfChanged);
   }
 
   /** The same for what was read at {@code revision}, which is often known without a lookup. */
   public CompletableFuture<Boolean> confirm(Revision revision) {
     // A view could be another store, with other revisions.
     return seesUsers()
-        ? guard.current().through(revision).thenCompose(this::checkIfChanged)
+        ? authenticator.current().through(revision).thenCompose(this::checkIfChanged)
         : confirm();
   }
 
@@ -172,7 +172,7 @@ public final class Permit implements AutoCloseable {
 
   /** Calls {@code action} when an auth change takes the permit away. */
   public void whenRevoked(Consumer<StatusRuntimeException> action) {
-    Subscription made = guard.onChange(() -> onChange(action));
+    Subscription made = authenticator.onChange(() -> onChange(action));
     synchronized (this) {
       changes = made;
       if (isClosed) {
@@ -185,7 +185,7 @@ public final class Permit implements AutoCloseable {
 
   private void onChange(Consumer<StatusRuntimeException> action) {
     try {
-      require(guard.users().now());
+      require(authenticator.users().now());
     } catch (StatusRuntimeException e) {
       close();
       action.accept(e);

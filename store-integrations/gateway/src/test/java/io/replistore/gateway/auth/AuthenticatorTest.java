@@ -36,7 +36,7 @@ class AuthenticatorTest {
           return super.schedule(() -> {}, delay, unit);
         }
       };
-  private final Authenticator guard =
+  private final Authenticator authenticator =
       new Authenticator(
           store,
           GatewayAuth.DEFAULT,
@@ -48,13 +48,13 @@ class AuthenticatorTest {
 
   @AfterEach
   void close() {
-    guard.close();
+    authenticator.close();
     store.close();
     timer.shutdownNow();
   }
 
   private Access access() {
-    return guard.access(guard.users().now(), Optional.empty(), List.of());
+    return authenticator.access(authenticator.users().now(), Optional.empty(), List.of());
   }
 
   private <E extends StoreException> E rejected(Class<E> reason) {
@@ -63,7 +63,8 @@ class AuthenticatorTest {
 
   /** As when there is no memory for the changes that a snapshot has brought. */
   private void endView() {
-    ((RangeView) guard.users().view()).end(new MemoryExhaustedException("the history", null));
+    ((RangeView) authenticator.users().view())
+        .end(new MemoryExhaustedException("the history", null));
   }
 
   @Test
@@ -77,17 +78,17 @@ class AuthenticatorTest {
   @Test
   void access_viewOfTheUsersHasEnded_isRejectedUntilTheyAreKnownAgain() {
     AtomicInteger changes = new AtomicInteger();
-    Subscription unused = guard.onChange(changes::incrementAndGet);
+    Subscription unused = authenticator.onChange(changes::incrementAndGet);
     assertThat(access().isUnlimited()).isTrue();
 
     endView();
     assertThat(rejected(MemoryExhaustedException.class)).isNotNull();
-    assertThat(guard.failure()).isPresent();
+    assertThat(authenticator.failure()).isPresent();
     store.kv().put(Users.STATE, AuthCodec.of(new AuthState(true, 2, Bytes.utf8("secret"))));
     assertThat(changes).hasValue(0);
 
     later.remove().run();
-    assertThat(guard.failure()).isEmpty();
+    assertThat(authenticator.failure()).isEmpty();
     assertThat(access().isUnlimited()).isFalse();
     assertThat(changes).hasPositiveValue();
   }

@@ -31,13 +31,13 @@ class PermitTest {
   @Test
   void closedBeforeItWaitsForChanges_isForgotten() {
     try (ReplicatedStore store = InMemoryStore.create();
-        Authenticator guard =
+        Authenticator authenticator =
             new Authenticator(
                 store, GatewayAuth.DEFAULT, true, TIMEOUT, timer, Runnable::run, Runnable::run)) {
       CallerFactory callers = new CallerFactory(shown -> store, Runnable::run, TIMEOUT);
       WeakReference<Permit> permit =
           closed(
-              guard,
+              authenticator,
               callers.of(
                   Optional.empty(),
                   false,
@@ -53,8 +53,9 @@ class PermitTest {
     }
   }
 
-  private static WeakReference<Permit> closed(Authenticator guard, Caller caller) {
-    Permit permit = Permit.granted(guard, caller, access -> access.requireRead(KeyRange.all()));
+  private static WeakReference<Permit> closed(Authenticator authenticator, Caller caller) {
+    Permit permit =
+        Permit.granted(authenticator, caller, access -> access.requireRead(KeyRange.all()));
     permit.close();
     permit.whenRevoked(rejection -> {});
     return new WeakReference<>(permit);

@@ -200,7 +200,7 @@ public final class RaftStateMachine extends StateMachineAdapter {
               iterator.getIndex(),
               iterator.getTerm(),
               proposed.command(),
-              proposed.origin(),
+              proposed.requestId(),
               proposer != null));
     }
     if (proposer != null) {

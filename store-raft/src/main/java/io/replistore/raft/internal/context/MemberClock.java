@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
  *
  * @param ticker the clock
  * @param retries schedules retries
- * @param distance the minimum round-trip time of small messages
+ * @param rtt the minimum round-trip time of small messages
  */
-public record MemberClock(Ticker ticker, Retries retries, RttEstimator distance) {
+public record MemberClock(Ticker ticker, Retries retries, RttEstimator rtt) {
   /**
    * How long after its deadline a request times out locally. The leader knows the deadline, and its
    * response at that time is more informative than a local timeout.

@@ -230,8 +230,8 @@ public final class GuardedNode extends NodeImpl {
     return replicatorIds().stream().anyMatch(ThreadId::isLocked);
   }
 
-  private static boolean isConfirmation(Message answer) {
-    return answer instanceof AppendEntriesResponse response && response.getSuccess();
+  private static boolean isConfirmation(Message reply) {
+    return reply instanceof AppendEntriesResponse response && response.getSuccess();
   }
 
   @Override
@@ -346,7 +346,7 @@ public final class GuardedNode extends NodeImpl {
     try {
       return super.transferLeadershipTo(peer);
     } finally {
-      lease.giveUpThrough(currentTerm());
+      lease.abandonThrough(currentTerm());
     }
   }
 

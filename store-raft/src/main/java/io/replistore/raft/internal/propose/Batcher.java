@@ -37,7 +37,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
   private final Executor executor;
   private final Sender<T> sender;
   private final LongSupplier nanos;
-  private final BatchLinger regrouping;
+  private final BatchLinger linger;
 
   // All guarded by waiting.
   private final Queue<T> waiting = new ArrayDeque<>();
@@ -69,8 +69,8 @@ public final class Batcher<T extends Batcher.Item<T>> {
       this.batches = batches;
     }
 
-    static PipelineDepth on(RttEstimator distance) {
-      return distance.isFar() ? SEVERAL : ONE_BATCH;
+    static PipelineDepth on(RttEstimator rtt) {
+      return rtt.isFar() ? SEVERAL : ONE_BATCH;
     }
   }
 
@@ -135,12 +135,12 @@ public final class Batcher<T extends Batcher.Item<T>> {
       Executor executor,
       Sender<T> sender,
       LongSupplier nanos,
-      BatchLinger regrouping) {
+      BatchLinger linger) {
     this.depth = depth;
     this.executor = executor;
     this.sender = sender;
     this.nanos = nanos;
-    this.regrouping = regrouping;
+    this.linger = linger;
   }
 
   public void add(T one) {
@@ -239,7 +239,7 @@ public final class Batcher<T extends Batcher.Item<T>> {
     private void awaitCallers() {
       // A single caller with an empty queue has nothing to be batched with.
       if (callers > 1 || (callers == 1 && waitingCount() > 0)) {
-        regrouping.await(callers, () -> came - cameBefore);
+        linger.await(callers, () -> came - cameBefore);
       }
     }
 

@@ -34,7 +34,7 @@ final class ForwardQueue {
   private final LeaderCalls calls;
   private final MemberClock timing;
   private final Executor executor;
-  private final RttEstimator distance;
+  private final RttEstimator rtt;
   private final OpenRequests<PendingOutcome> unreported;
 
   /** One per leader, so that a paused or partitioned former leader holds up nothing. */
@@ -120,7 +120,7 @@ final class ForwardQueue {
     this.calls = calls;
     this.timing = timing;
     this.executor = executor;
-    this.distance = new RttEstimator(timing.ticker(), FAR);
+    this.rtt = new RttEstimator(timing.ticker(), FAR);
     this.unreported = new OpenRequests<>(timing.ticker(), Duration.ZERO);
   }
 
@@ -135,7 +135,7 @@ final class ForwardQueue {
 
   private Batcher<Forwarded> newBatcher() {
     return new Batcher<>(
-        () -> Batcher.PipelineDepth.on(distance), executor, this::send, timing.ticker()::nanos);
+        () -> Batcher.PipelineDepth.on(rtt), executor, this::send, timing.ticker()::nanos);
   }
 
   private void send(List<Forwarded> batch, Batcher.InFlightBatch inFlight) {
@@ -145,7 +145,7 @@ final class ForwardQueue {
             .whenComplete(
                 (response, error) -> {
                   if (response instanceof RpcCodec.Response.Done) {
-                    distance.onResponse(batch.get(0).leader, sentAt);
+                    rtt.onResponse(batch.get(0).leader, sentAt);
                     inFlight.expect(batch.size());
                   }
                   end(inFlight, () -> reported(batch, response, error));

@@ -66,7 +66,7 @@ final class LeaderProposal extends PendingProposal implements LogQueue.Listener 
   }
 
   @Override
-  void giveUp(StoreException cause, IndeterminateException unknown) {
+  void abandon(StoreException cause, IndeterminateException unknown) {
     end(null, unknown);
   }
 

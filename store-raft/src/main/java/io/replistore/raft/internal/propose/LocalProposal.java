@@ -41,7 +41,7 @@ final class LocalProposal extends PendingProposal {
   private volatile boolean isDoubtful;
 
   // Only changed between attempts, which are made one after the other.
-  private volatile RequestId origin;
+  private volatile RequestId requestId;
   private volatile byte[] bytes;
   private final Backoff backoff = Retries.backoff();
 
@@ -50,11 +50,11 @@ final class LocalProposal extends PendingProposal {
    *
    * @throws StoreException if it cannot be encoded
    */
-  LocalProposal(RaftProposer proposer, Command command, RequestId origin, Duration timeout) {
+  LocalProposal(RaftProposer proposer, Command command, RequestId requestId, Duration timeout) {
     super(proposer, timeout);
     this.command = command;
-    this.origin = origin;
-    this.bytes = CommandCodec.encode(new CommandCodec.Proposed(command, origin));
+    this.requestId = requestId;
+    this.bytes = CommandCodec.encode(new CommandCodec.Proposed(command, requestId));
   }
 
   @Override
@@ -109,7 +109,7 @@ final class LocalProposal extends PendingProposal {
   private void tryAgain() {
     StoreException rejected = proposer.rejection();
     if (rejected != null) {
-      giveUp(rejected, RaftProposer.stopped(rejected));
+      abandon(rejected, RaftProposer.stopped(rejected));
       return;
     }
     LeaderTracker leadership = proposer.leadership();
@@ -119,7 +119,7 @@ final class LocalProposal extends PendingProposal {
   }
 
   @Override
-  void giveUp(StoreException cause, IndeterminateException unknown) {
+  void abandon(StoreException cause, IndeterminateException unknown) {
     Attempt was = current.getAndSet(over);
     if (was == over) {
       return;
@@ -232,8 +232,8 @@ final class LocalProposal extends PendingProposal {
       } else if (current.compareAndSet(this, waiting)) {
         // This was the only copy, and it was rejected because this member lags too far behind. The
         // retry gets a newer index in its origin, so it will be accepted.
-        origin = new RequestId(origin.session(), origin.sequence(), index);
-        bytes = CommandCodec.encode(new CommandCodec.Proposed(command, origin));
+        requestId = new RequestId(requestId.session(), requestId.sequence(), index);
+        bytes = CommandCodec.encode(new CommandCodec.Proposed(command, requestId));
         tryAgain();
       }
     }

@@ -66,7 +66,7 @@ final class LogQueue {
     // spends most of its time on the network.
     this.batcher =
         new Batcher<>(
-            () -> Batcher.PipelineDepth.on(timing.distance()),
+            () -> Batcher.PipelineDepth.on(timing.rtt()),
             executor,
             this::propose,
             timing.ticker()::nanos);

@@ -40,7 +40,7 @@ abstract class PendingProposal implements OpenRequests.Request {
    * Ends the wait now: with {@code cause} if the command is certainly in no log, otherwise with
    * {@code unknown}.
    */
-  abstract void giveUp(StoreException cause, IndeterminateException unknown);
+  abstract void abandon(StoreException cause, IndeterminateException unknown);
 
   /** The failure to report if the command is in no log because of {@code cause}. */
   abstract Exception notProposed(StoreException cause);
@@ -67,7 +67,7 @@ abstract class PendingProposal implements OpenRequests.Request {
                 "no leader accepted the write before the timeout; it was not applied")
             : leadership.noLeader();
     // A leader has accepted a command that was proposed, so that cause would be misleading.
-    giveUp(
+    abandon(
         cause,
         new IndeterminateException(
             "the write was proposed, but timed out before its outcome was known",

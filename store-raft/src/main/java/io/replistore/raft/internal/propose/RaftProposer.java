@@ -101,9 +101,10 @@ public final class RaftProposer implements Proposer {
 
   @Override
   public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
-    RequestId origin = new RequestId(session, sequence.getAndIncrement(), appliedIndex.getAsLong());
+    RequestId requestId =
+        new RequestId(session, sequence.getAndIncrement(), appliedIndex.getAsLong());
     try {
-      return begin(new LocalProposal(this, command, origin, timeout), pendingMax);
+      return begin(new LocalProposal(this, command, requestId, timeout), pendingMax);
     } catch (StoreException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -166,7 +167,7 @@ public final class RaftProposer implements Proposer {
     // A close between the first check and here has missed this proposal.
     StoreException rejectedMeanwhile = rejection;
     if (rejectedMeanwhile != null) {
-      one.giveUp(rejectedMeanwhile, stopped(rejectedMeanwhile));
+      one.abandon(rejectedMeanwhile, stopped(rejectedMeanwhile));
     }
     return one.future();
   }
@@ -189,7 +190,7 @@ public final class RaftProposer implements Proposer {
    */
   public void close(StoreException cause) {
     rejection = cause;
-    pending.forEach(one -> one.giveUp(cause, stopped(cause)));
+    pending.forEach(one -> one.abandon(cause, stopped(cause)));
   }
 
   /** The failure for a command that may be in a log when the proposer closes. */

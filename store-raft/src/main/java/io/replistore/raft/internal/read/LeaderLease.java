@@ -28,7 +28,7 @@ public final class LeaderLease {
   private final long nanos;
   private volatile Renewal held;
   private volatile boolean isHandingOver;
-  private volatile long termGivenUp;
+  private volatile long abandonedTerm;
 
   /**
    * A round that starts a lease if it succeeds.
@@ -78,7 +78,7 @@ public final class LeaderLease {
     return ticker.nanos() - renewal.begin() < nanos
         && renewal.view().isLeading()
         && renewal.view().equals(leadership.view())
-        && renewal.view().term() > termGivenUp
+        && renewal.view().term() > abandonedTerm
         && !isHandingOver
         && port.isLeading()
         && port.appliedIndex() >= committed;
@@ -89,14 +89,14 @@ public final class LeaderLease {
     return ticker.nanos() - held.begin() > nanos / 2;
   }
 
-  /** Suspends all leases until {@link #giveUpThrough} is called. */
+  /** Suspends all leases until {@link #abandonThrough} is called. */
   public void beginHandover() {
     isHandingOver = true;
   }
 
   /** Permanently ends all leases of {@code term} and earlier terms. */
-  public void giveUpThrough(long term) {
-    termGivenUp = Math.max(termGivenUp, term);
+  public void abandonThrough(long term) {
+    abandonedTerm = Math.max(abandonedTerm, term);
     isHandingOver = false;
   }
 }

@@ -55,7 +55,7 @@ public final class LeadershipTransfer {
       return CompletableFuture.completedFuture(null);
     }
     long term = view.term();
-    lease.giveUpThrough(term);
+    lease.abandonThrough(term);
     onReleased(term);
     byte[] payload = RpcCodec.encodeTerm(term);
     List<CompletableFuture<Void>> reported =

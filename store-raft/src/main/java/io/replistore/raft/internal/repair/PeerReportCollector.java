@@ -37,7 +37,7 @@ public final class PeerReportCollector {
   }
 
   /** Asks all other voters. Never fails. */
-  public CompletableFuture<PeerReports> survey() {
+  public CompletableFuture<PeerReports> collectReports() {
     List<MemberId> requested = voters().stream().filter(id -> !id.equals(members.self())).toList();
     List<CompletableFuture<Optional<ClusterHealth>>> views =
         requested.stream().map(this::leadersView).toList();
@@ -85,11 +85,11 @@ public final class PeerReportCollector {
   public void checkSuperseded(Consumer<StoreException> fail) {
     if (isLearner() && !members.table().isEmpty() && isChecking.compareAndSet(false, true)) {
       CompletableFuture<?> unused =
-          survey()
+          collectReports()
               .thenAccept(
-                  survey -> {
+                  peerReports -> {
                     isChecking.set(false);
-                    if (survey.isSuperseded()) {
+                    if (peerReports.isSuperseded()) {
                       fail.accept(
                           new CorruptionException(
                               "this learner's data is obsolete: its cluster was restored or recovered"));

@@ -52,7 +52,7 @@ final class RepairPolicy {
   record Observation(
       MemberId self,
       boolean isReplaced,
-      PeerReports survey,
+      PeerReports peerReports,
       Duration stoppedFor,
       Duration yieldedFor) {}
 
@@ -75,15 +75,15 @@ final class RepairPolicy {
   }
 
   static Decision decide(Observation now) {
-    if (now.survey().isSuperseded()) {
+    if (now.peerReports().isSuperseded()) {
       return new Decision(Action.REPAIR, "the cluster was restored or recovered");
     }
-    Optional<ClusterHealth> known = now.survey().leadersView();
+    Optional<ClusterHealth> known = now.peerReports().leadersView();
     if (known.isEmpty() || known.get().leader().filter(id -> !id.equals(now.self())).isEmpty()) {
       return new Decision(Action.WAIT, "no leader with this member's cluster ID responds");
     }
     ClusterHealth cluster = known.get();
-    if (!now.survey().hasClusterId()) {
+    if (!now.peerReports().hasClusterId()) {
       return new Decision(Action.WAIT, "a cluster with members on 0.1.0 cannot readmit a member");
     }
     if (now.isReplaced() && !names(cluster, member -> true).contains(now.self())) {

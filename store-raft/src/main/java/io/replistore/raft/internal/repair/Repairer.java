@@ -71,7 +71,7 @@ public final class Repairer implements AutoCloseable {
     /** See {@link PeerReportCollector#voters}. */
     List<MemberId> voters();
 
-    CompletableFuture<PeerReports> survey();
+    CompletableFuture<PeerReports> collectReports();
 
     /** Moves the data aside and starts as a new incarnation. Blocks. */
     void restartEmpty();
@@ -190,7 +190,7 @@ public final class Repairer implements AutoCloseable {
     String logged = "";
     while (pause()) {
       Duration stoppedFor = since(stopped);
-      Optional<PeerReports> survey = await(member.survey());
+      Optional<PeerReports> survey = await(member.collectReports());
       if (survey.isEmpty()) {
         continue;
       }

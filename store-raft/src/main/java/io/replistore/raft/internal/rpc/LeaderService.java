@@ -260,7 +260,7 @@ public final class LeaderService {
         || command instanceof Command.SettleMemberChange) {
       throw new UnavailableException("membership changes cannot be forwarded as commands");
     }
-    if (proposed.origin() == null) {
+    if (proposed.requestId() == null) {
       throw new UnavailableException("a forwarded command must have an origin");
     }
   }

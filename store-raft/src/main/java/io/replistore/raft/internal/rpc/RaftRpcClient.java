@@ -48,7 +48,7 @@ public final class RaftRpcClient implements RpcClient {
   private final OfferedSnapshots snapshots;
   private final PeerIdentities others;
   private final AdaptiveElectionTimeout electionTimeout;
-  private final RttEstimator distance;
+  private final RttEstimator rtt;
   private final InlineHandler inline;
   private final HeartbeatResponses heartbeatResponses = new HeartbeatResponses();
   private volatile TimingListener timings = new TimingListener() {};
@@ -80,7 +80,7 @@ public final class RaftRpcClient implements RpcClient {
       InlineHandler inline) {
     this.peers = peers;
     this.members = context.members();
-    this.distance = context.timing().distance();
+    this.rtt = context.timing().rtt();
     this.snapshots = snapshots;
     this.others = others;
     this.electionTimeout = electionTimeout;
@@ -224,7 +224,7 @@ public final class RaftRpcClient implements RpcClient {
     @Override
     public void onResponse(int type, byte[] body) {
       electionTimeout.onResponse(sentAt);
-      distance.onResponse(target, sentAt);
+      rtt.onResponse(target, sentAt);
       report(true);
       listener.onResponse(type, body);
     }

@@ -49,10 +49,10 @@ public final class CommandCodec {
    * A command in the log.
    *
    * @param command what to do
-   * @param origin identifies the proposal, so that copies of it are recognized; null if there is at
-   *     most one copy
+   * @param requestId identifies the proposal, so that copies of it are recognized; null if there is
+   *     at most one copy
    */
-  public record Proposed(Command command, @Nullable RequestId origin) {}
+  public record Proposed(Command command, @Nullable RequestId requestId) {}
 
   /**
    * Encodes a command that is proposed at most once, and so needs no origin.
@@ -85,7 +85,7 @@ public final class CommandCodec {
   private static byte[] write(Proposed proposed) {
     HessianWriter out = new HessianWriter(256).putInt(FORMAT);
     writeBody(out, proposed.command());
-    writeOrigin(out, proposed.origin());
+    writeRequestId(out, proposed.requestId());
     return out.toByteArray();
   }
 
@@ -160,10 +160,12 @@ public final class CommandCodec {
     }
   }
 
-  private static void writeOrigin(HessianWriter out, @Nullable RequestId origin) {
-    out.putBoolean(origin != null);
-    if (origin != null) {
-      out.putLong(origin.session()).putLong(origin.sequence()).putLong(origin.afterIndex());
+  private static void writeRequestId(HessianWriter out, @Nullable RequestId requestId) {
+    out.putBoolean(requestId != null);
+    if (requestId != null) {
+      out.putLong(requestId.session())
+          .putLong(requestId.sequence())
+          .putLong(requestId.afterIndex());
     }
   }
 
@@ -207,7 +209,7 @@ public final class CommandCodec {
     List<Proposed> commands = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Proposed proposed = read(in, in.takeInt("command kind"));
-      if (proposed.origin() == null) {
+      if (proposed.requestId() == null) {
         throw HessianReader.malformed("origin");
       }
       commands.add(proposed);
@@ -217,10 +219,10 @@ public final class CommandCodec {
 
   private static Proposed read(HessianReader in, int kind) {
     Command command = readBody(in, kind);
-    return new Proposed(command, in.takeBoolean("origin") ? readOrigin(in) : null);
+    return new Proposed(command, in.takeBoolean("origin") ? readRequestId(in) : null);
   }
 
-  private static RequestId readOrigin(HessianReader in) {
+  private static RequestId readRequestId(HessianReader in) {
     return new RequestId(
         in.takeLong("session"), notNegative(in, "sequence"), notNegative(in, "index before"));
   }

@@ -46,7 +46,7 @@ final class HessianWriter {
       return idle == null ? new Buffer(expectedBytes) : idle;
     }
 
-    void giveBack() {
+    void release() {
       if (buf.length <= KEPT_BYTES_MAX) {
         reset();
         IDLE.set(place(), this);
@@ -103,7 +103,7 @@ final class HessianWriter {
     write(out::flush);
     byte[] written = buffer.toByteArray();
     isOver = true;
-    buffer.giveBack();
+    buffer.release();
     return written;
   }
 

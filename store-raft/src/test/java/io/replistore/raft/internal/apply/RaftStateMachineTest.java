@@ -75,7 +75,7 @@ class RaftStateMachineTest {
       batches.add(entries);
       applied = entries.get(entries.size() - 1).index();
       return entries.stream()
-          .map(e -> outcome(e.origin() == null ? e.index() : e.origin().sequence()))
+          .map(e -> outcome(e.requestId() == null ? e.index() : e.requestId().sequence()))
           .toList();
     }
 

@@ -12,18 +12,18 @@ class RttEstimatorTest {
   private static final MemberId C = MemberId.of("c");
 
   private final ManualTicker ticker = new ManualTicker();
-  private final RttEstimator distance = new RttEstimator(ticker, MemberClock.FAR);
+  private final RttEstimator rtt = new RttEstimator(ticker, MemberClock.FAR);
 
   private void respond(MemberId from, Duration after) {
     long sentAt = ticker.nanos();
     ticker.advance(after);
-    distance.onResponse(from, sentAt);
+    rtt.onResponse(from, sentAt);
   }
 
   /** What was answered in it counts from now on. */
   private void endWindow() {
     ticker.advance(RttEstimator.WINDOW);
-    distance.onResponse(B, ticker.nanos());
+    rtt.onResponse(B, ticker.nanos());
   }
 
   @Test
@@ -33,18 +33,18 @@ class RttEstimatorTest {
     respond(B, Duration.ofMillis(20));
     endWindow();
 
-    assertThat(distance.isFar()).isFalse();
+    assertThat(rtt.isFar()).isFalse();
   }
 
   @Test
   void isFar_oneOfThemIsElsewhere_untilItRespondsSoonerOrNotAtAll() {
     respond(B, Duration.ofNanos(200_000));
     respond(C, Duration.ofMillis(1));
-    assertThat(distance.isFar()).isFalse();
+    assertThat(rtt.isFar()).isFalse();
     endWindow();
-    assertThat(distance.isFar()).isTrue();
+    assertThat(rtt.isFar()).isTrue();
 
     endWindow();
-    assertThat(distance.isFar()).isFalse();
+    assertThat(rtt.isFar()).isFalse();
   }
 }

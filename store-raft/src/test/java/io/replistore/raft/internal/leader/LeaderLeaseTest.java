@@ -198,7 +198,7 @@ class LeaderLeaseTest {
     leadWithALease(4);
     lease.beginHandover();
     assertThat(lease.covers()).isFalse();
-    lease.giveUpThrough(4);
+    lease.abandonThrough(4);
 
     assertThat(lease.covers()).isFalse();
     CompletableFuture<Void> next = read();

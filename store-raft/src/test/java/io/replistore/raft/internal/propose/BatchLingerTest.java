@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Test;
 class BatchLingerTest {
   private final AtomicInteger checks = new AtomicInteger();
   private final AtomicLong nanos = new AtomicLong();
-  private final BatchLinger regrouping = new BatchLinger(nanos::get, () -> nanos.addAndGet(10_000));
+  private final BatchLinger linger = new BatchLinger(nanos::get, () -> nanos.addAndGet(10_000));
 
   /** One more is there at each look. */
   private void awaitReturning(int reported) {
     checks.set(0);
-    regrouping.await(reported, checks::incrementAndGet);
+    linger.await(reported, checks::incrementAndGet);
   }
 
   private void awaitNobody(int reported) {
     checks.set(0);
-    regrouping.await(reported, () -> 0 * checks.incrementAndGet());
+    linger.await(reported, () -> 0 * checks.incrementAndGet());
   }
 
   @Test

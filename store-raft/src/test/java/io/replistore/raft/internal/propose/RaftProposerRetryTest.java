@@ -181,12 +181,12 @@ class RaftProposerRetryTest {
   void propose_onlyCopyIsForgotten_isMadeAnewBehindIt() {
     leadership.follow(OTHER, 3);
     CompletableFuture<Outcome> future = fixture.propose();
-    RequestId first = CommandCodec.decode(calls.last().payload()).origin();
+    RequestId first = CommandCodec.decode(calls.last().payload()).requestId();
     calls.last().done(new Outcome.Forgotten(70));
     ticker.advance(Duration.ofMillis(5));
 
     assertThat(calls.calls).hasSize(2);
-    assertThat(CommandCodec.decode(calls.last().payload()).origin())
+    assertThat(CommandCodec.decode(calls.last().payload()).requestId())
         .isEqualTo(new RequestId(first.session(), first.sequence(), 70));
     calls.last().done(OUTCOME);
     assertThat(future).isCompletedWithValue(OUTCOME);

@@ -174,14 +174,14 @@ class RaftProposerTest {
   void propose_severalCommands_haveOriginsOfTheirOwn() {
     leadership.lead(3);
     fixture.proposeTwo();
-    RequestId first = CommandCodec.decode(port.proposals.get(0).command()).origin();
+    RequestId first = CommandCodec.decode(port.proposals.get(0).command()).requestId();
     port.proposals.get(0).applied(OUTCOME);
-    RequestId second = CommandCodec.decode(port.proposals.get(1).command()).origin();
+    RequestId second = CommandCodec.decode(port.proposals.get(1).command()).requestId();
 
     assertThat(first.afterIndex()).isEqualTo(COMMITTED);
     assertThat(second).isEqualTo(new RequestId(first.session(), first.sequence() + 1, COMMITTED));
     assertThat(fixture.newProposer(2).propose(COMMAND, TIMEOUT)).isNotDone();
-    assertThat(CommandCodec.decode(port.lastProposal().command()).origin().session())
+    assertThat(CommandCodec.decode(port.lastProposal().command()).requestId().session())
         .isNotEqualTo(first.session());
   }
 
@@ -307,7 +307,7 @@ class RaftProposerTest {
   void proposeInTerm_unknown_isIndeterminateAndNotRepeated() {
     leadership.lead(3);
     CompletableFuture<Outcome> future = proposer.proposeInTerm(COMMAND, 3, TIMEOUT);
-    assertThat(CommandCodec.decode(port.lastProposal().command()).origin()).isNull();
+    assertThat(CommandCodec.decode(port.lastProposal().command()).requestId()).isNull();
     port.lastProposal().listener().onUnknown("lost");
     ticker.advance(Duration.ofSeconds(1));
 

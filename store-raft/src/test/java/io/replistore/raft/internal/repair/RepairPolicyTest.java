@@ -69,7 +69,7 @@ class RepairPolicyTest {
         Optional.of(report));
   }
 
-  private static PeerReports survey(String kinds, MessageHeader voter) {
+  private static PeerReports peerReports(String kinds, MessageHeader voter) {
     List<MemberHealth> members = new ArrayList<>();
     for (String kind : kinds.split(" ", -1)) {
       members.add(member((char) ('a' + members.size()), kind));
@@ -79,8 +79,9 @@ class RepairPolicyTest {
     return new PeerReports(OURS, false, List.of(voter), Optional.of(health));
   }
 
-  private static Action decide(PeerReports survey, Duration yielded) {
-    return RepairPolicy.decide(new Observation(SELF, false, survey, STOPPED_FOR, yielded)).action();
+  private static Action decide(PeerReports peerReports, Duration yielded) {
+    return RepairPolicy.decide(new Observation(SELF, false, peerReports, STOPPED_FOR, yielded))
+        .action();
   }
 
   private static Action withoutLeader(boolean isLearner, MessageHeader... voters) {
@@ -108,7 +109,7 @@ class RepairPolicyTest {
     "ok ok damaged copying ok, YIELD",
   })
   void decide_followsTheTable(String members, Action expected) {
-    assertThat(decide(survey(members, OURS), Duration.ZERO)).isEqualTo(expected);
+    assertThat(decide(peerReports(members, OURS), Duration.ZERO)).isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -126,20 +127,25 @@ class RepairPolicyTest {
       String members, int stoppedSeconds, Action expected) {
     Observation now =
         new Observation(
-            SELF, true, survey(members, OURS), Duration.ofSeconds(stoppedSeconds), Duration.ZERO);
+            SELF,
+            true,
+            peerReports(members, OURS),
+            Duration.ofSeconds(stoppedSeconds),
+            Duration.ZERO);
 
     assertThat(RepairPolicy.decide(now).action()).isEqualTo(expected);
   }
 
   @Test
   void decide_lowerNameNeverBegins_stopsYielding() {
-    assertThat(decide(survey("ok damaged damaged ok ok", OURS), RepairPolicy.YIELD_MAX))
+    assertThat(decide(peerReports("ok damaged damaged ok ok", OURS), RepairPolicy.YIELD_MAX))
         .isEqualTo(Action.REPAIR);
   }
 
   @Test
   void decide_clusterWithoutId_waits() {
-    assertThat(decide(survey("ok ok damaged", header(0, 0)), Duration.ZERO)).isEqualTo(Action.WAIT);
+    assertThat(decide(peerReports("ok ok damaged", header(0, 0)), Duration.ZERO))
+        .isEqualTo(Action.WAIT);
   }
 
   @Test

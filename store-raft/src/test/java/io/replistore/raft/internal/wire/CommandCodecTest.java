@@ -69,8 +69,9 @@ class CommandCodecTest {
 
   @Test
   void encode_origin_givesTheBytesOfTheFormat() {
-    RequestId origin = new RequestId(0xfedc_ba98_7654_3210L, 5, 1_000_000);
-    byte[] bytes = CommandCodec.encode(new CommandCodec.Proposed(new Command.Compact(0), origin));
+    RequestId requestId = new RequestId(0xfedc_ba98_7654_3210L, 5, 1_000_000);
+    byte[] bytes =
+        CommandCodec.encode(new CommandCodec.Proposed(new Command.Compact(0), requestId));
 
     assertThat(HexFormat.of().formatHex(bytes))
         .isEqualTo("9194e0" + "54" + "4cfedcba9876543210" + "e5" + "77000f4240");
@@ -105,8 +106,8 @@ class CommandCodecTest {
     assertThat(CommandCodec.join(List.of(first))).isSameAs(first);
   }
 
-  private static CommandCodec.Proposed proposed(long revision, RequestId origin) {
-    return new CommandCodec.Proposed(new Command.Compact(revision), origin);
+  private static CommandCodec.Proposed proposed(long revision, RequestId requestId) {
+    return new CommandCodec.Proposed(new Command.Compact(revision), requestId);
   }
 
   @ParameterizedTest

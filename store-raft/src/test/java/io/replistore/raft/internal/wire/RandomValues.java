@@ -112,11 +112,11 @@ public final class RandomValues {
   }
 
   public CommandCodec.Proposed proposed() {
-    RequestId origin =
+    RequestId requestId =
         random.nextBoolean()
             ? null
             : new RequestId(random.nextLong(), nonNegative(), nonNegative());
-    return new CommandCodec.Proposed(command(), origin);
+    return new CommandCodec.Proposed(command(), requestId);
   }
 
   Outcome outcome() {

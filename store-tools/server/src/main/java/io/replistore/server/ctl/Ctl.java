@@ -26,11 +26,11 @@ public final class Ctl {
       --command-timeout 5s  --user NAME:PASSWORD
       """;
 
-  private final Arguments words;
+  private final Arguments arguments;
   private final PrintStream out;
 
-  private Ctl(Arguments words, PrintStream out) {
-    this.words = words;
+  private Ctl(Arguments arguments, PrintStream out) {
+    this.arguments = arguments;
     this.out = out;
   }
 
@@ -55,15 +55,15 @@ public final class Ctl {
   }
 
   private int run() {
-    String command = words.word(0, "the command");
+    String command = arguments.word(0, "the command");
     switch (command) {
       case "endpoint" -> {
-        return new MemberCommands(words, out).endpoints() ? 0 : 1;
+        return new MemberCommands(arguments, out).endpoints() ? 0 : 1;
       }
       case "get", "put", "del", "watch" ->
-          atFirst(endpoint -> new KeyCommands(words, out, endpoint).run(command));
+          atFirst(endpoint -> new KeyCommands(arguments, out, endpoint).run(command));
       case "member", "alarm", "move-leader", "snapshot" ->
-          atFirst(endpoint -> new MemberCommands(words, out).run(command, endpoint));
+          atFirst(endpoint -> new MemberCommands(arguments, out).run(command, endpoint));
       default -> throw new CtlException("unknown command " + command + "; see --help");
     }
     return 0;
@@ -71,9 +71,9 @@ public final class Ctl {
 
   /** Tries the endpoints in order until one is reachable. */
   private void atFirst(Consumer<Endpoint> action) {
-    List<String> addresses = Endpoint.addresses(words);
+    List<String> addresses = Endpoint.addresses(arguments);
     for (int i = 0; i < addresses.size(); i++) {
-      try (Endpoint endpoint = Endpoint.open(addresses.get(i), words)) {
+      try (Endpoint endpoint = Endpoint.open(addresses.get(i), arguments)) {
         action.accept(endpoint);
         return;
       } catch (StatusRuntimeException e) {

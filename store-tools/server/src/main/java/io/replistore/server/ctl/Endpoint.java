@@ -15,34 +15,37 @@ import javax.net.ssl.SSLException;
  *
  * @param address its host and port
  * @param connection closed with this endpoint
- * @param words the arguments, which include the credentials
+ * @param arguments the arguments, which include the credentials
  */
-record Endpoint(String address, ManagedChannel connection, Arguments words)
+record Endpoint(String address, ManagedChannel connection, Arguments arguments)
     implements AutoCloseable {
   /** A response may be as large as the store allows. */
   private static final int ANSWER_BYTES_MAX = Integer.MAX_VALUE;
 
-  static List<String> addresses(Arguments words) {
-    return Stream.of(words.text("endpoints", "127.0.0.1:2379").split(",", -1)).toList();
+  static List<String> addresses(Arguments arguments) {
+    return Stream.of(arguments.text("endpoints", "127.0.0.1:2379").split(",", -1)).toList();
   }
 
-  static Endpoint open(String text, Arguments words) {
+  static Endpoint open(String text, Arguments arguments) {
     String address = text.replaceFirst("^https?://", "");
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(address).maxInboundMessageSize(ANSWER_BYTES_MAX);
-    boolean isEncrypted = text.startsWith("https://") || !words.text("cacert", "").isEmpty();
+    boolean isEncrypted = text.startsWith("https://") || !arguments.text("cacert", "").isEmpty();
     return new Endpoint(
-        address, (isEncrypted ? encrypted(builder, words) : builder.usePlaintext()).build(), words);
+        address,
+        (isEncrypted ? encrypted(builder, arguments) : builder.usePlaintext()).build(),
+        arguments);
   }
 
-  private static NettyChannelBuilder encrypted(NettyChannelBuilder builder, Arguments words) {
+  private static NettyChannelBuilder encrypted(NettyChannelBuilder builder, Arguments arguments) {
     try {
       SslContextBuilder context = GrpcSslContexts.forClient();
-      if (!words.text("cacert", "").isEmpty()) {
-        context.trustManager(new File(words.text("cacert", "")));
+      if (!arguments.text("cacert", "").isEmpty()) {
+        context.trustManager(new File(arguments.text("cacert", "")));
       }
-      if (!words.text("cert", "").isEmpty()) {
-        context.keyManager(new File(words.text("cert", "")), new File(words.text("key", "")));
+      if (!arguments.text("cert", "").isEmpty()) {
+        context.keyManager(
+            new File(arguments.text("cert", "")), new File(arguments.text("key", "")));
       }
       return builder.sslContext(context.build());
     } catch (SSLException | IllegalArgumentException e) {
@@ -51,7 +54,7 @@ record Endpoint(String address, ManagedChannel connection, Arguments words)
   }
 
   Channel channel() {
-    return UserChannel.of(connection, words);
+    return UserChannel.of(connection, arguments);
   }
 
   @Override

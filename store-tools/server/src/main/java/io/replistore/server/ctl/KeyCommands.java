@@ -21,18 +21,18 @@ import java.util.concurrent.CompletionException;
 
 /** Reads, writes and watches keys. */
 final class KeyCommands {
-  private final Arguments words;
+  private final Arguments arguments;
   private final PrintStream out;
   private final Endpoint endpoint;
 
-  KeyCommands(Arguments words, PrintStream out, Endpoint endpoint) {
-    this.words = words;
+  KeyCommands(Arguments arguments, PrintStream out, Endpoint endpoint) {
+    this.arguments = arguments;
     this.out = out;
     this.endpoint = endpoint;
   }
 
   void run(String command) {
-    KVBlockingStub keys = Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), words);
+    KVBlockingStub keys = Timeouts.limited(KVGrpc.newBlockingStub(endpoint.channel()), arguments);
     switch (command) {
       case "get" -> get(keys);
       case "put" -> put(keys);
@@ -42,20 +42,20 @@ final class KeyCommands {
   }
 
   private void get(KVBlockingStub keys) {
-    ByteString key = words.key(1);
+    ByteString key = arguments.key(1);
     RangeRequest request =
         RangeRequest.newBuilder()
             .setKey(key)
-            .setRangeEnd(words.end(2, key))
-            .setRevision(words.number("rev", 10))
-            .setLimit(words.number("limit", 10))
-            .setKeysOnly(words.isOn("keys-only"))
+            .setRangeEnd(arguments.end(2, key))
+            .setRevision(arguments.number("rev", 10))
+            .setLimit(arguments.number("limit", 10))
+            .setKeysOnly(arguments.isOn("keys-only"))
             .build();
     keys.range(request).getKvsList().forEach(this::print);
   }
 
   private void print(MvccPb.KeyValue entry) {
-    if (!words.isOn("print-value-only")) {
+    if (!arguments.isOn("print-value-only")) {
       print(entry.getKey());
     }
     print(entry.getValue());
@@ -70,10 +70,10 @@ final class KeyCommands {
   private void put(KVBlockingStub keys) {
     PutRequest request =
         PutRequest.newBuilder()
-            .setKey(words.key(1))
-            .setValue(ByteString.copyFrom(words.word(2, "the value"), UTF_8))
-            .setLease(words.number("lease", 16))
-            .setPrevKv(words.isOn("prev-kv"))
+            .setKey(arguments.key(1))
+            .setValue(ByteString.copyFrom(arguments.word(2, "the value"), UTF_8))
+            .setLease(arguments.number("lease", 16))
+            .setPrevKv(arguments.isOn("prev-kv"))
             .build();
     PutResponse done = keys.put(request);
     out.println("OK");
@@ -83,16 +83,19 @@ final class KeyCommands {
   }
 
   private void delete(KVBlockingStub keys) {
-    ByteString key = words.key(1);
+    ByteString key = arguments.key(1);
     out.println(
         keys.deleteRange(
-                DeleteRangeRequest.newBuilder().setKey(key).setRangeEnd(words.end(2, key)).build())
+                DeleteRangeRequest.newBuilder()
+                    .setKey(key)
+                    .setRangeEnd(arguments.end(2, key))
+                    .build())
             .getDeleted());
   }
 
   /** Runs until the process is stopped or the watch ends. */
   private void watch() {
-    ByteString key = words.key(1);
+    ByteString key = arguments.key(1);
     CompletableFuture<Void> end = new CompletableFuture<>();
     WatchGrpc.newStub(endpoint.channel())
         .watch(new Printer(end))
@@ -101,9 +104,9 @@ final class KeyCommands {
                 .setCreateRequest(
                     WatchCreateRequest.newBuilder()
                         .setKey(key)
-                        .setRangeEnd(words.end(2, key))
-                        .setStartRevision(words.number("rev", 10))
-                        .setPrevKv(words.isOn("prev-kv")))
+                        .setRangeEnd(arguments.end(2, key))
+                        .setStartRevision(arguments.number("rev", 10))
+                        .setPrevKv(arguments.isOn("prev-kv")))
                 .build());
     try {
       end.join();

@@ -25,23 +25,23 @@ import java.util.Iterator;
 
 /** Membership and maintenance commands. */
 final class MemberCommands {
-  private final Arguments words;
+  private final Arguments arguments;
   private final PrintStream out;
 
-  MemberCommands(Arguments words, PrintStream out) {
-    this.words = words;
+  MemberCommands(Arguments arguments, PrintStream out) {
+    this.arguments = arguments;
     this.out = out;
   }
 
   /** Reports on each endpoint; returns whether all of them respond. */
   boolean endpoints() {
-    String what = words.word(1, "health or status");
+    String what = arguments.word(1, "health or status");
     if (!what.equals("health") && !what.equals("status")) {
       throw new CtlException("unknown endpoint command; see --help");
     }
     boolean isHealthy = true;
-    for (String address : Endpoint.addresses(words)) {
-      try (Endpoint endpoint = Endpoint.open(address, words)) {
+    for (String address : Endpoint.addresses(arguments)) {
+      try (Endpoint endpoint = Endpoint.open(address, arguments)) {
         StatusResponse status = maintenance(endpoint).status(StatusRequest.getDefaultInstance());
         out.println(what.equals("health") ? health(address, status) : status(address, status));
         isHealthy &= status.getLeader() != 0;
@@ -73,7 +73,7 @@ final class MemberCommands {
   }
 
   private MaintenanceBlockingStub maintenance(Endpoint endpoint) {
-    return Timeouts.limited(MaintenanceGrpc.newBlockingStub(endpoint.channel()), words);
+    return Timeouts.limited(MaintenanceGrpc.newBlockingStub(endpoint.channel()), arguments);
   }
 
   void run(String command, Endpoint endpoint) {
@@ -86,7 +86,7 @@ final class MemberCommands {
   }
 
   private void alarms(Endpoint endpoint) {
-    if (!words.word(1, "list").equals("list")) {
+    if (!arguments.word(1, "list").equals("list")) {
       throw new CtlException("alarms can only be listed: they clear automatically");
     }
     for (AlarmMember alarm :
@@ -103,13 +103,13 @@ final class MemberCommands {
   }
 
   private long id(int index) {
-    return Arguments.number(words.word(index, "the member ID"), "the member ID", 16);
+    return Arguments.number(arguments.word(index, "the member ID"), "the member ID", 16);
   }
 
   private void members(Endpoint endpoint) {
     ClusterBlockingStub cluster =
-        Timeouts.limited(ClusterGrpc.newBlockingStub(endpoint.channel()), words);
-    switch (words.word(1, "list, add, promote or remove")) {
+        Timeouts.limited(ClusterGrpc.newBlockingStub(endpoint.channel()), arguments);
+    switch (arguments.word(1, "list, add, promote or remove")) {
       case "list" ->
           cluster
               .memberList(MemberListRequest.newBuilder().setLinearizable(true).build())
@@ -118,8 +118,8 @@ final class MemberCommands {
       case "add" -> {
         MemberAddRequest request =
             MemberAddRequest.newBuilder()
-                .addPeerURLs(words.text("peer-urls", ""))
-                .setIsLearner(words.isOn("learner"))
+                .addPeerURLs(arguments.text("peer-urls", ""))
+                .setIsLearner(arguments.isOn("learner"))
                 .build();
         out.println(
             "Member "
@@ -151,10 +151,10 @@ final class MemberCommands {
   }
 
   private void snapshot(Endpoint endpoint) {
-    if (!words.word(1, "save").equals("save")) {
+    if (!arguments.word(1, "save").equals("save")) {
       throw new CtlException("a snapshot can only be saved; see --help");
     }
-    Path file = Path.of(words.word(2, "the file"));
+    Path file = Path.of(arguments.word(2, "the file"));
     Iterator<SnapshotResponse> blobs =
         MaintenanceGrpc.newBlockingStub(endpoint.channel())
             .snapshot(SnapshotRequest.getDefaultInstance());

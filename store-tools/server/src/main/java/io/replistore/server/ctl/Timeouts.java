@@ -8,8 +8,8 @@ final class Timeouts {
   private Timeouts() {}
 
   /** The stub with the timeout of the command, in whole seconds. */
-  static <S extends AbstractStub<S>> S limited(S stub, Arguments words) {
-    String text = words.text("command-timeout", "5s");
+  static <S extends AbstractStub<S>> S limited(S stub, Arguments arguments) {
+    String text = arguments.text("command-timeout", "5s");
     if (!text.matches("[0-9]{1,6}s")) {
       throw new CtlException("--command-timeout must be seconds such as 5s, but is " + text);
     }

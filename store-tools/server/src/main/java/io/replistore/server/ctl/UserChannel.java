@@ -25,24 +25,24 @@ final class UserChannel extends Channel {
   }
 
   /** Logs in if {@code --user} is set and the cluster has authentication enabled. */
-  static Channel of(Channel channel, Arguments words) {
-    String user = words.text("user", "");
+  static Channel of(Channel channel, Arguments arguments) {
+    String user = arguments.text("user", "");
     if (user.isEmpty()) {
       return channel;
     }
     int colon = user.indexOf(':');
-    if (colon < 0 && words.text("password", "").isEmpty()) {
+    if (colon < 0 && arguments.text("password", "").isEmpty()) {
       throw new CtlException("--user must be NAME:PASSWORD, or be combined with --password");
     }
     AuthenticateRequest request =
         AuthenticateRequest.newBuilder()
             .setName(colon < 0 ? user : user.substring(0, colon))
-            .setPassword(colon < 0 ? words.text("password", "") : user.substring(colon + 1))
+            .setPassword(colon < 0 ? arguments.text("password", "") : user.substring(colon + 1))
             .build();
     try {
       return new UserChannel(
           channel,
-          Timeouts.limited(AuthGrpc.newBlockingStub(channel), words)
+          Timeouts.limited(AuthGrpc.newBlockingStub(channel), arguments)
               .authenticate(request)
               .getToken());
     } catch (StatusRuntimeException e) {

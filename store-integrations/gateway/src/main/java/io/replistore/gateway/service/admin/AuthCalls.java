@@ -51,11 +51,11 @@ public final class AuthCalls {
           .build();
 
   private final GatewayContext context;
-  private final Authenticator guard;
+  private final Authenticator authenticator;
 
   public AuthCalls(GatewayContext context) {
     this.context = context;
-    this.guard = context.guard();
+    this.authenticator = context.authenticator();
   }
 
   public List<Call<?, ?>> all() {
@@ -103,7 +103,7 @@ public final class AuthCalls {
     return new Call.Single<>(
         method,
         (request, caller) ->
-            guard
+            authenticator
                 .users()
                 .fresh()
                 .thenApply(users -> with(context.header(caller), response.apply(request, users))));
@@ -128,12 +128,12 @@ public final class AuthCalls {
 
   /** A change commits only if the users are unchanged, so this authorizes it atomically. */
   private CompletableFuture<Header> apply(Edit edit, Caller caller) {
-    return guard.users().change(edit.after(caller.permit()::require));
+    return authenticator.users().change(edit.after(caller.permit()::require));
   }
 
   /** A client that is restricted to a view could otherwise lock out all others. */
   private void requireWhole(Caller caller) {
-    if (!guard.isWhole(caller.store())) {
+    if (!authenticator.isWhole(caller.store())) {
       throw EtcdStatus.NOT_PERMITTED.exception();
     }
   }
@@ -154,7 +154,7 @@ public final class AuthCalls {
 
   private CompletableFuture<AuthenticateResponse> authenticate(
       AuthenticateRequest request, Caller caller) {
-    return guard
+    return authenticator
         .authenticate(request.getName(), request.getPassword())
         .thenApply(
             token ->
@@ -189,7 +189,7 @@ public final class AuthCalls {
       return CompletableFuture.completedFuture(UserChanges.addUser(name, Optional.empty()));
     }
     requirePlain(request.getPassword(), request.getHashedPassword());
-    return guard
+    return authenticator
         .hash(request.getPassword())
         .thenApply(hash -> UserChanges.addUser(name, Optional.of(hash)));
   }
@@ -200,7 +200,7 @@ public final class AuthCalls {
     CompletableFuture<String> hash =
         request.getPassword().isEmpty()
             ? CompletableFuture.completedFuture("")
-            : guard.hash(request.getPassword());
+            : authenticator.hash(request.getPassword());
     return hash.thenApply(made -> UserChanges.changePassword(request.getName(), made));
   }
 
@@ -222,7 +222,7 @@ public final class AuthCalls {
     return apply(UserChanges.deleteRole(request.getRole(), USERS_AT_A_TIME), caller)
         .thenCompose(
             header ->
-                guard.users().now().role(request.getRole()).isPresent()
+                authenticator.users().now().role(request.getRole()).isPresent()
                     ? deleteRole(request, caller)
                     : CompletableFuture.completedFuture(header));
   }

@@ -54,7 +54,8 @@ public final class ClusterCalls {
               request.getLinearizable()
                   ? caller.store().cluster().membership().list()
                   : caller.store().cluster().members();
-          Known known = context.notes().read(o -> request.getLinearizable() ? o : o.serializable());
+          Known known =
+              context.metadata().read(o -> request.getLinearizable() ? o : o.serializable());
           return MemberListResponse.newBuilder()
               .setHeader(context.header(caller))
               .addAllMembers(messages(members, known, caller))
@@ -67,7 +68,8 @@ public final class ClusterCalls {
     return context.blocking(
         () -> {
           Cluster cluster = caller.store().cluster();
-          Invitation made = context.invitations().invite(address, request.getIsLearner(), cluster);
+          Invitation made =
+              context.pendingMembers().invite(address, request.getIsLearner(), cluster);
           return MemberAddResponse.newBuilder()
               .setHeader(context.header(caller))
               .setMember(message(made))
@@ -82,9 +84,9 @@ public final class ClusterCalls {
         caller,
         () -> {
           Cluster cluster = caller.store().cluster();
-          boolean isWithdrawn = context.invitations().withdraw(request.getID(), cluster);
+          boolean isWithdrawn = context.pendingMembers().withdraw(request.getID(), cluster);
           // Read now: the responding member may be the one that is removed.
-          Known known = context.notes().read(o -> o);
+          Known known = context.metadata().read(o -> o);
           List<Member> left =
               isWithdrawn ? cluster.members() : remove(numbered(request.getID(), cluster), cluster);
           return MemberRemoveResponse.newBuilder()
@@ -97,7 +99,7 @@ public final class ClusterCalls {
   private List<Member> remove(MemberId member, Cluster cluster) {
     // etcd operators reuse the name.
     List<Member> left = cluster.membership().forget(member);
-    context.notes().remove(member);
+    context.metadata().remove(member);
     return left;
   }
 
@@ -109,7 +111,7 @@ public final class ClusterCalls {
         () -> {
           Cluster cluster = caller.store().cluster();
           boolean isInvited =
-              context.invitations().changeAddress(request.getID(), address, cluster);
+              context.pendingMembers().changeAddress(request.getID(), address, cluster);
           List<Member> members =
               isInvited
                   ? cluster.members()
@@ -135,7 +137,7 @@ public final class ClusterCalls {
         caller,
         () -> {
           Cluster cluster = caller.store().cluster();
-          context.invitations().requireNone(request.getID());
+          context.pendingMembers().requireNone(request.getID());
           List<Member> members = cluster.membership().promote(member(request.getID(), caller));
           return MemberPromoteResponse.newBuilder()
               .setHeader(context.header(caller))
@@ -160,7 +162,7 @@ public final class ClusterCalls {
   }
 
   private MemberId member(long id, Caller caller) {
-    Known unused = context.notes().read(o -> o);
+    Known unused = context.metadata().read(o -> o);
     return numbered(id, caller.store().cluster());
   }
 
@@ -192,7 +194,7 @@ public final class ClusterCalls {
   }
 
   private List<ClusterPb.Member> messages(List<Member> members, Caller caller) {
-    return messages(members, context.notes().read(o -> o), caller);
+    return messages(members, context.metadata().read(o -> o), caller);
   }
 
   private List<ClusterPb.Member> messages(List<Member> members, Known known, Caller caller) {

@@ -40,7 +40,7 @@ final class SnapshotStream implements Call.Requests<SnapshotRequest> {
 
   @Override
   public CompletableFuture<?> next(SnapshotRequest request) {
-    Permit permit = Permit.granted(context.guard(), caller, Access::requireRoot);
+    Permit permit = Permit.granted(context.authenticator(), caller, Access::requireRoot);
     return GatewayContext.on(
             context.backups(),
             () -> {

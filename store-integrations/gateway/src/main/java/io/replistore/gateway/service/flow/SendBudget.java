@@ -36,9 +36,9 @@ public final class SendBudget {
    * A waiter.
    *
    * @param begin runs when budget is available
-   * @param giveUp runs when clients read nothing at all, so that none may ever be available
+   * @param abandon runs when clients read nothing at all, so that none may ever be available
    */
-  private record Waiter(Runnable begin, Runnable giveUp) {}
+  private record Waiter(Runnable begin, Runnable abandon) {}
 
   /**
    * A budget of {@code bytesMax}, in which {@link #makeLarge} may build {@code largeBytesMax};
@@ -66,10 +66,10 @@ public final class SendBudget {
    * reserved for it until it has that response or no longer needs one; it releases them with {@link
    * #addWaiting}. Otherwise all waiters would resume at once, and exhaust the budget again.
    *
-   * @param giveUp runs instead if no budget is available for a long time
+   * @param abandon runs instead if no budget is available for a long time
    */
-  void await(Runnable begin, Runnable giveUp) {
-    turns.add(new Waiter(begin, giveUp));
+  void await(Runnable begin, Runnable abandon) {
+    turns.add(new Waiter(begin, abandon));
     grantWaiters();
   }
 
@@ -100,7 +100,7 @@ public final class SendBudget {
     wasAwaited = !turns.isEmpty();
     if (isFutile) {
       for (Waiter next = turns.poll(); next != null; next = turns.poll()) {
-        next.giveUp().run();
+        next.abandon().run();
       }
     }
   }

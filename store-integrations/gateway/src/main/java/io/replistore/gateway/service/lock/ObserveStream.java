@@ -51,7 +51,8 @@ final class ObserveStream implements Call.Requests<LeaderRequest> {
   public CompletableFuture<?> next(LeaderRequest request) {
     KeyQueue queue = new KeyQueue(Wire.key(request.getName()), caller);
     Permit granted =
-        Permit.granted(context.guard(), caller, access -> access.requireRead(queue.range()));
+        Permit.granted(
+            context.authenticator(), caller, access -> access.requireRead(queue.range()));
     permit = granted;
     granted.whenRevoked(responses::fail);
     check(queue);

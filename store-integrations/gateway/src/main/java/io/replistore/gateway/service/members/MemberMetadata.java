@@ -120,24 +120,25 @@ public final class MemberMetadata {
    *
    * @return close it to stop
    */
-  public Subscription follow(Supplier<List<String>> urls, DelayedExecutor later) {
+  public Subscription follow(Supplier<List<String>> urls, DelayedExecutor delayed) {
     return store
         .cluster()
         .addMembershipListener(
             members -> {
-              later.in(0, () -> attempt(() -> read(o -> o.serializable()), later));
-              later.in(calm.toMillis(), () -> attempt(() -> writeUrls(members, urls.get()), later));
+              delayed.in(0, () -> attempt(() -> read(o -> o.serializable()), delayed));
+              delayed.in(
+                  calm.toMillis(), () -> attempt(() -> writeUrls(members, urls.get()), delayed));
             });
   }
 
-  private static void attempt(Runnable action, DelayedExecutor later) {
+  private static void attempt(Runnable action, DelayedExecutor delayed) {
     try {
       action.run();
     } catch (NotPermittedException e) {
       log.debug("a gateway that serves a view of the store does not publish member metadata", e);
     } catch (StoreException e) {
       log.debug("cannot exchange member metadata between gateways yet", e);
-      later.in(RETRY_MILLIS, () -> attempt(action, later));
+      delayed.in(RETRY_MILLIS, () -> attempt(action, delayed));
     }
   }
 

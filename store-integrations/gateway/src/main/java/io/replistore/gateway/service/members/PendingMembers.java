@@ -26,8 +26,8 @@ public final class PendingMembers {
   private static final String ATTRIBUTE = "invited";
   private static final int POLL_MILLIS = 500;
 
-  private final MemberMetadata notes;
-  private final DelayedExecutor later;
+  private final MemberMetadata metadata;
+  private final DelayedExecutor delayed;
   private final SecureRandom random = new SecureRandom();
 
   /**
@@ -49,29 +49,29 @@ public final class PendingMembers {
     }
   }
 
-  /** Invitations that are kept in {@code notes}. */
-  public PendingMembers(MemberMetadata notes, DelayedExecutor later) {
-    this.notes = notes;
-    this.later = later;
+  /** Invitations that are kept in {@code metadata}. */
+  public PendingMembers(MemberMetadata metadata, DelayedExecutor delayed) {
+    this.metadata = metadata;
+    this.delayed = delayed;
   }
 
   /** Resumes an invitation that another gateway started. */
   public void resume(Cluster cluster) {
-    later.in(0, () -> check(cluster));
+    delayed.in(0, () -> check(cluster));
   }
 
   /** Announces a member at {@code address}, unless another one is pending. */
   public Invitation invite(String address, boolean isLearner, Cluster cluster) {
     requireWhole(cluster);
     requireFree(address, cluster);
-    if (notes.read(o -> o).invited().filter(o -> o.address().equals(address)).isPresent()) {
+    if (metadata.read(o -> o).invited().filter(o -> o.address().equals(address)).isPresent()) {
       throw EtcdStatus.MEMBER_URLS_TAKEN.exception();
     }
     Invitation made = new Invitation(random.nextLong(Long.MAX_VALUE), address, isLearner);
-    if (!notes.invite(made)) {
+    if (!metadata.invite(made)) {
       throw EtcdStatus.NOT_ENOUGH_STARTED.exception();
     }
-    later.in(POLL_MILLIS, () -> check(cluster));
+    delayed.in(POLL_MILLIS, () -> check(cluster));
     return made;
   }
 
@@ -94,13 +94,13 @@ public final class PendingMembers {
       return made.isPresent();
     }
     requireFree(address, cluster);
-    return notes.replace(made.get(), new Invitation(id, address, made.get().isLearner()));
+    return metadata.replace(made.get(), new Invitation(id, address, made.get().isLearner()));
   }
 
   /** Withdraws an invitation; false if there is none. */
   public boolean withdraw(long id, Cluster cluster) {
     requireWhole(cluster);
-    return open(id).filter(notes::withdraw).isPresent();
+    return open(id).filter(metadata::withdraw).isPresent();
   }
 
   /** Rejects the promotion of a member that has not joined yet. */
@@ -114,13 +114,13 @@ public final class PendingMembers {
   }
 
   private Optional<Invitation> open(long id) {
-    return notes.read(o -> o).invited().filter(made -> made.id() == id);
+    return metadata.read(o -> o).invited().filter(made -> made.id() == id);
   }
 
   /** Polls for the announced member until no invitation is pending. */
   private void check(Cluster cluster) {
     try {
-      Optional<Invitation> open = notes.read(o -> o).invited();
+      Optional<Invitation> open = metadata.read(o -> o).invited();
       if (open.isEmpty()) {
         return;
       }
@@ -128,7 +128,7 @@ public final class PendingMembers {
     } catch (StoreException e) {
       log.debug("cannot check for an announced member yet", e);
     }
-    later.in(POLL_MILLIS, () -> check(cluster));
+    delayed.in(POLL_MILLIS, () -> check(cluster));
   }
 
   private void welcome(Invitation invitation, Cluster cluster) {
@@ -166,16 +166,16 @@ public final class PendingMembers {
 
   private void add(MemberId member, boolean isThere, Invitation invitation, Cluster cluster) {
     // First, so that the member is never seen with another ID.
-    notes.putNumber(member, invitation.id());
+    metadata.putNumber(member, invitation.id());
     if (!isThere) {
       cluster.membership().addLearner(member, invitation.address());
     }
-    if (notes.accept(invitation)) {
+    if (metadata.accept(invitation)) {
       log.info("announced member joined member={} address={}", member, invitation.address());
       if (!invitation.isLearner()) {
-        later.in(POLL_MILLIS, () -> promote(member, cluster));
+        delayed.in(POLL_MILLIS, () -> promote(member, cluster));
       }
-    } else if (!isThere && notes.read(o -> o).isWithdrawn(invitation)) {
+    } else if (!isThere && metadata.read(o -> o).isWithdrawn(invitation)) {
       // The client that withdrew it has seen the member as removed.
       List<Member> unused = cluster.membership().forget(member);
     }
@@ -189,7 +189,7 @@ public final class PendingMembers {
       log.debug("the announced member was promoted or removed concurrently", e);
     } catch (StoreException e) {
       log.debug("cannot promote the announced member yet", e);
-      later.in(POLL_MILLIS, () -> promote(member, cluster));
+      delayed.in(POLL_MILLIS, () -> promote(member, cluster));
     }
   }
 }

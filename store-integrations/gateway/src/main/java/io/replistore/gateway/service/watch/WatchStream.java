@@ -93,7 +93,7 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
         reject(created, "mvcc: watcher range is empty");
         return;
       }
-      permit = Permit.granted(context.guard(), caller, access -> access.requireRead(range));
+      permit = Permit.granted(context.authenticator(), caller, access -> access.requireRead(range));
     } catch (StatusRuntimeException e) {
       reject(created, WatchMessages.reason(e));
       return;

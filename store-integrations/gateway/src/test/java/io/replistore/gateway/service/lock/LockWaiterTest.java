@@ -32,13 +32,13 @@ class LockWaiterTest {
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final ReplicatedStore users = InMemoryStore.create();
-  private final Authenticator guard =
+  private final Authenticator authenticator =
       new Authenticator(
           users, GatewayAuth.DEFAULT, true, TIMEOUT, timer, Runnable::run, Runnable::run);
 
   @AfterEach
   void close() {
-    guard.close();
+    authenticator.close();
     users.close();
     timer.shutdownNow();
   }
@@ -56,7 +56,7 @@ class LockWaiterTest {
                 Optional.empty(),
                 List.of(),
                 ConnectionResources.sharing(1, 1).get());
-    return caller.with(Permit.granted(guard, caller, Access::requireUser));
+    return caller.with(Permit.granted(authenticator, caller, Access::requireUser));
   }
 
   private Place join(ReplicatedStore store) {
@@ -95,12 +95,12 @@ class LockWaiterTest {
                 }
                 return opened;
               });
-      LockWaiter turn =
+      LockWaiter waiter =
           new LockWaiter(queue(slow), caller(slow), third, EtcdStatus.SESSION_EXPIRED::exception)
               .begin();
 
       leave(store, first);
-      turn.join();
+      waiter.join();
       await().until(() -> store.metrics().watchers() == 0);
     }
   }

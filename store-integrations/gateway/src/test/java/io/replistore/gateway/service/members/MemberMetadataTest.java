@@ -27,15 +27,15 @@ class MemberMetadataTest {
   }
 
   private Subscription follow(ReplicatedStore store, Duration calm) {
-    return notes(store, calm).follow(() -> URLS, new DelayedExecutor(threads, threads));
+    return metadata(store, calm).follow(() -> URLS, new DelayedExecutor(threads, threads));
   }
 
-  private static MemberMetadata notes(ReplicatedStore store, Duration calm) {
+  private static MemberMetadata metadata(ReplicatedStore store, Duration calm) {
     return new MemberMetadata(store, new EtcdIds("c", store.cluster().self()), calm);
   }
 
   private static List<String> clientUrls(ReplicatedStore requested, MemberId member) {
-    return notes(requested, MemberMetadata.CALM).read(o -> o).clientUrls(member);
+    return metadata(requested, MemberMetadata.CALM).read(o -> o).clientUrls(member);
   }
 
   @Test

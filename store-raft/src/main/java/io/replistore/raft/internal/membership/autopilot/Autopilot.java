@@ -39,7 +39,7 @@ public final class Autopilot {
   private final Members members;
   private final LeaderTracker leadership;
   private final MembershipLeader leader;
-  private final ClusterObserver survey;
+  private final ClusterObserver observer;
   private final Duration pause;
   private volatile Runnable pollNow = () -> {};
 
@@ -68,7 +68,7 @@ public final class Autopilot {
     this.members = context.members();
     this.leadership = context.leadership();
     this.leader = leader;
-    this.survey = new ClusterObserver(context, reports, replication, self);
+    this.observer = new ClusterObserver(context, reports, replication, self);
     this.pause = ClusterObservation.pause(config.patience());
   }
 
@@ -88,7 +88,7 @@ public final class Autopilot {
     if (!leadership.view().isLeading() || table.isEmpty()) {
       return CompletableFuture.failedFuture(new NotLeaderSignal());
     }
-    survey.settings().put(reported, table);
+    observer.settings().put(reported, table);
     if (transfersVote(reported)) {
       pollNow.run();
     }
@@ -104,7 +104,7 @@ public final class Autopilot {
 
   /** The address announced by an instance that wants to join; empty if it has not announced one. */
   public Optional<String> waitingAt(MemberId id) {
-    return survey.settings().newcomers(members.table()).stream()
+    return observer.settings().newcomers(members.table()).stream()
         .filter(one -> one.member().equals(id))
         .map(MemberSettings::address)
         .findFirst();
@@ -122,20 +122,20 @@ public final class Autopilot {
     LeaderTracker.View view = leadership.view();
     if (!view.isLeading()) {
       term = 0;
-      survey.settings().clear();
+      observer.settings().clear();
       return null;
     }
     if (view.term() != term) {
       begin(view.term());
     }
-    survey.onRound();
+    observer.onRound();
     if (config.voters().isEmpty()) {
       reason =
           "autopilot is off because the leader is configured without voters; membership changes are manual";
     } else if (running == null) {
       AutopilotAction next =
-          VoterPlanner.next(survey.observation(config.voters().getAsInt(), recentFailure()));
-      explain(survey.excluded().map(more -> next.reason() + "; " + more).orElse(next.reason()));
+          VoterPlanner.next(observer.observation(config.voters().getAsInt(), recentFailure()));
+      explain(observer.excluded().map(more -> next.reason() + "; " + more).orElse(next.reason()));
       running = begun(next);
       return running;
     }
@@ -144,7 +144,7 @@ public final class Autopilot {
 
   private void begin(long newTerm) {
     term = newTerm;
-    survey.begin();
+    observer.begin();
     running = null;
     reason = "";
     loggedReason = "";
@@ -157,9 +157,9 @@ public final class Autopilot {
   /** A failed step is retried after a pause, unless a closing voter is waiting. */
   private Optional<String> recentFailure() {
     return failure != null
-            && survey.time().minus(failedAt).compareTo(pause) < 0
-            && survey.dependable().stream()
-                .flatMap(id -> survey.settings().of(id).stream())
+            && observer.time().minus(failedAt).compareTo(pause) < 0
+            && observer.dependable().stream()
+                .flatMap(id -> observer.settings().of(id).stream())
                 .noneMatch(this::transfersVote)
         ? Optional.of("the last step failed: " + failure)
         : Optional.empty();
@@ -169,9 +169,9 @@ public final class Autopilot {
   private void explain(String now) {
     if (!now.equals(reason)) {
       reason = now;
-      reasonSince = survey.time();
+      reasonSince = observer.time();
     } else if (!now.equals(loggedReason)
-        && survey.time().minus(reasonSince).compareTo(pause) >= 0) {
+        && observer.time().minus(reasonSince).compareTo(pause) >= 0) {
       loggedReason = now;
       log.info(
           "autopilot is idle store={} member={} because={}",
@@ -216,7 +216,7 @@ public final class Autopilot {
       return;
     }
     running = null;
-    endedAt = survey.time();
+    endedAt = observer.time();
     if (error == null) {
       done++;
       return;
@@ -227,10 +227,10 @@ public final class Autopilot {
     }
     failed++;
     failure = StoreException.describe(cause);
-    failedAt = survey.time();
+    failedAt = observer.time();
     if (step.action() == Action.TAKE_IN) {
       // It will announce itself again, and then be last in the queue.
-      survey.settings().remove(step.change().member());
+      observer.settings().remove(step.change().member());
     }
   }
 
@@ -241,19 +241,19 @@ public final class Autopilot {
     }
     MemberTable table = members.table();
     List<Member> voters = members.all().stream().filter(Member::voter).toList();
-    Set<MemberId> responding = survey.dependable();
+    Set<MemberId> responding = observer.dependable();
     int alive = (int) voters.stream().filter(member -> responding.contains(member.id())).count();
     return Optional.of(
         new Arrangement(
             members.all(),
             config.voters(),
             Math.max(0, alive - (voters.size() / 2 + 1)),
-            survey.settings().newcomers(table).stream().map(MemberSettings::member).toList(),
+            observer.settings().newcomers(table).stream().map(MemberSettings::member).toList(),
             table.heldBy(),
             Optional.ofNullable(running)
                 .map(step -> new Arrangement.Step(step.action(), step.change().member())),
             reason,
             new Arrangement.Steps(
-                done, failed, Optional.ofNullable(endedAt).map(survey.time()::minus))));
+                done, failed, Optional.ofNullable(endedAt).map(observer.time()::minus))));
   }
 }

@@ -33,12 +33,12 @@ public final class AutopilotView {
 
   private final MemberContext context;
   private final Autopilot leader;
-  private final SettingsReporter announcer;
+  private final SettingsReporter reporter;
 
-  public AutopilotView(MemberContext context, Autopilot leader, SettingsReporter announcer) {
+  public AutopilotView(MemberContext context, Autopilot leader, SettingsReporter reporter) {
     this.context = context;
     this.leader = leader;
-    this.announcer = announcer;
+    this.reporter = reporter;
   }
 
   /** The leader's autopilot status. */
@@ -83,7 +83,7 @@ public final class AutopilotView {
    *     already removed
    */
   public boolean leave(Duration timeout, BooleanSupplier isOver) {
-    announcer.setLeaving(true);
+    reporter.setLeaving(true);
     Deadline deadline = context.timing().deadline(timeout);
     try {
       return retryUntilResponse(this::beGone, deadline, isOver).isPresent();
@@ -116,7 +116,7 @@ public final class AutopilotView {
         || !ScaleDown.needsHandover(members.self(), members.replicated(), wanted.getAsInt())) {
       return;
     }
-    announcer.yieldVote();
+    reporter.yieldVote();
     Deadline deadline = context.timing().deadline(HANDOVER_MAX);
     // Applications often close on a thread that has been interrupted.
     boolean wasInterrupted = Thread.interrupted();
@@ -148,13 +148,13 @@ public final class AutopilotView {
 
   private CompletableFuture<Boolean> send() {
     return context.leadership().view().isLeading()
-        ? leader.onSettings(announcer.own())
-        : announcer.send();
+        ? leader.onSettings(reporter.own())
+        : reporter.send();
   }
 
   /** Cancels leaving; the leader must be notified before it acts. */
   public void stay() {
-    announcer.setLeaving(false);
+    reporter.setLeaving(false);
     CompletableFuture<?> unused = send();
   }
 

@@ -65,7 +65,7 @@ public record ClusterObservation(
     }
 
     /** Whether it asks to be a learner. The request of one that has closed since is stale. */
-    boolean givesUpVote() {
+    boolean relinquishesVote() {
       return responses && intent == Intent.NEVER_VOTES;
     }
 

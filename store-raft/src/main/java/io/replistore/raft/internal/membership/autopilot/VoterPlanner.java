@@ -138,7 +138,7 @@ public final class VoterPlanner {
     ScaleDown down =
         new ScaleDown(now.members().stream().map(Known::id).toList(), now.votersWanted());
     Optional<MemberId> closing =
-        first(voters, one -> one.givesUpVote() && down.stops(one.id())).map(Known::id);
+        first(voters, one -> one.relinquishesVote() && down.stops(one.id())).map(Known::id);
     if (closing.isEmpty()) {
       return Optional.empty();
     }
@@ -204,7 +204,7 @@ public final class VoterPlanner {
     Optional<Known> replaced =
         first(voters, one -> one.intent() == Intent.LEAVES)
             .or(() -> silent)
-            .or(() -> first(voters, Known::givesUpVote));
+            .or(() -> first(voters, Known::relinquishesVote));
     return replaced.map(this::replace);
   }
 

@@ -168,7 +168,9 @@ public final class ConfiguredPeers {
     }
   }
 
-  /** The configured peers that do not vote, except those that {@code RejoinCoordinator} promotes. */
+  /**
+   * The configured peers that do not vote, except those that {@code RejoinCoordinator} promotes.
+   */
   private List<MemberId> learners(MemberTable table) {
     return table.members().stream()
         .filter(member -> !member.voter() && !member.returning())

@@ -125,14 +125,14 @@ public final class MembershipLeader {
         .filter(member -> member.address().equals(add.address()))
         .map(MemberEntry::id)
         .findFirst()
-        .map(before -> giveUpAddress(before, add).thenCompose(done -> change(add)))
+        .map(before -> releaseAddress(before, add).thenCompose(done -> change(add)))
         .orElseGet(() -> change(add));
   }
 
   /**
    * Does nothing if {@code before} responds or {@code add} does not; {@code add} is then rejected.
    */
-  private CompletableFuture<?> giveUpAddress(MemberId before, MemberChange.AddLearner add) {
+  private CompletableFuture<?> releaseAddress(MemberId before, MemberChange.AddLearner add) {
     CompletableFuture<Boolean> isSilent =
         reports.query(before).handle((response, error) -> response == null);
     return query(add, reports.timeout())

@@ -33,7 +33,7 @@ public final class RejoinCoordinator {
   private final Function<MemberId, OptionalInt> incarnations;
   private final Predicate<MemberId> isResponding;
   private final AtomicBoolean isChanging = new AtomicBoolean();
-  private final RejoinQueue turns = new RejoinQueue();
+  private final RejoinQueue queue = new RejoinQueue();
 
   /**
    * Creates the service.
@@ -65,7 +65,7 @@ public final class RejoinCoordinator {
             .filter(member -> !member.id().equals(context.members().self()))
             .flatMap(member -> changeOf(table, member).stream())
             .toList();
-    Optional<MemberChange> next = turns.next(due);
+    Optional<MemberChange> next = queue.next(due);
     if (next.isPresent() && isChanging.compareAndSet(false, true)) {
       MemberChange change = next.get();
       Retries.begin(() -> make(change), (done, error) -> end(change, error));
@@ -94,7 +94,7 @@ public final class RejoinCoordinator {
    */
   private boolean isVoteFree() {
     int voters = context.members().voters().size();
-    return context.config().voters().stream().allMatch(wished -> voters < wished);
+    return context.config().voters().stream().allMatch(intended -> voters < intended);
   }
 
   private CompletableFuture<MemberTable> make(MemberChange change) {
@@ -111,9 +111,9 @@ public final class RejoinCoordinator {
   private void end(MemberChange change, @Nullable Throwable error) {
     isChanging.set(false);
     if (error == null) {
-      turns.succeeded();
+      queue.succeeded();
     } else {
-      turns.failed(change.member());
+      queue.failed(change.member());
     }
     if (error != null && !(Futures.cause(error) instanceof LearnerNotReadyException)) {
       log.info(

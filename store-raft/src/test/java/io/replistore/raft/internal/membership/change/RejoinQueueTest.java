@@ -12,16 +12,16 @@ class RejoinQueueTest {
   private static final MemberChange RENEW_B = new MemberChange.Renew(MemberId.of("b"), 2);
   private static final MemberChange RENEW_C = new MemberChange.Renew(MemberId.of("c"), 2);
 
-  private final RejoinQueue turns = new RejoinQueue();
+  private final RejoinQueue queue = new RejoinQueue();
 
   @Test
   void nobodyIsNextIfNothingIsDue() {
-    assertThat(turns.next(List.of())).isEmpty();
+    assertThat(queue.next(List.of())).isEmpty();
   }
 
   @Test
   void votersWithoutTheirDataComeFirst() {
-    assertThat(turns.next(List.of(PROMOTE_A, RENEW_B))).contains(RENEW_B);
+    assertThat(queue.next(List.of(PROMOTE_A, RENEW_B))).contains(RENEW_B);
   }
 
   @Test
@@ -30,8 +30,8 @@ class RejoinQueueTest {
 
     for (int round = 0; round < 2; round++) {
       for (MemberChange expected : List.of(RENEW_B, RENEW_C, PROMOTE_A)) {
-        assertThat(turns.next(due)).contains(expected);
-        turns.failed(expected.member());
+        assertThat(queue.next(due)).contains(expected);
+        queue.failed(expected.member());
       }
     }
   }
