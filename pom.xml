@@ -118,7 +118,7 @@
     <server.jvm.args>-XX:FreqInlineSize=70 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8</server.jvm.args>
 
     <!-- `exec:java` on the command line runs on every module of the reactor and requires a main
-         class in each; only store-examples sets skip to false. -->
+         class in each; only the modules that have one set skip to false. -->
     <exec.skip>true</exec.skip>
     <!-- `exec:exec`, for store-bench, has the same requirement. -->
     <exec.executable>java</exec.executable>
