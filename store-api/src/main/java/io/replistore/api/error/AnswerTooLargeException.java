@@ -14,7 +14,7 @@ public final class AnswerTooLargeException extends RequestException {
   /** Reports a response of {@code atLeastBytes} or more, where {@code maximumBytes} are allowed. */
   public AnswerTooLargeException(long maximumBytes, long atLeastBytes) {
     super(
-        "the response exceeds answerBytesMax; paginate or stream it: at least "
+        "the response exceeds answerBytesMax or its share of memoryBytes; paginate or stream it: at least "
             + atLeastBytes
             + " is over "
             + maximumBytes);

@@ -1,6 +1,6 @@
 /**
  * The deterministic state machine: a function of state, index and command. No clock, no randomness,
- * no thread. May import mvcc and command.
+ * no thread.
  */
 @NullMarked
 package io.replistore.core.apply;

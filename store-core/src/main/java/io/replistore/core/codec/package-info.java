@@ -1,7 +1,4 @@
-/**
- * The on-disk layout of every key and value, each with a format version, all big-endian. May import
- * {@code members} and the API's value types.
- */
+/** The on-disk layout of every key and value, each with a format version, all big-endian. */
 @NullMarked
 package io.replistore.core.codec;
 

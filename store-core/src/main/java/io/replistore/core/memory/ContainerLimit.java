@@ -15,7 +15,19 @@ final class ContainerLimit {
   /** Read once, so that all parts of a member see the same budget. */
   static final long CURRENT = read(Path.of("/"));
 
+  /** The physical memory of the machine. */
+  static final long MACHINE = readMachine(Path.of("/"));
+
   private ContainerLimit() {}
+
+  /** The physical memory, given the root of the file system; {@link #NONE} except on Linux. */
+  static long readMachine(Path root) {
+    return lines(root.resolve("proc/meminfo")).stream()
+        .filter(line -> line.matches("MemTotal: +[0-9]{1,15} kB"))
+        .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("[^0-9]", "")))
+        .findFirst()
+        .orElse(NONE);
+  }
 
   /** The lowest limit that applies, given the root of the file system; or {@link #NONE}. */
   static long read(Path root) {

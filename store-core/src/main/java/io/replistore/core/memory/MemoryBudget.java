@@ -81,7 +81,15 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
 
   /** The budget of a member that has its state and its log in RocksDB. */
   public static MemoryBudget ofMember(OptionalLong memoryBytes) {
-    return ofMember(memoryBytes, HEAP, ContainerLimit.CURRENT);
+    MemoryBudget budget = ofMember(memoryBytes, HEAP, ContainerLimit.CURRENT);
+    // Only the native part: the heap may be overcommitted, and the default must always be accepted.
+    if (memoryBytes.isPresent() && budget.rocksDbBytes > ContainerLimit.MACHINE) {
+      throw new InvalidConfigException(
+          "memoryBytes",
+          Long.toString(memoryBytes.getAsLong()),
+          "exceeds the machine's memory of " + ContainerLimit.MACHINE + " bytes");
+    }
+    return budget;
   }
 
   /** The budget of a member whose configuration has {@code memoryBytes}. */
@@ -126,7 +134,9 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
   private static void requireAtLeast(long memoryBytes, long min) {
     if (memoryBytes < min) {
       throw new InvalidConfigException(
-          "memoryBytes", Long.toString(memoryBytes), "must be at least " + min + " bytes");
+          "memoryBytes",
+          Long.toString(memoryBytes),
+          "must be at least " + min + " bytes (" + min / MIB + " MiB)");
     }
   }
 

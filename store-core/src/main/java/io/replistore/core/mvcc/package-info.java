@@ -1,6 +1,6 @@
 /**
  * Keys with revisions: the index, the reads at a revision, the changes of one batch, compaction and
- * hash. May import storage and codec.
+ * hash.
  */
 @NullMarked
 package io.replistore.core.mvcc;

@@ -13,6 +13,8 @@ import io.replistore.core.memory.MemoryBudget.Row;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -76,6 +78,14 @@ class MemoryBudgetTest {
     assertThatThrownBy(() -> chosen(2048 * MIB, 512, 1024))
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContainingAll("memoryBytes", "container's limit of " + 1024 * MIB);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void memoryBytes_beyondTheMachine_isRejected() {
+    assertThatThrownBy(() -> MemoryBudget.ofMember(1L << 50))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("memoryBytes", "exceeds");
   }
 
   @Test
