@@ -340,7 +340,8 @@ class StaleAuthTest {
     Login client = Login.of(there, "u", "p");
     gateways.beforeNextWrite(() -> store.kv().put("z", "1", o -> o.lease(LeaseId.of(LEASE))));
 
-    assertDenied(() -> requests().get(request).accept(client));
+    assertThatThrownBy(() -> requests().get(request).accept(client))
+        .hasMessageContaining("permission denied");
     assertThat(store.leases().timeToLive(LeaseId.of(LEASE)).keys()).hasSize(2);
     assertThat(store.kv().get("z").exists()).isTrue();
   }

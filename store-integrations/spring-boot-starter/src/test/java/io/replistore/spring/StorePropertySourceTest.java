@@ -41,7 +41,7 @@ class StorePropertySourceTest {
     final List<Set<String>> events = new CopyOnWriteArrayList<>();
 
     @Bean
-    String handshake(@Value("${shop.name:none}") String name) {
+    String greeting(@Value("${shop.name:none}") String name) {
       return name;
     }
 
