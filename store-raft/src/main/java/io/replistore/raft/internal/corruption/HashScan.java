@@ -27,10 +27,12 @@ final class HashScan {
   static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration LAG_POLL = Duration.ofMillis(10);
-  private static final long SLICE_NANOS = 1_000_000;
 
-  /** The pause after a slice, in multiples of its duration: a scan takes 10 % of one core. */
-  private static final int PAUSE_FACTOR = 9;
+  /** Short, because a request may have to wait for the CPU that a slice occupies. */
+  private static final long SLICE_NANOS = 100_000;
+
+  /** The pause after a slice, in multiples of its duration: a scan takes 5 % of one core. */
+  private static final int PAUSE_FACTOR = 19;
 
   /** Short, because installing a snapshot waits until the scan has noticed it. */
   private static final long PAUSE_NANOS_MAX = 200_000_000;
