@@ -30,7 +30,7 @@ public record GatewayLimits(
     int connectionCallsMax,
     long watchBytesMax,
     long pendingBytesMax) {
-  /** Stands for "derive it from the store". A value that nobody would choose as a limit. */
+  /** Sentinel: the limit is derived from the memory budget of the store. */
   private static final int DERIVED = Integer.MAX_VALUE - 1;
 
   /**

@@ -94,7 +94,7 @@ public final class Repairer implements AutoCloseable {
     state.handleFailuresBy(this::onFailure);
   }
 
-  /** {@code damage}, with a message that tells the operator what to do. */
+  /** {@code damage}, with the remedy in its message. */
   public static CorruptionException withRemedy(CorruptionException damage) {
     String message = String.valueOf(damage.getMessage());
     boolean hasRemedy = message.contains("with an empty one") || message.contains("or empty the");
