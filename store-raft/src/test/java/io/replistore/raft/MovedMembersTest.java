@@ -134,6 +134,22 @@ class MovedMembersTest {
     }
   }
 
+  /** Whichever member leads, no address can be recorded without the leader's own. */
+  @Test
+  void open_eachHasTakenTheAddressOfAnother_allAddressesAreRecorded() {
+    List<String> before = freeAddresses(3);
+    openAll(before);
+    write(stores.get(0), "1");
+    awaitTable(before);
+    closeAll();
+
+    List<String> rotated = List.of(before.get(1), before.get(2), before.get(0));
+    openAll(rotated);
+
+    write(stores.get(0), "2");
+    awaitTable(rotated);
+  }
+
   /**
    * One restart after the other, each at an address that was free or had belonged to somebody else.
    * The others are never told by their configuration.

@@ -43,9 +43,13 @@ final class ListedPeers {
     return Optional.ofNullable(listed.get(other.id())).filter(one -> !one.equals(other.address()));
   }
 
-  /** Whether {@code address} may belong to the cluster that this directory was copied from. */
+  /**
+   * Whether {@code address} may belong to the cluster that this directory was copied from. This
+   * member's own does not, even if it was a peer's: a leader must reach itself to record it.
+   */
   boolean isLeftBehind(String address) {
     return areAllElsewhere()
+        && !address.equals(members.selfAddress())
         && !listed.containsValue(address)
         && members.table().members().stream().anyMatch(one -> one.address().equals(address));
   }
