@@ -168,6 +168,10 @@ final class PeerLink {
     public void onEnded(String reason) {
       boolean isChange;
       synchronized (PeerLink.this) {
+        if (!opened) {
+          // Before the next attempt can start, or this miss could be recorded after its success.
+          addresses.onMissed(member, there);
+        }
         if (current == connection) {
           current = null;
         }
@@ -175,9 +179,6 @@ final class PeerLink {
         lastReason = reason;
         long pauseNanos = backoff.next().toNanos();
         retryNanos = ticker.nanos() + (opened ? 0 : pauseNanos);
-      }
-      if (!opened) {
-        addresses.onMissed(member, there);
       }
       // Do not log the same reason again and again.
       if (isChange) {

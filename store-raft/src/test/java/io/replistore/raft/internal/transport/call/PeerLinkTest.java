@@ -10,14 +10,29 @@ import io.replistore.raft.internal.transport.NetworkPort;
 import io.replistore.raft.internal.transport.RemoteMember;
 import io.replistore.raft.internal.transport.call.CallFailedException.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** When a link to an address ends. */
+/** When a link to an address, or its connection attempt, ends. */
 class PeerLinkTest {
   private final ManualTicker ticker = new ManualTicker();
-  private final PeerLink link =
-      new PeerLink(new SlowPort(), "a:1", name -> Optional.of(new RemoteMember(name, "")), ticker);
+  private final List<Boolean> mayReconnectAtMiss = new ArrayList<>();
+  private final PeerLink link = new PeerLink(new SlowPort(), "a:1", new Book(), ticker);
+
+  private final class Book implements AddressBook {
+    @Override
+    public Optional<RemoteMember> find(String member) {
+      return Optional.of(new RemoteMember(member, ""));
+    }
+
+    @Override
+    public void onMissed(String member, RemoteMember there) {
+      mayReconnectAtMiss.add(link.current() == null);
+    }
+  }
 
   /** Never gets to anybody. */
   private static final class SlowPort implements NetworkPort {
@@ -32,6 +47,17 @@ class PeerLinkTest {
     Frame frame = new Frame(Frame.Kind.REQUEST, 1, 1, new byte[0]);
     long deadline = ticker.nanos() + Duration.ofSeconds(1).toNanos();
     link.call(frame, new PendingCall(deadline, new IgnoredResponse()));
+  }
+
+  /** A miss that follows the next attempt's success would count for as long as that one lasts. */
+  @Test
+  void call_attemptFails_missIsRecordedBeforeTheNextCanStart() throws CallFailedException {
+    call();
+
+    Objects.requireNonNull(link.current()).onClosed("connection refused");
+
+    assertThat(mayReconnectAtMiss).containsExactly(false);
+    assertThat(link.current()).isNull();
   }
 
   @Test
