@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,12 +34,25 @@ public final class MemberAddresses {
   private volatile Predicate<String> avoided = address -> false;
 
   /**
-   * An address, and the table's address when it was learned; empty if there was no table yet. Once
-   * the table changes, the hint is stale, because the application may have set the member's future
-   * address. It stays valid if the table has merely dropped the old address.
+   * An address that was learned.
+   *
+   * @param table the table's address at that time, empty if there was no table yet; {@code address}
+   *     once the table has recorded it
    */
   private record Hint(String address, String table) {
-    boolean isChange(String tableNow) {
+    /**
+     * Whether the table has never had this address. Once it has, a different one is newer, because
+     * the application may have set the member's future address.
+     */
+    boolean isUnrecorded(String tableNow) {
+      return !address.equals(table) && !address.equals(tableNow);
+    }
+
+    /**
+     * Whether this is worth passing on. It is not verified again, so it expires when the table
+     * changes, unless the table has merely dropped the old address.
+     */
+    boolean isRumour(String tableNow) {
       boolean isNewer =
           table.isEmpty()
               || table.equals(tableNow)
@@ -166,6 +180,17 @@ public final class MemberAddresses {
     known.put(id, new Whereabouts(null, new Hint(address, table.apply(id)), 0));
   }
 
+  /** Notes which of the reached addresses the changed table has recorded. */
+  void onTable() {
+    known.replaceAll(
+        (id, about) -> {
+          String now = table.apply(id);
+          return about.reached != null && about.reached.address.equals(now)
+              ? new Whereabouts(about.reported, new Hint(now, now), about.missed)
+              : about;
+        });
+  }
+
   /** The address where a member was last reached, if any. */
   Optional<String> reached(MemberId id) {
     return Optional.ofNullable(about(id).reached).map(Hint::address);
@@ -187,7 +212,7 @@ public final class MemberAddresses {
    */
   public SortedMap<MemberId, String> moved(Collection<MemberId> members) {
     SortedMap<MemberId, String> moved =
-        news(members, about -> about.missed == 0 ? about.reached : null);
+        news(members, about -> about.missed == 0 ? about.reached : null, Hint::isUnrecorded);
     Set<String> taken = Set.copyOf(moved.values());
     for (MemberId id : members) {
       if (about(id).missed > 0 && taken.contains(table.apply(id))) {
@@ -199,15 +224,18 @@ public final class MemberAddresses {
 
   /** The {@code members} that may be at a different address than in the table. */
   public SortedMap<MemberId, String> rumours(Collection<MemberId> members) {
-    return news(members, about -> about.reported != null ? about.reported : about.reached);
+    return news(
+        members, about -> about.reported != null ? about.reported : about.reached, Hint::isRumour);
   }
 
   private SortedMap<MemberId, String> news(
-      Collection<MemberId> members, Function<Whereabouts, @Nullable Hint> which) {
+      Collection<MemberId> members,
+      Function<Whereabouts, @Nullable Hint> which,
+      BiPredicate<Hint, String> isNews) {
     SortedMap<MemberId, String> news = new TreeMap<>();
     for (MemberId id : members) {
       Hint hint = which.apply(about(id));
-      if (hint != null && hint.isChange(table.apply(id))) {
+      if (hint != null && isNews.test(hint, table.apply(id))) {
         news.put(id, hint.address);
       }
     }

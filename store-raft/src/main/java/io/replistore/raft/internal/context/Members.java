@@ -90,7 +90,12 @@ public final class Members {
    */
   public Runnable follow(MemberTableHolder replicated) {
     holder = replicated;
-    Runnable remove = replicated.addListener(table -> listeners.forEach(Runnable::run));
+    Runnable remove =
+        replicated.addListener(
+            table -> {
+              addresses.onTable();
+              listeners.forEach(Runnable::run);
+            });
     return () -> {
       remove.run();
       holder = new MemberTableHolder(replicated.table());

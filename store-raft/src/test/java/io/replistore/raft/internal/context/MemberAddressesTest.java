@@ -3,15 +3,20 @@ package io.replistore.raft.internal.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.core.members.MemberEntry;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.members.MemberTableHolder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MemberAddressesTest {
   private static final MemberId A = MemberId.of("a");
   private static final MemberId OUTSIDER = MemberId.of("z");
 
+  private final MemberTableHolder holder = new MemberTableHolder(MemberTable.EMPTY);
   private String table = "table:1";
   private final MemberAddresses addresses =
       new MemberAddresses(
@@ -84,6 +89,52 @@ class MemberAddressesTest {
     table = "next:1";
 
     assertThat(addresses.moved(List.of(A))).isEmpty();
+  }
+
+  /** The member has moved twice, and the entry for its first move is applied late. */
+  @Test
+  void moved_tableChangesToAnEarlierAddress_isNoticed() {
+    publish("first:1");
+    MemberAddresses followed = follow();
+    followed.onReached(A, "third:1");
+
+    publish("second:1");
+
+    assertThat(followed.moved(List.of(A))).containsExactly(Map.entry(A, "third:1"));
+  }
+
+  @Test
+  void moved_futureAddressIsSetAfterAMoveWasRecorded_isBelieved() {
+    publish("first:1");
+    MemberAddresses followed = follow();
+    followed.onReached(A, "second:1");
+    publish("second:1");
+
+    publish("future:1");
+
+    assertThat(followed.moved(List.of(A))).isEmpty();
+  }
+
+  @Test
+  void moved_futureAddressOfAMemberReachedBeforeThereWasATable_isBelieved() {
+    MemberAddresses followed = follow();
+    followed.onReached(A, "first:1");
+    publish("first:1");
+
+    publish("future:1");
+
+    assertThat(followed.moved(List.of(A))).isEmpty();
+  }
+
+  private MemberAddresses follow() {
+    Members members = new Members("c", A, Map.of(A, "config:1"));
+    members.follow(holder);
+    return members.addresses();
+  }
+
+  private void publish(String address) {
+    List<MemberEntry> entries = List.of(new MemberEntry(A, address, true));
+    holder.publish(new MemberTable(entries, Set.of(), Optional.empty(), List.of()));
   }
 
   /** For the leader, which may not have heard of it. */
