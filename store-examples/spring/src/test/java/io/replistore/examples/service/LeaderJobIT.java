@@ -1,5 +1,6 @@
 package io.replistore.examples.service;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,10 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,11 +33,14 @@ class LeaderJobIT {
   private static final List<String> NAMES = List.of("member-a", "member-b", "member-c");
   private static final Duration TTL = SessionOptions.DEFAULT.ttl();
 
-  /** For a loaded machine to fire the session's timer and to schedule the interrupted thread. */
-  private static final Duration INTERRUPT_MARGIN = Duration.ofSeconds(1);
+  /** A new Raft leader adds two election timeouts to each lease, for its holder to reconnect. */
+  private static final Duration RECONNECT_TIME = Duration.ofMillis(2 * 400);
 
-  /** If the partition forces a Raft election, the TTL restarts when that is over. */
-  private static final Duration FAILOVER_MARGIN = Duration.ofSeconds(15);
+  /** For a loaded machine to commit the expiry, notify the successor and schedule its job. */
+  private static final Duration SCHEDULING_ALLOWANCE = Duration.ofSeconds(2);
+
+  private static final Pattern RAFT_ELECTION =
+      Pattern.compile("(?m)^(\\S+) .*(?:leader elected|quorum regained) .* term=(\\d+)");
 
   private final List<Integer> ports = LoopbackPorts.free(9);
   private final Relays relays = new Relays(NAMES);
@@ -93,34 +101,52 @@ class LeaderJobIT {
     int afterHealing = events().size();
     await().until(() -> events().size() > afterHealing + 1);
 
-    assertNoOverlap(events().subList(afterKill, beforePartition));
+    assertNoOverlap(eventsFrom(afterKill));
     List<Event> since = eventsFrom(beforePartition);
     Event takeover = eventsOf(successor, since).get(0);
-    // An interrupt may be late, but the isolated leader begins no run once its lease can expire.
     assertThat(since.subList(since.indexOf(takeover), since.size()))
-        .filteredOn(event -> event.kind().equals("begin"))
         .allMatch(event -> event.member().equals(successor));
-    assertThat(eventsFrom(afterHealing)).allMatch(event -> event.member().equals(successor));
     assertFailoverTimes(partitioned, last(eventsOf(isolated, events())), takeover);
   }
 
   /** The last acknowledged renewal was sent before the partition, so the TTL counts from there. */
-  private static void assertFailoverTimes(Instant partitioned, Event stop, Event takeover) {
+  private void assertFailoverTimes(Instant partitioned, Event stop, Event takeover)
+      throws IOException {
     Duration stopped = Duration.between(partitioned, stop.time());
     Duration started = Duration.between(partitioned, takeover.time());
+    Duration elected = Duration.between(partitioned, lastRaftElection(takeover.time()));
     System.out.printf(
-        "after the partition: old leader stopped (%s) at %d ms, new leader started at %d ms%n",
-        stop.kind(), stopped.toMillis(), started.toMillis());
+        "after the partition: last Raft election at %d ms, old job stopped (%s) at %d ms,"
+            + " new job started at %d ms%n",
+        elected.toMillis(), stop.kind(), stopped.toMillis(), started.toMillis());
 
     assertThat(stop.kind()).isIn("end", "interrupted");
-    assertThat(stopped)
-        .as("time until the old leader stopped, against the TTL")
-        .isLessThan(TTL.plus(INTERRUPT_MARGIN))
-        .as("time until the old leader stopped, against the new leader's start")
-        .isLessThan(started.plus(INTERRUPT_MARGIN));
+    assertThat(stopped).as("time until the old job stopped").isLessThan(TTL).isLessThan(started);
+    assertThat(elected).as("time until the majority had a Raft leader").isLessThan(TTL);
+    Duration expired = elected.isNegative() ? TTL : elected.plus(TTL).plus(RECONNECT_TIME);
     assertThat(started)
-        .as("time until the new leader started")
-        .isLessThan(TTL.plus(FAILOVER_MARGIN));
+        .as("time until the new job started")
+        .isLessThan(expired.plus(SCHEDULING_ALLOWANCE));
+  }
+
+  /** When a member first logged a leader of the last Raft term that began before {@code limit}. */
+  private Instant lastRaftElection(Instant limit) throws IOException {
+    TreeMap<Long, Instant> byTerm = new TreeMap<>();
+    for (String name : NAMES) {
+      Matcher line = RAFT_ELECTION.matcher(Files.readString(log(name), ISO_8859_1));
+      while (line.find()) {
+        Instant time = OffsetDateTime.parse(line.group(1)).toInstant();
+        if (time.isBefore(limit)) {
+          byTerm.merge(Long.valueOf(line.group(2)), time, (a, b) -> a.isBefore(b) ? a : b);
+        }
+      }
+    }
+    assertThat(byTerm).as("Raft elections in the members' logs").isNotEmpty();
+    return byTerm.lastEntry().getValue();
+  }
+
+  private Path log(String name) {
+    return directory.resolve(name + ".log");
   }
 
   private void start(String name) throws IOException {
@@ -140,7 +166,7 @@ class LeaderJobIT {
             "--replistore.data-directory=" + directory.resolve(name),
             "--export.journal=" + journal(),
             "--export.duration=2s");
-    processes.put(name, new ServiceProcess(directory.resolve(name + ".log"), arguments));
+    processes.put(name, new ServiceProcess(log(name), arguments));
   }
 
   private String address(String name) {
