@@ -59,6 +59,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -331,9 +332,10 @@ class StaleAuthTest {
     assertDenied(() -> admin.put("a"));
   }
 
+  /** As in etcd, the lock service reports a rejection with the code UNKNOWN. */
   @ParameterizedTest
-  @ValueSource(strings = {"attach", "revoke", "lock"})
-  void foreignKeyAttachedBetweenCheckAndCommit_rejectsTheWrite(String request) {
+  @CsvSource({"attach, PERMISSION_DENIED", "revoke, PERMISSION_DENIED", "lock, UNKNOWN"})
+  void foreignKeyAttachedBetweenCheckAndCommit_rejectsTheWrite(String request, String code) {
     fill(store);
     root.permit(READWRITE, "a", "b");
     root.permit(READWRITE, "zz", "");
@@ -341,7 +343,7 @@ class StaleAuthTest {
     gateways.beforeNextWrite(() -> store.kv().put("z", "1", o -> o.lease(LeaseId.of(LEASE))));
 
     assertThatThrownBy(() -> requests().get(request).accept(client))
-        .hasMessageContaining("permission denied");
+        .hasMessage(code + ": etcdserver: permission denied");
     assertThat(store.leases().timeToLive(LeaseId.of(LEASE)).keys()).hasSize(2);
     assertThat(store.kv().get("z").exists()).isTrue();
   }
