@@ -229,6 +229,26 @@ class SelfRepairTest {
   }
 
   @Test
+  @Tag("slow")
+  void memberTableIsLost_andNoPeersAreConfigured_repairsOnceTheyAre() throws IOException {
+    open(o -> o);
+    flipBit("state/.*CURRENT");
+    RaftStoreConfig.Builder alone =
+        RaftStoreConfig.builder()
+            .clusterName(cluster.any().cluster().name())
+            .self("c", cluster.address("c"))
+            .peers("c=" + cluster.address("c"))
+            .dataDirectory(cluster.directory("c"));
+
+    assertThatThrownBy(() -> start(alone)).isInstanceOf(CorruptionException.class);
+    assertThat(cluster.directory("c").resolve("damaged")).doesNotExist();
+
+    ReplicatedStore store = start(cluster.config("c").selfRepair(true));
+    awaitRepaired(store);
+    assertEqualHashes(store);
+  }
+
+  @Test
   void volumeIsRolledBackToAReplacedIncarnation_rejoins() throws IOException {
     open(o -> o);
     Path old = Files.move(cluster.directory("c"), root.resolve("old"));
