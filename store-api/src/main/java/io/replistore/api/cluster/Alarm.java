@@ -46,7 +46,13 @@ public enum Alarm {
    * An instance at a configured or discovered address has this cluster's name but a different
    * cluster ID, so two clusters may accept writes. The alarm ends when that instance is stopped.
    */
-  CLUSTER_ID_MISMATCH(true);
+  CLUSTER_ID_MISMATCH(true),
+  /**
+   * The corruption check has not verified this member's data for three check intervals, and for at
+   * least 5 minutes. Time without a leader does not count. The alarm ends with the next check that
+   * compares this member with a majority of voters.
+   */
+  DATA_UNVERIFIED(false);
 
   private final boolean isCritical;
 

@@ -119,6 +119,7 @@ final class ClusterServices {
     state.raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);
     corruptionCheck = new CorruptionCheck(context, state);
     state.checkDataWith(corruptionCheck);
+    state.raiseWhen(Alarm.DATA_UNVERIFIED, corruptionCheck::isOverdue);
     attributes = new MemberAttributes(context);
     reporter = new SettingsReporter(context, () -> state.serving().failure() == null);
     autopilot = new Autopilot(context, leader, reports, replication, reporter);

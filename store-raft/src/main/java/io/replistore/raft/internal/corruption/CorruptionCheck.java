@@ -50,6 +50,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final LocalState state;
   private final Duration interval;
   private final CheckCoordinator leader;
+  private final UnverifiedAlarm unverified;
   private volatile boolean isDisputed;
 
   // All guarded by this.
@@ -67,6 +68,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     this.state = state;
     this.interval = context.config().corruptionCheckInterval();
     this.leader = new CheckCoordinator(context, new Local());
+    this.unverified = new UnverifiedAlarm(log, ticker, members.cluster(), members.self(), interval);
     this.dueNanos = ticker.nanos() + atMostInterval(START_DELAY);
   }
 
@@ -88,6 +90,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     }
     LeaderTracker.View view = context.leadership().view();
     MemberId target = view.leader();
+    // A dispute has its own alarm.
+    unverified.observe(isEnabled() && !isDisputed, target != null);
     if (target != null && isEnabled() && shouldQuery(view.term())) {
       CompletableFuture<?> unused = send(target, new CheckCodec.Due());
     }
@@ -115,6 +119,11 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   @Override
   public boolean isDisputed() {
     return isDisputed;
+  }
+
+  /** Whether this member's data has not been verified for several intervals. */
+  public boolean isOverdue() {
+    return unverified.isRaised();
   }
 
   /** Handles a request of the leader or of a member that is due, and returns the response. */
@@ -158,6 +167,8 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     } else if (verdict.kind() == Verdict.Kind.CONSISTENT
         || verdict.kind() == Verdict.Kind.MINORITY_DIFFERS) {
       onMajority(result, verdict, tookPart);
+    } else {
+      unverified.onMissed("too few members delivered a hash: " + result.hashes().keySet());
     }
   }
 
@@ -192,12 +203,14 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   private void onMajority(Result result, Verdict verdict, boolean tookPart) {
     if (!tookPart) {
+      unverified.onMissed("this member was left out, because it lagged or its scan failed");
       return;
     }
     if (isDisputed) {
       isDisputed = false;
       log.info("corruption alarm cleared store={} member={}", members.cluster(), members.self());
     }
+    unverified.onVerified();
     dueIn(interval.toNanos());
     if (verdict.members().contains(members.self())) {
       state.fail(

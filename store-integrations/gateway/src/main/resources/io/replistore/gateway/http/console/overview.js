@@ -12,6 +12,7 @@ const ALARMS = {
   PEERS_MISSING: "Configured peers are not members of this cluster",
   CONFIG_REJECTED: "The application rejects a stored configuration",
   CLUSTER_ID_MISMATCH: "Another cluster with this name is running",
+  DATA_UNVERIFIED: "The corruption check of a member is overdue",
 };
 
 const CONDITIONS = {

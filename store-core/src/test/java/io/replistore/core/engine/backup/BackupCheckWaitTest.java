@@ -1,0 +1,83 @@
+package io.replistore.core.engine.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.Term;
+import io.replistore.api.backup.BackupSchedule;
+import io.replistore.api.cluster.Role;
+import io.replistore.core.BackupFolder;
+import io.replistore.core.engine.TestState;
+import io.replistore.core.engine.request.LocalReader;
+import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.health.DataCheck;
+import io.replistore.core.recipes.Proxies;
+import io.replistore.core.storage.memory.InMemoryStorage;
+import io.replistore.core.time.ManualTicker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How long a scheduled backup waits for a corruption check that never finishes. */
+class BackupCheckWaitTest {
+  private static final Duration EVERY = Duration.ofHours(2);
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  @TempDir Path directory;
+  private final ManualTicker clock = new ManualTicker();
+  private final LocalState state = TestState.open(new InMemoryStorage(), clock);
+  private int checks;
+
+  private final class EndlessCheck implements DataCheck {
+    @Override
+    public CompletableFuture<Void> compare() {
+      checks++;
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public boolean isDisputed() {
+      return false;
+    }
+  }
+
+  @AfterEach
+  void close() {
+    state.close();
+  }
+
+  private void schedule(BackupFolder folder) {
+    Map<String, Object> values = Map.of("role", Role.LEADER, "name", "orders", "term", new Term(1));
+    ClusterState leader =
+        Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
+    LocalReader reader =
+        new LocalReader(state, timeout -> CompletableFuture.completedFuture(null), leader, SECOND);
+    state.checkDataWith(new EndlessCheck());
+    BackupCreator creator = new BackupCreator(state, reader, leader, SECOND);
+    BackupSchedule schedule = BackupSchedule.DEFAULT.every(EVERY);
+    new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {}).start();
+  }
+
+  @Test
+  void firstBackupWaitsOneMinute_theNextFifteen() throws IOException {
+    BackupFolder folder = new BackupFolder(directory);
+    schedule(folder);
+
+    clock.advance(Duration.ofMinutes(1).minus(SECOND));
+    assertThat(checks).isEqualTo(1);
+    assertThat(folder.list()).isEmpty();
+    clock.advance(SECOND);
+    assertThat(folder.list()).hasSize(1);
+
+    clock.advance(EVERY.plusMinutes(15).minus(SECOND));
+    assertThat(checks).isEqualTo(2);
+    assertThat(folder.list()).hasSize(1);
+    clock.advance(SECOND);
+    assertThat(folder.list()).hasSize(2);
+  }
+}
