@@ -10,13 +10,32 @@ import org.jspecify.annotations.Nullable;
 public sealed class CorruptionException extends StoreException permits DataLostException {
   private static final long serialVersionUID = 1L;
 
+  private final String finding;
+  private final boolean hasRemedy;
+
   /** Reports the corruption described by {@code what}. */
   public CorruptionException(String what) {
-    super(what, null);
+    this(what, null);
   }
 
   /** Reports the corruption described by {@code what}, which was detected through {@code cause}. */
   public CorruptionException(String what, @Nullable Throwable cause) {
-    super(what, cause);
+    this(what, null, cause);
+  }
+
+  CorruptionException(String finding, @Nullable String remedy, @Nullable Throwable cause) {
+    super(remedy == null ? finding : finding + "; " + remedy, cause);
+    this.finding = finding;
+    this.hasRemedy = remedy != null;
+  }
+
+  /** What is damaged: the message without the remedy. */
+  public String finding() {
+    return finding;
+  }
+
+  /** This failure with {@code remedy} at the end of its message, unless it already has one. */
+  public CorruptionException withRemedy(String remedy) {
+    return hasRemedy ? this : new CorruptionException(finding, remedy, getCause());
   }
 }

@@ -20,9 +20,6 @@ public final class DataLostException extends CorruptionException {
 
   /** Reports the loss described by {@code what}; the message adds the remedy. */
   public DataLostException(String what) {
-    super(
-        what
-            + "; move the directory away and open the member with an empty one; it then rejoins"
-            + " the cluster");
+    super(what, "move the directory away and reopen with an empty one to rejoin the cluster", null);
   }
 }

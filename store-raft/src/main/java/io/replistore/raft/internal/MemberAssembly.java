@@ -202,8 +202,8 @@ final class MemberAssembly implements AutoCloseable {
   /** Stops this member. A divergence is recorded first, so that a restart cannot forget it. */
   private void stop(StoreException cause) {
     try {
-      if (Divergence.isCauseOf(cause)) {
-        disk.recordDivergence(String.valueOf(cause.getMessage()));
+      if (cause instanceof CorruptionException damage && Divergence.isCauseOf(damage)) {
+        disk.recordDivergence(damage.finding());
       }
     } catch (StoreException e) {
       cause.addSuppressed(e);

@@ -4,7 +4,6 @@ import static java.util.Map.entry;
 
 import io.replistore.api.error.AddressInUseException;
 import io.replistore.api.error.InvalidConfigException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -54,18 +53,11 @@ final class FlagAttribution {
     }
     if (rejection instanceof InvalidConfigException invalid) {
       List<String> names = OF_OPTION.getOrDefault(invalid.option(), List.of());
-      return names.size() == 1 ? names.stream() : withValues(names, valuesOf(invalid), flags);
+      // A list if several values are at fault together, such as a key and its certificate.
+      Stream<String> values = Stream.of(invalid.value().replaceAll("^\\[(.*)]$", "$1").split(", "));
+      return names.size() == 1 ? names.stream() : withValues(names, values, flags);
     }
     return Stream.empty();
-  }
-
-  private static Stream<String> valuesOf(InvalidConfigException invalid) {
-    if (!invalid.option().equals("tls")) {
-      return Stream.of(invalid.value());
-    }
-    // The value lists all files. The public exception has no field for the one at fault.
-    return Stream.of(invalid.value().replaceAll("^\\[|]$", "").split(", "))
-        .sorted(Comparator.comparing(file -> !invalid.reason().contains(file)));
   }
 
   /** The flags that contain one of the names, addresses or paths, in the order of those. */

@@ -215,9 +215,8 @@ final class DataDirectory implements AutoCloseable {
 
   private synchronized void identify(String cluster, MemberId member) throws IOException {
     if (Files.exists(root.resolve(FILLING))) {
-      throw new CorruptionException(
-          "a restore or recovery into the data directory did not complete; repeat it, or empty the directory: "
-              + root);
+      throw new CorruptionException("a restore or recovery into " + root + " did not complete")
+          .withRemedy("repeat it, or empty the directory");
     }
     Optional<DirectoryIdentity> found = read(root);
     if (found.isEmpty()) {

@@ -15,13 +15,13 @@ public final class Divergence extends Exception {
 
   /** The failure that stops a member, given the {@code evidence}. */
   static CorruptionException failure(String evidence) {
-    return new CorruptionException(
+    String finding =
         "this member's history differs from the cluster's: "
             + evidence
-            + ". The voters were probably rolled back to disk snapshots. Move the data directory"
-            + " away and open the member with an empty one; it then rejoins the cluster. Keep the"
-            + " old directory, because it may hold the only copy of acknowledged writes",
-        new Divergence());
+            + ". The voters were probably rolled back to disk snapshots. Keep the data directory,"
+            + " because it may hold the only copy of acknowledged writes";
+    return new CorruptionException(finding, new Divergence())
+        .withRemedy("move it away and open the member with an empty one to rejoin the cluster");
   }
 
   /** Whether {@code failure} reports a divergence. */

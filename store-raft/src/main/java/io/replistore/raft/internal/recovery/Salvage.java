@@ -1,6 +1,6 @@
 package io.replistore.raft.internal.recovery;
 
-import io.replistore.api.error.StoreException;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.core.codec.MembersCodec;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.members.MemberEntry;
@@ -31,7 +31,7 @@ final class Salvage {
    * @param damage why the copy cannot be opened; thrown if nothing can be salvaged
    * @return what may be missing, for the operator
    */
-  static String rebuild(RaftStoreConfig config, long reached, StoreException damage)
+  static String rebuild(RaftStoreConfig config, long reached, CorruptionException damage)
       throws IOException {
     try (DirectoryDisk disk = DirectoryDisk.open(config);
         OrderedStorage state = disk.openState()) {
@@ -49,19 +49,12 @@ final class Salvage {
         throw damage;
       }
       return "the data directory is damaged ("
-          + describe(damage, config)
+          + damage.finding().replace(config.dataDirectory().toString(), ".") // a temporary copy
           + "); its data is intact up to log index "
           + last
           + ", and any later writes are missing"
           + (reached > last ? "; the member had reached at least index " + reached : "");
     }
-  }
-
-  /** Omits the path of the temporary copy, and the remedy, which assumes a running cluster. */
-  private static String describe(StoreException damage, RaftStoreConfig config) {
-    return String.valueOf(damage.getMessage())
-        .replace(config.dataDirectory().toString(), ".")
-        .split(";", 2)[0];
   }
 
   private static MemberTable membersOf(OrderedStorage state, RaftStoreConfig config) {

@@ -44,7 +44,7 @@ public final class Repairer implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private static final String REMEDY =
-      "; if a majority of the voters is healthy without this member, move its data directory aside"
+      "if a majority of the voters is healthy without this member, move its data directory aside"
           + " and restart it with an empty one; otherwise restore a backup or recover the cluster";
 
   private final RaftStoreConfig config;
@@ -96,9 +96,7 @@ public final class Repairer implements AutoCloseable {
 
   /** {@code damage}, with the remedy in its message. */
   public static CorruptionException withRemedy(CorruptionException damage) {
-    String message = String.valueOf(damage.getMessage());
-    boolean hasRemedy = message.contains("with an empty one") || message.contains("or empty the");
-    return hasRemedy ? damage : new CorruptionException(message + REMEDY, damage.getCause());
+    return damage.withRemedy(REMEDY);
   }
 
   /** The failure of a replaced incarnation; {@code removal} stops it if it cannot be repaired. */

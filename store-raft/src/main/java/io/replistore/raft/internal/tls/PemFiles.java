@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -75,7 +76,7 @@ public final class PemFiles implements ContextFiles {
         CertificateFactory.getInstance("X.509")
             .generateCRLs(new ByteArrayInputStream(bytesOf(file)));
     if (found.isEmpty()) {
-      throw new GeneralSecurityException("no certificate revocation list (CRL) in " + file);
+      throw unusable(file, "no certificate revocation list (CRL)");
     }
     return List.copyOf(found);
   }
@@ -92,7 +93,7 @@ public final class PemFiles implements ContextFiles {
         CertificateFactory.getInstance("X.509")
             .generateCertificates(new ByteArrayInputStream(bytesOf(file)));
     if (found.isEmpty()) {
-      throw new GeneralSecurityException("no certificate in " + file);
+      throw unusable(file, "no certificate");
     }
     return found;
   }
@@ -100,10 +101,7 @@ public final class PemFiles implements ContextFiles {
   static PrivateKey keyIn(Path file) throws IOException, GeneralSecurityException {
     Matcher pem = KEY.matcher(new String(bytesOf(file), ISO_8859_1));
     if (!pem.find()) {
-      throw new GeneralSecurityException(
-          "no unencrypted private key in "
-              + file
-              + "; create one with openssl pkcs8 -topk8 -nocrypt");
+      throw unusable(file, "no unencrypted private key; use openssl pkcs8 -topk8 -nocrypt");
     }
     PKCS8EncodedKeySpec key;
     try {
@@ -116,7 +114,7 @@ public final class PemFiles implements ContextFiles {
                 default -> bytes;
               });
     } catch (IllegalArgumentException e) {
-      throw new GeneralSecurityException("the private key in " + file + " is malformed", e);
+      throw unusable(file, "the private key is malformed");
     }
     for (String algorithm : ALGORITHMS) {
       try {
@@ -125,12 +123,16 @@ public final class PemFiles implements ContextFiles {
         // Try the next algorithm.
       }
     }
-    throw new GeneralSecurityException("unsupported private key type in " + file);
+    throw unusable(file, "unsupported private key type");
+  }
+
+  private static FileSystemException unusable(Path file, String reason) {
+    return new FileSystemException(file.toString(), null, reason);
   }
 
   private static byte[] bytesOf(Path file) throws IOException {
     if (Files.size(file) > BYTES_MAX) {
-      throw new IOException(file + " is too large");
+      throw unusable(file, "the file is too large");
     }
     return Files.readAllBytes(file);
   }

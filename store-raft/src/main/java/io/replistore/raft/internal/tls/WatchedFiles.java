@@ -3,6 +3,7 @@ package io.replistore.raft.internal.tls;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -81,11 +82,12 @@ public final class WatchedFiles implements Supplier<SSLContext> {
   }
 
   private SSLContext onUnusable(@Nullable SSLContext last, Exception cause) {
-    if (last == null) {
-      throw new InvalidConfigException(
-          "tls", files.paths().toString(), "cannot be used, " + StoreException.describe(cause));
-    }
     String reason = StoreException.describe(cause);
+    if (last == null) {
+      String value = cause instanceof FileSystemException e ? e.getFile() : null;
+      throw new InvalidConfigException(
+          "tls", value == null ? files.paths().toString() : value, "cannot be used, " + reason);
+    }
     if (!reason.equals(reported)) {
       reported = reason;
       log.warn(

@@ -49,6 +49,15 @@ final class Causes {
     return failure instanceof DecoderException && cause != null ? cause : failure;
   }
 
+  /** Equal for failures that differ only in details, which the other side may have chosen. */
+  static Object kindOf(Throwable failure) {
+    Throwable cause = unwrap(failure);
+    if (cause instanceof SSLException) {
+      return rootMessage(cause).split(":", 2)[0]; // the JDK has no type for most TLS failures
+    }
+    return cause instanceof Handshake.RejectedException ? describe(cause) : cause.getClass();
+  }
+
   static String describe(Throwable failure) {
     Throwable cause = unwrap(failure);
     if (cause instanceof OutOfMemoryError) {

@@ -46,7 +46,7 @@ final class ClientHandshake extends HandshakeHandler {
       HandshakeRejection rejection = HandshakeRejection.otherMember(name, remote.name());
       throw new Handshake.RejectedException(rejection.text(), rejection);
     }
-    succeed(context, port, listener, reason -> {});
+    succeed(context, port, listener, (kind, reason) -> {});
   }
 
   @Override
@@ -56,7 +56,7 @@ final class ClientHandshake extends HandshakeHandler {
   }
 
   @Override
-  void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
+  void onFailed(ChannelHandlerContext context, ConnectFailure failure, Object kind, String reason) {
     if (!port.isClosed()) {
       listener.onConnectFailed(failure, reason);
     }

@@ -23,7 +23,8 @@ final class ConnectionAcceptor {
         .onAccepted(channel)
         .ifPresent(
             oldest -> {
-              port.rejected(oldest, "too many connections are waiting for their handshake");
+              port.rejected(
+                  oldest, "backlog", "too many connections are waiting for their handshake");
               Pipelines.close(oldest);
             });
     Pipelines.onClosed(channel, () -> port.callers().onClosed(channel));
@@ -56,7 +57,8 @@ final class ConnectionAcceptor {
     try {
       engine = tls.ofClient();
     } catch (RuntimeException e) {
-      port.rejected(channel, "our own certificate cannot be used: " + e.getMessage());
+      port.rejected(
+          channel, "certificate", "our own certificate cannot be used: " + e.getMessage());
       Pipelines.close(channel);
       return;
     }

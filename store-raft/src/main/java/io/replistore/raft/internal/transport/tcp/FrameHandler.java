@@ -5,22 +5,18 @@ import io.replistore.raft.internal.transport.Frame;
 import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
 import io.replistore.raft.shaded.netty.channel.ChannelInboundHandlerAdapter;
 import io.replistore.raft.shaded.netty.handler.codec.DecoderException;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /** Passes the frames and the end of a connection to its listener. */
 final class FrameHandler extends ChannelInboundHandlerAdapter {
   private final TcpPort port;
   private final ConnectionListener listener;
-  private final Consumer<String> rejections;
+  private final BiConsumer<Object, String> rejections;
   private String reason = "the other side has closed the connection";
   private boolean ended;
 
-  /**
-   * Creates the handler.
-   *
-   * @param rejections notified of invalid frames
-   */
-  FrameHandler(TcpPort port, ConnectionListener listener, Consumer<String> rejections) {
+  /** A handler that reports the kind and the reason of invalid frames to {@code rejections}. */
+  FrameHandler(TcpPort port, ConnectionListener listener, BiConsumer<Object, String> rejections) {
     this.port = port;
     this.listener = listener;
     this.rejections = rejections;
@@ -46,7 +42,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     String text = Causes.describe(cause);
     port.noteMemory(context.channel(), cause);
     if (!ended && cause instanceof DecoderException) {
-      rejections.accept(text);
+      rejections.accept(Causes.kindOf(cause), text);
     }
     end(context, text);
   }

@@ -13,7 +13,7 @@ import io.replistore.raft.shaded.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,8 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
       throws Handshake.RejectedException;
 
   /** The greeting has failed, and the connection is being closed. */
-  abstract void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason);
+  abstract void onFailed(
+      ChannelHandlerContext context, ConnectFailure failure, Object kind, String reason);
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
@@ -105,17 +106,17 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   }
 
   private void fail(ChannelHandlerContext context, Throwable cause) {
-    fail(context, Causes.classify(cause), Causes.describe(cause));
+    fail(context, Causes.classify(cause), Causes.kindOf(cause), Causes.describe(cause));
   }
 
   final void fail(ChannelHandlerContext context, String reason) {
-    fail(context, ConnectFailure.INCONCLUSIVE, reason);
+    fail(context, ConnectFailure.INCONCLUSIVE, reason, reason);
   }
 
   /** Fails the handshake, at most once. */
-  private void fail(ChannelHandlerContext context, ConnectFailure failure, String reason) {
+  private void fail(ChannelHandlerContext context, ConnectFailure how, Object kind, String reason) {
     if (finish()) {
-      onFailed(context, failure, reason);
+      onFailed(context, how, kind, reason);
       Pipelines.close(context);
     }
   }
@@ -124,7 +125,7 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   final void reject(ChannelHandlerContext context, HandshakeRejection rejection) {
     if (finish()) {
       if (!rejection.isRoutine()) {
-        onFailed(context, ConnectFailure.REJECTED, rejection.text());
+        onFailed(context, ConnectFailure.REJECTED, rejection.kind(), rejection.text());
       }
       Pipelines.send(
           context, framed(Handshake.reject(rejection.text())), ChannelFutureListener.CLOSE);
@@ -136,7 +137,7 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
       ChannelHandlerContext context,
       TcpPort port,
       ConnectionListener listener,
-      Consumer<String> rejections) {
+      BiConsumer<Object, String> rejections) {
     if (finish()) {
       context.pipeline().get(LengthDecoder.class).onGreeted();
       context.pipeline().replace(this, "frames", new FrameHandler(port, listener, rejections));

@@ -20,12 +20,12 @@ final class RejectionLog {
   private final Consumer<String> sink;
 
   // All guarded by this.
-  private final Map<String, Reason> reasons =
+  private final Map<Object, Reason> reasons =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Reason> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Object, Reason> eldest) {
           return size() > REASONS_MAX;
         }
       };
@@ -38,22 +38,17 @@ final class RejectionLog {
     long times;
   }
 
-  /**
-   * Creates the log.
-   *
-   * @param nanos the clock
-   * @param sink receives the lines
-   */
+  /** A log that reads the time from {@code nanos} and passes its lines to {@code sink}. */
   RejectionLog(LongSupplier nanos, Consumer<String> sink) {
     this.nanos = nanos;
     this.sink = sink;
     windowStart = nanos.getAsLong();
   }
 
-  /** Records a rejected connection. */
-  synchronized void rejected(String from, String reason) {
+  /** Records a rejected connection. Reasons of one {@code kind} differ only in their details. */
+  synchronized void rejected(String from, Object kind, String reason) {
     long now = nanos.getAsLong();
-    Reason known = reasons.computeIfAbsent(kindOf(reason), kind -> new Reason());
+    Reason known = reasons.computeIfAbsent(kind, unused -> new Reason());
     known.times++;
     boolean isChange = !known.reported || now - known.reportedNanos >= PAUSE.toNanos();
     if (!isChange || !takeLine(now)) {
@@ -63,15 +58,6 @@ final class RejectionLog {
     known.reported = true;
     known.reportedNanos = now;
     known.times = 0;
-  }
-
-  /**
-   * The reason without its details, which follow a colon and may have been chosen by the other
-   * side.
-   */
-  private static String kindOf(String reason) {
-    int colon = reason.indexOf(':');
-    return colon < 0 ? reason : reason.substring(0, colon);
   }
 
   private boolean takeLine(long now) {

@@ -41,11 +41,11 @@ final class ServerHandshake extends HandshakeHandler {
         framed(Handshake.accept(port.local().name())),
         ChannelFutureListener.CLOSE_ON_FAILURE);
     ConnectionListener listener = port.accept(hello.from());
-    succeed(context, port, listener, reason -> port.rejected(context.channel(), reason));
+    succeed(context, port, listener, (kind, text) -> port.rejected(context.channel(), kind, text));
   }
 
   @Override
-  void onFailed(ChannelHandlerContext context, ConnectFailure failure, String reason) {
-    port.rejected(context.channel(), reason);
+  void onFailed(ChannelHandlerContext context, ConnectFailure failure, Object kind, String reason) {
+    port.rejected(context.channel(), kind, reason);
   }
 }

@@ -127,21 +127,21 @@ final class TcpPort implements NetworkPort {
     return acceptor.accept(from);
   }
 
-  /** Logs a rejected incoming connection. */
-  void rejected(Channel channel, String reason) {
+  /** Logs a rejected incoming connection; see {@link RejectionLog#rejected}. */
+  void rejected(Channel channel, Object kind, String reason) {
     if (!closed) {
       String from =
           channel.remoteAddress() instanceof InetSocketAddress address
               ? String.valueOf(address.getAddress().getHostAddress())
               : "unknown";
-      rejections.rejected(from, Reasons.clean(reason));
+      rejections.rejected(from, kind, Reasons.clean(reason));
     }
   }
 
   /** Logs it if a connection, in either direction, closes because this member is out of memory. */
   void noteMemory(Channel channel, Throwable cause) {
     if (cause instanceof OutOfMemoryError) {
-      rejected(channel, Causes.describe(cause));
+      rejected(channel, OutOfMemoryError.class, Causes.describe(cause));
     }
   }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Native memory is freed once, when it is closed and nobody uses it; who is let in may use it. */
 @Tag("slow")
-public class UseCountLinearizabilityTest {
+public class RefCountLinearizabilityTest {
   private final AtomicInteger freed = new AtomicInteger();
   private final RefCount uses = new RefCount(freed::incrementAndGet);
   private volatile boolean closed;
@@ -58,6 +58,6 @@ public class UseCountLinearizabilityTest {
 
   @Test
   void users_besideClosing_areLinearizable() {
-    Linearizability.check(UseCountLinearizabilityTest.class, Sequential.class);
+    Linearizability.check(RefCountLinearizabilityTest.class, Sequential.class);
   }
 }

@@ -1,0 +1,94 @@
+package io.replistore.raft.internal.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.bootstrap.MessageHeader;
+import io.replistore.raft.internal.jraft.InlineAppend;
+import io.replistore.raft.internal.wire.RpcCodec;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Which thread handles a request: the network thread, or one of the executors. */
+class RaftRequestsThreadsTest extends RaftRequestsFixture {
+  private Executor executorOf(RpcCodec.Kind kind) {
+    RpcCodec.Question question =
+        new RpcCodec.Question("c", members.self(), kind, 1, new RpcCodec.Payload(new byte[9]));
+    byte[] body = RpcCodec.encode(question);
+    Executor executor = requests.executorOf(MessageType.LEADER_CALL, body);
+    byte[] withHeader = new MessageHeader(new ClusterId(1, true), false, 1, 0).before(body);
+    assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, withHeader)).isSameAs(executor);
+    return executor;
+  }
+
+  @Test
+  void executorOf_renewalsAndHealth_waitForNoProposals() {
+    Executor others = executorOf(RpcCodec.Kind.PROPOSE_ALL);
+
+    assertThat(executorOf(RpcCodec.Kind.PROPOSE)).isSameAs(others);
+    assertThat(executorOf(RpcCodec.Kind.KEEP_ALIVE)).isNotSameAs(others);
+    assertThat(executorOf(RpcCodec.Kind.REPORT))
+        .isSameAs(executorOf(RpcCodec.Kind.KEEP_ALIVE))
+        .isSameAs(executorOf(RpcCodec.Kind.HEALTH));
+    assertThat(requests.executorOf(MessageType.LEADER_CALL, new byte[3])).isSameAs(others);
+    assertThat(requests.executorOf(MessageType.CALL_WITH_HEADER, new byte[3])).isSameAs(others);
+  }
+
+  @Test
+  void handleInline_nodeIsFree_takesWhatIsNotWrittenDownFirst() {
+    requests.connect(new FakeNode());
+    clusterId.onCommitted(7);
+    assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
+
+    long term = append(PEER).getTerm();
+    requests.setInlineHandler(
+        (requested, handling) -> {
+          if (requested > term) {
+            return false;
+          }
+          handling.run();
+          return true;
+        });
+    assertThat(all(PEER).stream().map(this::handleInline))
+        .containsExactly(List.of(), List.of("answer 2"), List.of(), List.of(), List.of("answer 0"));
+    assertThat(handleInline(append(PEER).toBuilder().setTerm(term + 1).build())).isEmpty();
+  }
+
+  @Test
+  void handleInline_questions_takesShortChangesAndRenewalsOnly() {
+    requests.connect(new FakeNode());
+    clusterId.onCommitted(7);
+    assertThat(getsAResponseAtOnce(RpcCodec.Kind.PROPOSE, 1)).as("a shared thread").isFalse();
+
+    requests.setInlineHandler((term, handling) -> false);
+
+    assertThat(Stream.of(RpcCodec.Kind.values()).filter(kind -> getsAResponseAtOnce(kind, 1)))
+        .containsExactlyInAnyOrder(
+            RpcCodec.Kind.PROPOSE, RpcCodec.Kind.PROPOSE_ALL, RpcCodec.Kind.KEEP_ALIVE);
+    assertThat(getsAResponseAtOnce(RpcCodec.Kind.PROPOSE, InlineAppend.BYTES_MAX)).isFalse();
+  }
+
+  private boolean getsAResponseAtOnce(RpcCodec.Kind kind, int payloadBytes) {
+    RpcCodec.Question question =
+        new RpcCodec.Question("test", SELF, kind, 1, new RpcCodec.Payload(new byte[payloadBytes]));
+    byte[] body = new MessageHeader(clusterId.own(), true, 1, 0).before(RpcCodec.encode(question));
+    Replies replies = new Replies();
+    boolean isHandled = requests.handleInline(MessageType.CALL_WITH_HEADER, body, replies);
+    assertThat(replies.replies).hasSize(isHandled ? 1 : 0);
+    return isHandled;
+  }
+
+  @Test
+  void handleInline_bootstrapIsNotCertain_takesNothing() {
+    requests.connect(new FakeNode());
+    requests.setInlineHandler(
+        (term, handling) -> {
+          handling.run();
+          return true;
+        });
+
+    assertThat(all(PEER).stream().map(this::handleInline)).containsOnly(List.of());
+  }
+}
