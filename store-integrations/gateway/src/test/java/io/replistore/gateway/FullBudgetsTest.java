@@ -3,16 +3,18 @@ package io.replistore.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.core.LoopbackPorts;
+import io.replistore.core.memory.MemoryBudget.Row;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rows of the memory budget fit the heap when they are under load at the same time. */
+/** The rows of the memory budget fit the heap when they are all full at the same time. */
 @Tag("slow")
 class FullBudgetsTest {
   @TempDir private Path directory;
@@ -30,9 +32,11 @@ class FullBudgetsTest {
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
-      boolean hasEnded = process.waitFor(3, TimeUnit.MINUTES);
+      boolean hasEnded = process.waitFor(6, TimeUnit.MINUTES);
 
-      assertThat(Files.readString(log)).contains(FullBudgetsProcess.SURVIVED);
+      assertThat(Files.readString(log))
+          .contains(Stream.of(Row.values()).map(row -> FullBudgetsProcess.FULL + row).toList())
+          .contains(FullBudgetsProcess.SURVIVED);
       assertThat(hasEnded).isTrue();
       assertThat(process.exitValue()).isZero();
     } finally {

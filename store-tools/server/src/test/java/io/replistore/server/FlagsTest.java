@@ -208,9 +208,10 @@ class FlagsTest {
               key-file: a.key
             """);
 
-    assertThat(
-            reported(flags, new InvalidConfigException("tls", "[a.pem, a.key]", "no key in a.key")))
+    assertThat(reported(flags, new InvalidConfigException("tls", "a.key", "is not like a.pem")))
         .contains("line 8: ");
+    assertThat(reported(flags, new InvalidConfigException("tls", "[a.pem, a.key]", "do not match")))
+        .contains("line 7: ");
     assertThat(reported(flags, new UsageException("not --name", "data-dir"))).contains("line 2: ");
     assertThat(reported(flags, new InvalidConfigException("dataDirectory", "a", "is a file")))
         .contains("line 2: ");

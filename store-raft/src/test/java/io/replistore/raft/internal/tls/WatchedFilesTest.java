@@ -17,6 +17,8 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.interfaces.ECPrivateKey;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,15 +112,15 @@ class WatchedFilesTest {
 
   @Test
   void get_neverUsable_reportsWhy() throws IOException {
-    assertUnusable("No such file");
+    assertUnusable("No such file", "cert.pem");
     putAll("member");
     put("renewed.key.pem", "key.pem");
-    assertUnusable("does not match the certificate");
+    assertUnusable("does not match the certificate", "cert.pem", "key.pem", "ca.pem");
     put("ca.pem", "key.pem");
-    assertUnusable("no unencrypted private key");
+    assertUnusable("no unencrypted private key", "key.pem");
     putAll("member");
     Files.writeString(directory.resolve("ca.pem"), "");
-    assertUnusable("no certificate");
+    assertUnusable("no certificate", "ca.pem");
   }
 
   @Test
@@ -132,10 +134,13 @@ class WatchedFilesTest {
     return ((ECPrivateKey) PemFiles.keyIn(TestCertificates.file(file))).getS();
   }
 
-  private void assertUnusable(String reason) {
+  private void assertUnusable(String reason, String... atFault) {
+    List<Path> files = Stream.of(atFault).map(directory::resolve).toList();
+    String value = (files.size() == 1 ? files.get(0) : files).toString();
     assertThatThrownBy(() -> config().sslContext())
         .isInstanceOfSatisfying(
             InvalidConfigException.class, e -> assertThat(e.option()).isEqualTo("tls"))
+        .hasFieldOrPropertyWithValue("value", value)
         .hasMessageContaining(reason);
   }
 
