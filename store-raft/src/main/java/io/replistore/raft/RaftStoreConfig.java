@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class RaftStoreConfig {
-  /** The default peer port. */
   private static final int PORT = 7400;
 
   private final String clusterName;

@@ -2,6 +2,7 @@ package io.replistore.gateway;
 
 import io.replistore.api.error.InvalidConfigException;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Resource limits for a gateway's clients. A client that exceeds a limit is rejected with the
@@ -99,93 +100,37 @@ public record GatewayLimits(
 
   /** Returns a copy with another request size limit. */
   public GatewayLimits withRequestBytesMax(int bytes) {
-    return new GatewayLimits(
-        bytes,
-        connectionsMax,
-        callsMax,
-        answerBytesMax,
-        requestTimeout,
-        connectionCallsMax,
-        watchBytesMax,
-        pendingBytesMax);
+    return with(copy -> copy.requestBytesMax = bytes);
   }
 
   /** Returns a copy with another connection limit. */
   public GatewayLimits withConnectionsMax(int connections) {
-    return new GatewayLimits(
-        requestBytesMax,
-        connections,
-        callsMax,
-        answerBytesMax,
-        requestTimeout,
-        connectionCallsMax,
-        watchBytesMax,
-        pendingBytesMax);
+    return with(copy -> copy.connectionsMax = connections);
   }
 
   /** Returns a copy with another limit on concurrent calls. */
   public GatewayLimits withCallsMax(int calls) {
-    return new GatewayLimits(
-        requestBytesMax,
-        connectionsMax,
-        calls,
-        answerBytesMax,
-        requestTimeout,
-        connectionCallsMax,
-        watchBytesMax,
-        pendingBytesMax);
+    return with(copy -> copy.callsMax = calls);
   }
 
   /** Returns a copy with another budget for responses in flight. */
   public GatewayLimits withAnswerBytesMax(long bytes) {
-    return new GatewayLimits(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        bytes,
-        requestTimeout,
-        connectionCallsMax,
-        watchBytesMax,
-        pendingBytesMax);
+    return with(copy -> copy.answerBytesMax = bytes);
   }
 
   /** Returns a copy with another request timeout. */
   public GatewayLimits withRequestTimeout(Duration timeout) {
-    return new GatewayLimits(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        answerBytesMax,
-        timeout,
-        connectionCallsMax,
-        watchBytesMax,
-        pendingBytesMax);
+    return with(copy -> copy.requestTimeout = timeout);
   }
 
   /** Returns a copy with another limit on concurrent calls per connection. */
   public GatewayLimits withConnectionCallsMax(int calls) {
-    return new GatewayLimits(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        answerBytesMax,
-        requestTimeout,
-        calls,
-        watchBytesMax,
-        pendingBytesMax);
+    return with(copy -> copy.connectionCallsMax = calls);
   }
 
   /** Returns a copy with another budget for watches, streams and lock waiters. */
   public GatewayLimits withWatchBytesMax(long bytes) {
-    return new GatewayLimits(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        answerBytesMax,
-        requestTimeout,
-        connectionCallsMax,
-        bytes,
-        pendingBytesMax);
+    return with(copy -> copy.watchBytesMax = bytes);
   }
 
   /**
@@ -193,14 +138,31 @@ public record GatewayLimits(
    * response.
    */
   public GatewayLimits withPendingBytesMax(long bytes) {
+    return with(copy -> copy.pendingBytesMax = bytes);
+  }
+
+  private GatewayLimits with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new GatewayLimits(
-        requestBytesMax,
-        connectionsMax,
-        callsMax,
-        answerBytesMax,
-        requestTimeout,
-        connectionCallsMax,
-        watchBytesMax,
-        bytes);
+        copy.requestBytesMax,
+        copy.connectionsMax,
+        copy.callsMax,
+        copy.answerBytesMax,
+        copy.requestTimeout,
+        copy.connectionCallsMax,
+        copy.watchBytesMax,
+        copy.pendingBytesMax);
+  }
+
+  private final class Copy {
+    int requestBytesMax = requestBytesMax();
+    int connectionsMax = connectionsMax();
+    int callsMax = callsMax();
+    long answerBytesMax = answerBytesMax();
+    Duration requestTimeout = requestTimeout();
+    int connectionCallsMax = connectionCallsMax();
+    long watchBytesMax = watchBytesMax();
+    long pendingBytesMax = pendingBytesMax();
   }
 }

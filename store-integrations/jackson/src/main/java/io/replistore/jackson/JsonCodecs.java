@@ -16,7 +16,6 @@ import java.lang.reflect.Type;
  * the mapper to accept unknown properties, and add only optional properties.
  */
 public interface JsonCodecs {
-  /** A codec for values of {@code type}. */
   default <T> Codec<T> of(Class<T> type) {
     return of((Type) type);
   }

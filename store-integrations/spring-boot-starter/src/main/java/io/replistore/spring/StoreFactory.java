@@ -55,7 +55,6 @@ final class StoreFactory {
     this.applicationName = applicationName;
   }
 
-  /** The name of the cluster. */
   String cluster() {
     return properties.cluster() == null ? applicationName : properties.cluster();
   }

@@ -21,7 +21,6 @@ final class Output {
     this.out = new BufferedOutputStream(out, 64 << 10);
   }
 
-  /** Writes one line. */
   void line(String text) {
     write((text + "\n").getBytes(UTF_8));
   }

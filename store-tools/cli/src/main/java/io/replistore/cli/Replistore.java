@@ -137,7 +137,6 @@ public final class Replistore {
     return FAILED;
   }
 
-  /** The error message for {@code failure}. */
   static String message(Throwable failure) {
     return message(StoreException.describe(failure));
   }

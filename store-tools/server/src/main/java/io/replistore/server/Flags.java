@@ -98,7 +98,6 @@ final class Flags {
     return values;
   }
 
-  /** The names that were given. */
   Set<String> names() {
     return values.keySet();
   }
@@ -157,7 +156,6 @@ final class Flags {
     }
   }
 
-  /** A number from {@code min} to {@code max}. */
   int number(String name, int otherwise, int min, int max) {
     long number = number(name, otherwise);
     if (number < min || number > max) {

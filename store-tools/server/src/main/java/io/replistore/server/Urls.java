@@ -18,7 +18,6 @@ final class Urls {
 
   private Urls() {}
 
-  /** The URLs in a flag. */
   static List<URI> of(Flags flags, String name, String otherwise) {
     return flags.list(name, otherwise).stream().map(text -> parse(name, text)).toList();
   }

@@ -156,7 +156,6 @@ public final class Authenticator implements AutoCloseable {
     }
   }
 
-  /** Users and roles. */
   public UserStore users() {
     return users;
   }
@@ -282,7 +281,6 @@ public final class Authenticator implements AutoCloseable {
             });
   }
 
-  /** The hash of a new password. */
   public CompletableFuture<String> hash(String password) {
     return passwords.hash(password);
   }

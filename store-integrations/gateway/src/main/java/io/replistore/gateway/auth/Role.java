@@ -15,7 +15,6 @@ public record Role(List<Permission> permissions) {
   /** The role that may do everything. */
   public static final String ROOT = "root";
 
-  /** A role without permissions. */
   public static final Role EMPTY = new Role(List.of());
 
   /** Copies {@code permissions} if it is mutable. */

@@ -50,7 +50,6 @@ final class Tokens {
     this.clock = clock;
   }
 
-  /** A token for the user with that name. */
   String issue(String name, User user, Bytes secret) {
     String text = new Claim(clock.millis(), user.since(), name).text();
     return text + "." + ENCODER.encodeToString(sign(text, secret));

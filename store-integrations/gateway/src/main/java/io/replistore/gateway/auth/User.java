@@ -20,14 +20,12 @@ public record User(Optional<String> password, long since, SortedSet<String> role
     roles = new TreeSet<>(roles);
   }
 
-  /** A copy with one more role. */
   public User with(String role) {
     SortedSet<String> more = new TreeSet<>(roles);
     more.add(role);
     return new User(password, since, more);
   }
 
-  /** A copy without that role. */
   public User without(String role) {
     SortedSet<String> fewer = new TreeSet<>(roles);
     fewer.remove(role);

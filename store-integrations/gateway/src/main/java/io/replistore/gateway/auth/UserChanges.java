@@ -37,7 +37,6 @@ public final class UserChanges {
     };
   }
 
-  /** Disables authentication. */
   public static Edit disable() {
     return users ->
         new Change(
@@ -96,7 +95,6 @@ public final class UserChanges {
     };
   }
 
-  /** Revokes a role from a user. */
   public static Edit revokeRole(String name, String role) {
     return users -> {
       requireManaged(users, name.equals(User.ROOT) && role.equals(Role.ROOT));
@@ -108,7 +106,6 @@ public final class UserChanges {
     };
   }
 
-  /** Adds a role without permissions. */
   public static Edit addRole(String name) {
     if (name.isEmpty()) {
       throw EtcdStatus.ROLE_EMPTY.exception();
@@ -158,7 +155,6 @@ public final class UserChanges {
         && !Wire.range(permission.getKey(), permission.getRangeEnd()).equals(KeyRange.none());
   }
 
-  /** Revokes a permission from a role. */
   public static Edit revokePermission(String name, ByteString key, ByteString end) {
     return users -> {
       Role before = role(users, name);

@@ -119,12 +119,10 @@ public final class Users {
     return state.revision();
   }
 
-  /** The user with that name. */
   public Optional<User> user(String name) {
     return entries.get(userKey(name)).map(entry -> AuthCodec.user(entry.value()));
   }
 
-  /** The role with that name. */
   public Optional<Role> role(String name) {
     return entries.get(roleKey(name)).map(entry -> AuthCodec.role(entry.value()));
   }

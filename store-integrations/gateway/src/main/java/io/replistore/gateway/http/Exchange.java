@@ -129,7 +129,6 @@ final class Exchange {
     return uncounted.get() == 0 && context.channel().isWritable();
   }
 
-  /** Adds a header to the response. */
   Exchange with(String header, String value) {
     further.set(header, value);
     return this;
@@ -172,7 +171,6 @@ final class Exchange {
     write(response);
   }
 
-  /** Sends a chunk. */
   void send(String text) {
     write(new DefaultHttpContent(Unpooled.wrappedBuffer(text.getBytes(UTF_8))));
   }

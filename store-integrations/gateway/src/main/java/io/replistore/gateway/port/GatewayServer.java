@@ -202,7 +202,6 @@ public final class GatewayServer implements AutoCloseable {
     context.pendingMembers().resume(store.cluster());
   }
 
-  /** Opens a gateway. */
   public static GatewayServer open(ReplicatedStore store, GatewayConfig config) {
     // Validate the configuration before anything is opened.
     List<ListenEndpoint> listeners = ListenAddresses.of(config);

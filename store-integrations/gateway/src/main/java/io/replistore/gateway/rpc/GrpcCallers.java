@@ -28,7 +28,6 @@ public final class GrpcCallers {
 
   private final CallerFactory callers;
 
-  /** Creates callers with {@code callers}. */
   public GrpcCallers(CallerFactory callers) {
     this.callers = callers;
   }

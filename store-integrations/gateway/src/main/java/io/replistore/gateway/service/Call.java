@@ -43,7 +43,6 @@ public sealed interface Call<Q extends Message, A extends Message> {
     CompletableFuture<A> respond(Q request, Caller caller);
   }
 
-  /** Opens a stream. */
   @FunctionalInterface
   interface Opener<Q, A extends Message> {
     /** Opens a stream that sends {@code responses}; returns the handler of its requests. */

@@ -62,7 +62,6 @@ public final class CallCounts {
     }
   }
 
-  /** The number of started calls. */
   public Map<MethodDescriptor<?, ?>, Long> begun() {
     return sums(begun);
   }

@@ -115,7 +115,6 @@ public final class CallLimiter implements AutoCloseable {
         });
   }
 
-  /** Opens a stream. */
   public <Q extends Message, A extends Message> Call.Requests<Q> open(
       Call.Streamed<Q, A> call, ResponseQueue<A> responses, Caller caller) {
     CallCounts.Running running = counts.begin(call);

@@ -22,7 +22,6 @@ public final class Histogram {
     this.counts = new AtomicLongArray(bounds.length + 1);
   }
 
-  /** Records one duration. */
   public void add(long nanos) {
     int bucket = 0;
     while (bucket < bounds.length && nanos > bounds[bucket] * NANOS) {

@@ -5,10 +5,8 @@ package io.replistore.gateway.service;
  * only digits and dots.
  */
 public final class Versions {
-  /** The server version. */
   public static final String SERVER = "3.6.0";
 
-  /** The cluster version. */
   public static final String CLUSTER = "3.6.0";
 
   /** The cluster version without the patch number. */

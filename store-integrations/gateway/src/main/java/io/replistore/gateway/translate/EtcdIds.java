@@ -25,7 +25,6 @@ public final class EtcdIds {
   private final Map<MemberId, Long> members = new ConcurrentHashMap<>();
   private volatile Map<MemberId, Long> given = Map.of();
 
-  /** The IDs for the member {@code self} of {@code cluster}. */
   public EtcdIds(String cluster, MemberId self) {
     this.cluster = cluster;
     this.clusterId = hash(cluster);
@@ -51,7 +50,6 @@ public final class EtcdIds {
     return id(self);
   }
 
-  /** A response header. */
   public ResponseHeader header(Header header) {
     return header(header.revision(), header.term());
   }

@@ -9,7 +9,6 @@ import java.util.Objects;
  * those of etcd.
  */
 public enum EtcdStatus {
-  /** A key is empty. */
   KEY_EMPTY(Status.INVALID_ARGUMENT, "etcdserver: key is not provided"),
   /** A put keeps the value or lease of a missing key, or an operation is empty. */
   KEY_NOT_FOUND(Status.INVALID_ARGUMENT, "etcdserver: key not found"),
@@ -46,7 +45,6 @@ public enum EtcdStatus {
   /** A response is too large; etcd has no such limit. */
   ANSWER_TOO_LARGE(
       Status.RESOURCE_EXHAUSTED, "the response is too large; set a limit and paginate"),
-  /** There is no leader. */
   NO_LEADER(Status.UNAVAILABLE, "etcdserver: no leader"),
   /** The request timed out. A write may have been committed. */
   TIMED_OUT(Status.UNAVAILABLE, "etcdserver: request timed out"),
@@ -114,7 +112,6 @@ public enum EtcdStatus {
   /** Other programs use other hash formats. */
   PASSWORD_HASHED(
       Status.INVALID_ARGUMENT, "hashed passwords are not supported; send the password itself"),
-  /** There is no such user. */
   USER_NOT_FOUND(Status.FAILED_PRECONDITION, "etcdserver: user name not found"),
   /** There is no such role. */
   ROLE_NOT_FOUND(Status.FAILED_PRECONDITION, "etcdserver: role name not found"),
@@ -138,12 +135,10 @@ public enum EtcdStatus {
     this.status = code.withDescription(text);
   }
 
-  /** The text alone. */
   public String text() {
     return Objects.requireNonNull(status.getDescription());
   }
 
-  /** Code and text. */
   public Status status() {
     return status;
   }

@@ -35,7 +35,6 @@ public final class Reads {
     }
   }
 
-  /** The requested keys. */
   public static KeyRange range(RangeRequest request) {
     check(request);
     return Wire.range(request.getKey(), request.getRangeEnd());
@@ -48,7 +47,6 @@ public final class Reads {
         && filter(request).equals(RevisionFilter.NONE);
   }
 
-  /** The revision and consistency of the read. */
   public static GetOptions getOptions(RangeRequest request) {
     return new GetOptions(
         request.getSerializable() ? ReadConsistency.SERIALIZABLE : ReadConsistency.LINEARIZABLE,

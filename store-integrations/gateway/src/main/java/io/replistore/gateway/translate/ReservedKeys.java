@@ -22,7 +22,6 @@ public final class ReservedKeys {
     return Bytes.of(highest);
   }
 
-  /** The key for {@code path}. */
   public static Bytes of(String path) {
     return FIRST.concat(Bytes.utf8(path));
   }

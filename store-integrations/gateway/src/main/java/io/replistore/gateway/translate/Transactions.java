@@ -147,7 +147,6 @@ public final class Transactions {
             .allMatch(op -> op.hasRequestRange() && op.getRequestRange().getSerializable());
   }
 
-  /** The response to a transaction. */
   public static TxnResponse response(
       KvPb.TxnRequest request, TxnResult result, ResponseHeader header) {
     TxnResponse.Builder response =

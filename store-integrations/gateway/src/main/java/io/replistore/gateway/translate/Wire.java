@@ -13,7 +13,6 @@ import io.replistore.gateway.shaded.google.protobuf.UnsafeByteOperations;
 public final class Wire {
   private Wire() {}
 
-  /** A copy of {@code bytes}. */
   public static Bytes bytes(ByteString bytes) {
     return UnsafeBytes.wrap(bytes.toByteArray());
   }

@@ -31,7 +31,6 @@ public final class Writes {
     }
   }
 
-  /** The put that is requested. */
   public static Op.Put op(PutRequest request) {
     check(request);
     Bytes key = Wire.key(request.getKey());
@@ -39,7 +38,6 @@ public final class Writes {
     return new Op.Put(key, value, options(request, PutOptions.DEFAULT));
   }
 
-  /** The delete that is requested. */
   public static Op.Delete op(DeleteRangeRequest request) {
     return new Op.Delete(
         Wire.range(request.getKey(), request.getRangeEnd()),
@@ -55,7 +53,6 @@ public final class Writes {
     return request.getPrevKv() ? options.withPrevious() : options;
   }
 
-  /** The response to a put. */
   public static PutResponse response(PutResult result, ResponseHeader header) {
     PutResponse.Builder response = PutResponse.newBuilder().setHeader(header);
     KeyValue previous = result.previous();
@@ -65,7 +62,6 @@ public final class Writes {
     return response.build();
   }
 
-  /** The response to a delete. */
   public static DeleteRangeResponse response(DeleteResult result, ResponseHeader header) {
     DeleteRangeResponse.Builder response =
         DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deleted());

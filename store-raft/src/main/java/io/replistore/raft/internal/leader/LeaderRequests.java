@@ -103,7 +103,6 @@ public final class LeaderRequests {
         || failure instanceof IndeterminateException;
   }
 
-  /** The failure for a request that has timed out. */
   StoreException timedOut() {
     return leadership.view().leader() == null
         ? leadership.noLeader()

@@ -76,7 +76,6 @@ public final class Batcher<T extends Batcher.Item<T>> {
 
   /** An element of a batch. */
   public interface Item<T> {
-    /** Its size in bytes. */
     int length();
 
     /** Whether it can be in the same batch as {@code first}. */

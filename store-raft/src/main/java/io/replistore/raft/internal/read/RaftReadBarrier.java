@@ -60,7 +60,6 @@ public final class RaftReadBarrier implements ReadBarrier {
     return served;
   }
 
-  /** The number of waiting reads. */
   public int waitingCount() {
     return reads.count();
   }

@@ -71,7 +71,6 @@ final class MessageType {
     return ALL.stream().filter(type -> type.code == code).findFirst();
   }
 
-  /** The type of a jraft request. */
   static Optional<MessageType> ofRequest(Object request) {
     return ALL.stream().filter(type -> type.request.getClass() == request.getClass()).findFirst();
   }

@@ -13,7 +13,6 @@ public final class AgesCodec {
 
   private AgesCodec() {}
 
-  /** The payload of the request. */
   public static byte[] request() {
     return new byte[] {1};
   }
@@ -23,7 +22,6 @@ public final class AgesCodec {
     return Arrays.equals(payload, request());
   }
 
-  /** The response with {@code ages}. */
   public static byte[] encode(byte[] ages) {
     return RpcCodec.encodeAttributes(Map.of(NAME, Base64.getEncoder().encodeToString(ages)));
   }

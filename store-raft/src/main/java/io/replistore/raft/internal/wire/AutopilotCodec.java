@@ -4,7 +4,6 @@ import io.replistore.api.cluster.Arrangement;
 import io.replistore.api.cluster.Arrangement.Action;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -113,18 +112,17 @@ public final class AutopilotCodec {
   public static Arrangement decodeArrangement(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     in.expectVersion("autopilot status format", FORMAT);
-    List<Member> members = new ArrayList<>();
-    for (int left = in.takeCount("members"); left > 0; left--) {
-      members.add(
-          new Member(
-              MemberChangeCodec.readId(in), in.takeString("address"), in.takeBoolean("voter")));
-    }
+    List<Member> members =
+        in.takeList(
+            "members",
+            () ->
+                new Member(
+                    MemberChangeCodec.readId(in),
+                    in.takeString("address"),
+                    in.takeBoolean("voter")));
     int wanted = in.takeInt("voters wanted");
     int canLose = in.takeInt("voters that can be lost");
-    List<MemberId> waiting = new ArrayList<>();
-    for (int left = in.takeCount("waiting"); left > 0; left--) {
-      waiting.add(MemberChangeCodec.readId(in));
-    }
+    List<MemberId> waiting = in.takeList("waiting", () -> MemberChangeCodec.readId(in));
     Arrangement arrangement =
         new Arrangement(
             members,

@@ -119,11 +119,7 @@ public final class CheckCodec {
   }
 
   private static Set<MemberId> readIds(HessianReader in) {
-    Set<MemberId> ids = new HashSet<>();
-    for (int left = in.takeCount("members"); left > 0; left--) {
-      ids.add(MemberChangeCodec.readId(in));
-    }
-    return ids;
+    return new HashSet<>(in.takeList("members", () -> MemberChangeCodec.readId(in)));
   }
 
   private static Map<MemberId, Long> readHashes(HessianReader in) {

@@ -279,21 +279,13 @@ public final class CommandCodec {
   }
 
   private static List<GrantedLease> readLeases(HessianReader in) {
-    int count = in.takeCount("leases");
-    List<GrantedLease> leases = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      leases.add(readGranted(in));
-    }
-    return leases;
+    return in.takeList("leases", () -> readGranted(in));
   }
 
   private static List<Command.Remaining> readRemaining(HessianReader in) {
-    int count = in.takeCount("checkpoints");
-    List<Command.Remaining> entries = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      entries.add(new Command.Remaining(readGranted(in), notNegative(in, "remaining time")));
-    }
-    return entries;
+    return in.takeList(
+        "checkpoints",
+        () -> new Command.Remaining(readGranted(in), notNegative(in, "remaining time")));
   }
 
   private static LeaseId readLease(HessianReader in) {

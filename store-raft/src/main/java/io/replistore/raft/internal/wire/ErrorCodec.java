@@ -272,11 +272,7 @@ final class ErrorCodec {
   }
 
   private static Set<MemberId> readIds(HessianReader in) {
-    Set<MemberId> ids = new HashSet<>();
-    for (int left = in.takeCount("members"); left > 0; left--) {
-      ids.add(readId(in));
-    }
-    return ids;
+    return new HashSet<>(in.takeList("members", () -> MemberChangeCodec.readId(in)));
   }
 
   private static MemberId readId(HessianReader in) {

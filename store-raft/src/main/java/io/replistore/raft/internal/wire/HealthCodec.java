@@ -12,7 +12,6 @@ import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
 import io.replistore.core.health.MemberState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -113,10 +112,7 @@ public final class HealthCodec {
         in.takeBoolean("leader") ? Optional.of(MemberChangeCodec.readId(in)) : Optional.empty();
     Optional<LeaderAbsence> absence =
         leader.isPresent() ? Optional.empty() : Optional.of(new LeaderAbsence.Electing());
-    List<MemberHealth> members = new ArrayList<>();
-    for (int left = in.takeCount("members"); left > 0; left--) {
-      members.add(readMember(in, isExtended));
-    }
+    List<MemberHealth> members = in.takeList("members", () -> readMember(in, isExtended));
     in.expectEnd("health");
     return new ClusterHealth(reportedBy, leader, term, absence, members);
   }

@@ -5,6 +5,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.UnsafeBytes;
 import io.replistore.api.error.CorruptionException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,6 @@ public final class HessianReader {
     this(input, 0);
   }
 
-  /** Reads {@code input} from {@code start} on. */
   HessianReader(byte[] input, int start) {
     this.input = input;
     this.at = start;
@@ -174,6 +176,15 @@ public final class HessianReader {
       throw malformed(what);
     }
     return count;
+  }
+
+  /** Reads a count, then that many elements. */
+  <T> List<T> takeList(String what, Supplier<T> element) {
+    List<T> elements = new ArrayList<>();
+    for (int left = takeCount(what); left > 0; left--) {
+      elements.add(element.get());
+    }
+    return elements;
   }
 
   /** Reads the leading format version. */

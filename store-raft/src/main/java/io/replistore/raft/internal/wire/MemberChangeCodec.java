@@ -5,7 +5,6 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberChange;
 import io.replistore.core.members.MemberEntry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -144,11 +143,10 @@ public final class MemberChangeCodec {
   }
 
   private static MemberChange.Bootstrap readBootstrap(HessianReader in, long clusterId) {
-    int count = in.takeCount("members");
-    List<MemberEntry> members = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      members.add(new MemberEntry(readId(in), readAddress(in), in.takeBoolean("voter flag")));
-    }
+    List<MemberEntry> members =
+        in.takeList(
+            "members",
+            () -> new MemberEntry(readId(in), readAddress(in), in.takeBoolean("voter flag")));
     if (members.isEmpty()) {
       throw HessianReader.malformed("members");
     }

@@ -22,7 +22,6 @@ public record MemberSettings(
     Duration patience,
     boolean neverVotes,
     boolean leaves) {
-  /** The maximum number of voters. */
   public static final int VOTERS_MAX = 7;
 
   /** The maximum length of a zone name. */

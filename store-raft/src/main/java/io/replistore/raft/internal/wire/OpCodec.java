@@ -16,10 +16,8 @@ import io.replistore.api.kv.RevisionFilter;
 import io.replistore.api.kv.Sort;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +129,7 @@ final class OpCodec {
     if (depth > DEPTH_MAX) {
       throw HessianReader.malformed("transaction depth");
     }
-    List<Compare> compares = readList(in, "compares", () -> readCompare(in));
+    List<Compare> compares = in.takeList("compares", () -> readCompare(in));
     return new TxnRequest(compares, readOps(in, depth), readOps(in, depth));
   }
 
@@ -143,12 +141,7 @@ final class OpCodec {
   }
 
   private static List<Op> readOps(HessianReader in, int depth) {
-    int count = in.takeCount("operations");
-    List<Op> ops = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      ops.add(readOp(in, depth));
-    }
-    return ops;
+    return in.takeList("operations", () -> readOp(in, depth));
   }
 
   private static void writeOp(HessianWriter out, Op op, int depth) {
@@ -216,17 +209,9 @@ final class OpCodec {
 
   static WriteCondition readCondition(HessianReader in) {
     return new WriteCondition(
-        readList(in, "compares", () -> readCompare(in)),
-        readList(in, "leases", () -> LeaseId.of(in.takeLong("lease"))),
-        readList(in, "ranges", () -> readRange(in)));
-  }
-
-  private static <T> List<T> readList(HessianReader in, String what, Supplier<T> element) {
-    List<T> elements = new ArrayList<>();
-    for (int left = in.takeCount(what); left > 0; left--) {
-      elements.add(element.get());
-    }
-    return elements;
+        in.takeList("compares", () -> readCompare(in)),
+        in.takeList("leases", () -> LeaseId.of(in.takeLong("lease"))),
+        in.takeList("ranges", () -> readRange(in)));
   }
 
   private static void writeCompare(HessianWriter out, Compare compare) {

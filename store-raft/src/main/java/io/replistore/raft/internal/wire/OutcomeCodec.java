@@ -192,12 +192,7 @@ public final class OutcomeCodec {
   }
 
   private static List<KeyValue> readAll(HessianReader in) {
-    int count = in.takeCount("entries");
-    List<KeyValue> entries = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      entries.add(readOne(in));
-    }
-    return entries;
+    return in.takeList("entries", () -> readOne(in));
   }
 
   private static void write(HessianWriter out, KeyValue entry) {
@@ -217,12 +212,7 @@ public final class OutcomeCodec {
   }
 
   private static List<Bytes> readKeys(HessianReader in) {
-    int count = in.takeCount("keys");
-    List<Bytes> keys = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      keys.add(in.takeBytes("key"));
-    }
-    return keys;
+    return in.takeList("keys", () -> in.takeBytes("key"));
   }
 
   private static LeaseId readLease(HessianReader in) {

@@ -18,7 +18,6 @@ public record ReportResponse(
     boolean isRequesterRemoved,
     boolean isRequesterReplaced,
     Optional<MemberState> state) {
-  /** A response without a state. */
   public ReportResponse(MemberReport report, boolean isRequesterRemoved) {
     this(report, isRequesterRemoved, false, Optional.empty());
   }

@@ -4,7 +4,6 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,6 @@ public final class RpcCodec {
 
   private RpcCodec() {}
 
-  /** The request type. */
   public enum Kind {
     /** Propose the command in the payload, and respond with its outcome. */
     PROPOSE,
@@ -138,7 +136,6 @@ public final class RpcCodec {
     }
   }
 
-  /** A response. */
   public sealed interface Response {
     /** The request succeeded, with the result in {@code payload}. */
     record Done(Payload payload) implements Response {}
@@ -267,11 +264,7 @@ public final class RpcCodec {
   public static List<byte[]> decodeAll(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
     in.expectVersion("batch format", FORMAT);
-    int count = in.takeCount("several");
-    List<byte[]> all = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      all.add(in.takeArray("batch element"));
-    }
+    List<byte[]> all = in.takeList("several", () -> in.takeArray("batch element"));
     in.expectEnd("several");
     return all;
   }
@@ -351,7 +344,6 @@ public final class RpcCodec {
     }
   }
 
-  /** Encodes a member and its address. */
   public static byte[] encodeAddress(MemberId member, String address) {
     return new HessianWriter(128)
         .putInt(FORMAT)

@@ -11,7 +11,6 @@ final class Callers {
 
   private Callers() {}
 
-  /** A thread for each of {@code count} callers. */
   static ExecutorService threads(int count) {
     return Boolean.getBoolean(VIRTUAL) ? virtual() : Executors.newFixedThreadPool(count);
   }

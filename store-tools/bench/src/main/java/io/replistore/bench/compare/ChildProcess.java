@@ -57,12 +57,10 @@ final class ChildProcess implements AutoCloseable {
     return process.toHandle();
   }
 
-  /** The process's stdin. */
   BufferedWriter input() {
     return process.outputWriter(UTF_8);
   }
 
-  /** The process's stdout. */
   BufferedReader output() {
     return process.inputReader(UTF_8);
   }

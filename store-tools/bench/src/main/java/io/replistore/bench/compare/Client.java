@@ -13,7 +13,6 @@ interface Client extends AutoCloseable {
   /** Writes one key, and returns its new revision. */
   long put(byte[] key, byte[] value) throws Exception;
 
-  /** Writes one key. */
   CompletableFuture<?> putAsync(byte[] key, byte[] value);
 
   /** Writes all keys in one transaction. */
@@ -40,13 +39,10 @@ interface Client extends AutoCloseable {
   /** Grants a lease of an hour. */
   long grant() throws Exception;
 
-  /** Renews a lease. */
   void keepAlive(long lease) throws Exception;
 
-  /** Renews a lease. */
   CompletableFuture<?> keepAliveAsync(long lease);
 
-  /** Revokes a lease. */
   void revoke(long lease) throws Exception;
 
   /** Acquires and releases an uncontended lock. */

@@ -54,7 +54,6 @@ final class SystemMetrics {
         / 1e9;
   }
 
-  /** The resident memory of these processes. */
   static long residentBytes(List<ProcessHandle> processes) throws IOException {
     long bytes = 0;
     for (ProcessHandle process : processes) {

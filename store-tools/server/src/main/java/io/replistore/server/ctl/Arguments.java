@@ -64,7 +64,6 @@ final class Arguments {
     return equals < 0 ? 1 : 0;
   }
 
-  /** The word at {@code index}. */
   String word(int index, String what) {
     if (index >= words.size()) {
       throw new CtlException(what + " is missing");

@@ -43,7 +43,6 @@ public final class CancellableFuture<T> extends CompletableFuture<T> {
     return whole;
   }
 
-  /** Maps the result. */
   public <R> CancellableFuture<R> map(Function<? super T, R> function) {
     CancellableFuture<R> mapped = new CancellableFuture<>();
     mapped.cancelWith(this);

@@ -31,10 +31,8 @@ public final class ResponseQueue<A extends Message> {
      */
     boolean isReady();
 
-    /** Sends a response. */
     void send(A response);
 
-    /** Ends the stream. */
     void end(Status status);
   }
 
