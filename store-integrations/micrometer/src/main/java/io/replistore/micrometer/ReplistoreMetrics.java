@@ -48,7 +48,7 @@ public final class ReplistoreMetrics implements MeterBinder, AutoCloseable {
   @Override
   public void bindTo(MeterRegistry registry) {
     MetricsCache metrics = new MetricsCache(store);
-    new MemberMeters(metrics, tags).bindTo(registry);
+    new MemberMeters(metrics, registry, tags).bind();
     FollowerMeters followers = new FollowerMeters(store.cluster().self(), metrics, registry, tags);
     subscriptions.add(store.cluster().addMembershipListener(followers));
     subscriptions.add(store.monitoring().addTimingListener(new TimingMeters(registry, tags)));

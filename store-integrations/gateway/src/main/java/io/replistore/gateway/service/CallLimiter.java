@@ -49,7 +49,7 @@ public final class CallLimiter implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Creates a gate.
+   * Creates a limiter.
    *
    * @param callsMax the limit on concurrent streams, and separately on lock waiters and on other
    *     calls
@@ -129,8 +129,7 @@ public final class CallLimiter implements AutoCloseable {
         caller.needsLeader() ? absence.onAbsence(() -> responses.fail(noLeader())) : () -> {};
     Call.Requests<Q> requests = call.opener().open(responses, caller);
     open.add(responses);
-    return new Counted<>(
-        new Admitted<>(requests, responses, caller), responses, List.of(place, need), running);
+    return new Admitted<>(requests, responses, caller, List.of(place, need), running);
   }
 
   /**
@@ -196,16 +195,30 @@ public final class CallLimiter implements AutoCloseable {
     }
   }
 
-  /** Checks each request of a stream. */
+  private static RuntimeException noLeader() {
+    return EtcdStatus.NO_LEADER.exception();
+  }
+
+  /** Checks each request of a stream, and frees its slot when it closes. */
   private final class Admitted<Q extends Message> implements Call.Requests<Q> {
     private final Call.Requests<Q> requests;
     private final ResponseQueue<?> responses;
     private final Caller caller;
+    private final List<Subscription> held;
+    private final CallCounts.Running running;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    Admitted(Call.Requests<Q> requests, ResponseQueue<?> responses, Caller caller) {
+    Admitted(
+        Call.Requests<Q> requests,
+        ResponseQueue<?> responses,
+        Caller caller,
+        List<Subscription> held,
+        CallCounts.Running running) {
       this.requests = requests;
       this.responses = responses;
       this.caller = caller;
+      this.held = held;
+      this.running = running;
     }
 
     @Override
@@ -219,44 +232,6 @@ public final class CallLimiter implements AutoCloseable {
               })
           // A client that sends without reading would fill the heap with responses.
           .thenCompose(done -> responses.whenRead());
-    }
-
-    @Override
-    public void onLast() {
-      requests.onLast();
-    }
-
-    @Override
-    public void onClosed() {
-      requests.onClosed();
-    }
-  }
-
-  private static RuntimeException noLeader() {
-    return EtcdStatus.NO_LEADER.exception();
-  }
-
-  private final class Counted<Q> implements Call.Requests<Q> {
-    private final Call.Requests<Q> requests;
-    private final ResponseQueue<?> responses;
-    private final List<Subscription> held;
-    private final CallCounts.Running running;
-    private final AtomicBoolean isClosed = new AtomicBoolean();
-
-    Counted(
-        Call.Requests<Q> requests,
-        ResponseQueue<?> responses,
-        List<Subscription> held,
-        CallCounts.Running running) {
-      this.requests = requests;
-      this.responses = responses;
-      this.held = held;
-      this.running = running;
-    }
-
-    @Override
-    public CompletableFuture<?> next(Q request) {
-      return requests.next(request);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.wire;
 
+import static io.replistore.raft.internal.wire.MemberChangeCodec.readId;
+
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.AnswerTooLargeException;
@@ -272,10 +274,6 @@ final class ErrorCodec {
   }
 
   private static Set<MemberId> readIds(HessianReader in) {
-    return new HashSet<>(in.takeList("members", () -> MemberChangeCodec.readId(in)));
-  }
-
-  private static MemberId readId(HessianReader in) {
-    return MemberChangeCodec.readId(in);
+    return new HashSet<>(in.takeList("members", () -> readId(in)));
   }
 }
