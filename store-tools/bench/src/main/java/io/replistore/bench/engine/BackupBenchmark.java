@@ -94,6 +94,7 @@ public class BackupBenchmark {
     directory.close();
   }
 
+  /** Writes a backup. */
   @Benchmark
   public BackupResult backup() {
     return store.maintenance().backup(file, o -> o.bytesPerSecondMax(Long.MAX_VALUE));

@@ -31,11 +31,12 @@ import org.rocksdb.RocksDBException;
 public class GetBenchmark {
   private static final int HOT_KEYS = 1_000;
 
+  /** The store. */
   @State(Scope.Benchmark)
   public static class Loaded {
-    final Bytes[] keys = Dataset.keys(Dataset.KEYS);
+    private final Bytes[] keys = Dataset.keys(Dataset.KEYS);
     private ScratchDirectory directory;
-    ReplicatedStore store;
+    private ReplicatedStore store;
 
     /** Loads and reopens the store, so that all data is on disk and the cache is empty. */
     @Setup(Level.Trial)
@@ -61,8 +62,8 @@ public class GetBenchmark {
   /** RocksDB with the same data. */
   @State(Scope.Benchmark)
   public static class Bare {
-    final byte[][] keys = new byte[Dataset.KEYS][];
-    BareRocksDb db;
+    private final byte[][] keys = new byte[Dataset.KEYS][];
+    private BareRocksDb db;
 
     @Setup(Level.Trial)
     public void setUp() throws RocksDBException {
