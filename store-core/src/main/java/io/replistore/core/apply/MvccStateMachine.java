@@ -70,7 +70,6 @@ public final class MvccStateMachine implements StateMachine {
     appliedTerm = meta.appliedTerm();
   }
 
-  /** The cluster's members. */
   public MemberTableHolder members() {
     return members.holder();
   }

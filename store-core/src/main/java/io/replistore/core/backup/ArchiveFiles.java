@@ -32,7 +32,6 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
    * @param nextFile the incremental backup that follows the gap
    */
   public record Gap(Revision after, Revision through, String nextFile) {
-    /** Describes the gap. */
     public String text() {
       return after.equals(Revision.ZERO)
           ? "the full backup before " + nextFile + " is missing"
@@ -41,7 +40,6 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
     }
   }
 
-  /** Describes the cluster. */
   public ArchivedCluster summary() {
     List<ArchiveFile> timeline = timeline();
     ArchiveFile newest = files.get(0);

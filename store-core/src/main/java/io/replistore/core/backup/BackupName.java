@@ -27,7 +27,6 @@ public record BackupName(String cluster, Instant time, boolean isWhole) {
   private static final Pattern NAME =
       Pattern.compile("(.+)-([0-9]{8}T[0-9]{6}\\.[0-9]{3}Z)\\.(backup|changes)");
 
-  /** The name as text. */
   public String text() {
     return cluster + "-" + TIME.format(time) + (isWhole ? ".backup" : ".changes");
   }

@@ -24,7 +24,6 @@ public final class ThrottledOutput extends FilterOutputStream {
     void accept(long nanos) throws InterruptedException;
   }
 
-  /** Writes to {@code out}, at most {@code bytesPerSecond}. */
   public ThrottledOutput(OutputStream out, long bytesPerSecond) {
     this(out, bytesPerSecond, System::nanoTime, TimeUnit.NANOSECONDS::sleep);
   }

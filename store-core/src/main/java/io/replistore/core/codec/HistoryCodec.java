@@ -63,7 +63,6 @@ public final class HistoryCodec {
     return end == null ? new byte[] {PART + 1} : escaped(end, 0);
   }
 
-  /** Extracts the user key from {@code encoded}. */
   public static Bytes decodeKey(byte[] encoded) {
     checkKey(encoded);
     int end = encoded.length - SUFFIX;
@@ -78,7 +77,6 @@ public final class HistoryCodec {
     return UnsafeBytes.wrap(length == key.length ? key : Arrays.copyOf(key, length));
   }
 
-  /** Extracts the mod revision from {@code encoded}. */
   public static long mod(byte[] encoded) {
     checkKey(encoded);
     return ~BigEndian.getLong(encoded, encoded.length - 8);
@@ -98,7 +96,6 @@ public final class HistoryCodec {
         && Arrays.equals(encoded, 0, encoded.length - 8, other, 0, other.length - 8);
   }
 
-  /** Encodes a put. */
   public static byte[] encodePut(int sub, long create, long version, long lease, int valueLength) {
     byte[] value = new byte[LENGTH];
     value[0] = Layout.VERSION;

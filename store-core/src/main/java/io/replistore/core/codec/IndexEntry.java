@@ -42,13 +42,11 @@ public record IndexEntry(
         version.value());
   }
 
-  /** The entry as the API shows it. */
   public KeyValue toKeyValue(Bytes key, Bytes withValue) {
     return new KeyValue(
         key, withValue, Revision.of(create), Revision.of(mod), version, LeaseId.of(lease));
   }
 
-  /** A copy without the inline value. */
   public IndexEntry withoutValue() {
     return value == null
         ? this

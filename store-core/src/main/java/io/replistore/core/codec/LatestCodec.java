@@ -29,7 +29,6 @@ public final class LatestCodec {
 
   private LatestCodec() {}
 
-  /** The key of {@code key} in the table. */
   public static byte[] key(Bytes key) {
     byte[] k = UnsafeBytes.array(key);
     byte[] encoded = new byte[1 + k.length];

@@ -30,7 +30,6 @@ public final class LeaseCodec {
    */
   public record Entry(long ttlMillis, long remainingMillis, long grantedIndex) {}
 
-  /** The key of lease {@code id}. */
   public static byte[] key(long id) {
     return prefixed(LEASES, id, 0);
   }
@@ -45,14 +44,12 @@ public final class LeaseCodec {
     return new byte[] {LEASES + 1};
   }
 
-  /** Extracts the lease ID from {@code key}. */
   public static long id(byte[] key) {
     Layout.checkPart(key, LEASES, ID_END, "a lease key");
     Layout.checkExactLength(key, ID_END, "a lease key");
     return BigEndian.getLong(key, 1);
   }
 
-  /** The value of a lease. */
   public static byte[] encode(Entry lease) {
     byte[] value = new byte[VALUE_LENGTH];
     value[0] = Layout.VERSION;
@@ -62,7 +59,6 @@ public final class LeaseCodec {
     return value;
   }
 
-  /** The lease in {@code value}. */
   public static Entry decode(byte[] value) {
     Layout.checkExact(value, VALUE_LENGTH, "a lease");
     return new Entry(
@@ -77,7 +73,6 @@ public final class LeaseCodec {
     return encoded;
   }
 
-  /** The value of every attachment. */
   public static byte[] attachmentValue() {
     return NOTHING;
   }
@@ -93,7 +88,6 @@ public final class LeaseCodec {
     return id == -1L ? new byte[] {ATTACHMENTS + 1} : prefixed(ATTACHMENTS, id + 1, 0);
   }
 
-  /** Extracts the user key from {@code attachment}. */
   public static Bytes attachedKey(byte[] attachment) {
     Layout.checkPart(attachment, ATTACHMENTS, ID_END + 1, "an attachment");
     return UnsafeBytes.wrap(Arrays.copyOfRange(attachment, ID_END, attachment.length));

@@ -180,7 +180,6 @@ public final class MembersCodec {
     out.put((byte) (flag ? 1 : 0));
   }
 
-  /** The table in {@code value}. */
   public static MemberTable decode(byte[] value) {
     int version = Layout.versionOf(value, FORMAT_3_VERSION, "the member table");
     ByteBuffer in = ByteBuffer.wrap(value, 1, value.length - 1);

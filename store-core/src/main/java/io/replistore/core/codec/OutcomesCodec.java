@@ -48,7 +48,6 @@ public final class OutcomesCodec {
     return new byte[] {PART + 1};
   }
 
-  /** Extracts the log index from {@code key}. */
   public static long index(byte[] key) {
     Layout.checkPart(key, PART, KEY_LENGTH, "an outcome record key");
     Layout.checkExactLength(key, KEY_LENGTH, "an outcome record key");
@@ -88,7 +87,6 @@ public final class OutcomesCodec {
     return at + length(outcome.kind());
   }
 
-  /** The outcomes in {@code value}. */
   public static Outcomes decode(byte[] value) {
     Layout.check(value, HEAD_LENGTH, "an outcome record");
     List<RememberedOutcome> outcomes = new ArrayList<>();

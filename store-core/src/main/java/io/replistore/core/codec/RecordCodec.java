@@ -37,7 +37,6 @@ public final class RecordCodec {
   public record Entry(
       boolean tombstone, Bytes key, long create, long version, long lease, Bytes value) {}
 
-  /** A put of {@code value}. */
   public static byte[] encodePut(
       long superseded, Bytes key, long create, long version, long lease, Bytes value) {
     byte[] k = UnsafeBytes.array(key);
@@ -55,7 +54,6 @@ public final class RecordCodec {
     return record;
   }
 
-  /** A delete. */
   public static byte[] encodeTombstone(long superseded, Bytes key) {
     byte[] k = UnsafeBytes.array(key);
     byte[] record = new byte[TOMBSTONE_HEADER + k.length];
@@ -67,7 +65,6 @@ public final class RecordCodec {
     return record;
   }
 
-  /** Whether {@code record} is a delete. */
   public static boolean isTombstone(byte[] record) {
     Layout.check(record, TOMBSTONE_HEADER, "a revision record");
     return record[1] == TOMBSTONE;
@@ -83,7 +80,6 @@ public final class RecordCodec {
     return superseded;
   }
 
-  /** The key that {@code record} changes. */
   public static Bytes key(byte[] record) {
     int header = isTombstone(record) ? TOMBSTONE_HEADER : PUT_HEADER;
     return UnsafeBytes.wrap(Arrays.copyOfRange(record, header, header + keyLength(record)));

@@ -30,7 +30,6 @@ public record RememberedOutcome(
    */
   public record Id(long session, long sequence) {}
 
-  /** The possible outcomes of a command. */
   public enum Kind {
     /** Applied; it created {@link RememberedOutcome#revision()}. */
     CHANGED(1, false),

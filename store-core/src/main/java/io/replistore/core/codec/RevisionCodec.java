@@ -22,13 +22,11 @@ public final class RevisionCodec {
     return encode(main, 0);
   }
 
-  /** The main revision in {@code key}. */
   public static long main(byte[] key) {
     Layout.checkExactLength(key, LENGTH, "a revision key");
     return BigEndian.getLong(key, 0);
   }
 
-  /** The sub revision in {@code key}. */
   public static int sub(byte[] key) {
     Layout.checkExactLength(key, LENGTH, "a revision key");
     return BigEndian.getInt(key, 8);

@@ -25,10 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     its value right after the compact revision
  */
 public record StoreSize(long latestBytes, long supersededBytes, long compactedBytes) {
-  /** Nothing. */
   public static final StoreSize EMPTY = new StoreSize(0, 0, 0);
 
-  /** What a lease counts. */
   public static final long LEASE_BYTES = 64;
 
   private static final long VERSION_OVERHEAD_BYTES = 256;

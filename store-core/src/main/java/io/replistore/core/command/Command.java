@@ -149,7 +149,6 @@ public sealed interface Command {
    * @param leases each gets its own revision if it has keys
    */
   record LeaseExpire(List<GrantedLease> leases) implements Command {
-    /** Copies {@code leases}. */
     public LeaseExpire {
       leases = List.copyOf(leases);
     }
@@ -162,7 +161,6 @@ public sealed interface Command {
    * @param entries the leases and their remaining TTLs
    */
   record LeaseCheckpoint(List<Remaining> entries) implements Command {
-    /** Copies {@code entries}. */
     public LeaseCheckpoint {
       entries = List.copyOf(entries);
     }

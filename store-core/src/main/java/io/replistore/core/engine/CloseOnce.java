@@ -1,22 +1,21 @@
 package io.replistore.core.engine;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Closes something exactly once. Later calls also return only when the closing is complete, except
  * on a thread that the closing itself may be waiting for.
  */
 final class CloseOnce {
-  private final CountDownLatch done = new CountDownLatch(1);
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
   private final Runnable action;
   private final BooleanSupplier isWaitedFor;
 
-  /** Guarded by this. */
-  private boolean begun;
-
-  /** The thread that runs the action. The action may call {@link #run} again. Guarded by this. */
-  private Thread closer = Thread.currentThread();
+  /** The thread that runs the action, once begun. The action may call {@link #run} again. */
+  private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
 
   /**
    * Wraps a close action.
@@ -29,9 +28,8 @@ final class CloseOnce {
     this.isWaitedFor = isWaitedFor;
   }
 
-  /** Whether closing has started. */
-  synchronized boolean hasBegun() {
-    return begun;
+  boolean hasBegun() {
+    return closer.get() != null;
   }
 
   /**
@@ -39,42 +37,14 @@ final class CloseOnce {
    * flag stays set.
    */
   void run() {
-    if (begin()) {
+    if (closer.compareAndSet(null, Thread.currentThread())) {
       try {
         action.run();
       } finally {
-        done.countDown();
+        done.complete(null);
       }
-    } else if (!isCloser() && !isWaitedFor.getAsBoolean()) {
-      awaitDone();
-    }
-  }
-
-  private synchronized boolean begin() {
-    if (begun) {
-      return false;
-    }
-    begun = true;
-    closer = Thread.currentThread();
-    return true;
-  }
-
-  private synchronized boolean isCloser() {
-    return closer == Thread.currentThread();
-  }
-
-  private void awaitDone() {
-    boolean interrupted = false;
-    while (true) {
-      try {
-        done.await();
-        break;
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    } else if (closer.get() != Thread.currentThread() && !isWaitedFor.getAsBoolean()) {
+      done.join();
     }
   }
 }

@@ -3,7 +3,6 @@ package io.replistore.core.engine;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
-import io.replistore.api.Result;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.EmptyKeyException;
@@ -19,7 +18,6 @@ import io.replistore.api.kv.PutOptions;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.kv.RangeResult;
-import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.request.BlockingCalls;
 import io.replistore.core.engine.request.Callbacks;
 import io.replistore.core.engine.request.LocalReader;
@@ -27,7 +25,6 @@ import io.replistore.core.engine.request.RangeStream;
 import io.replistore.core.engine.request.RequestProposer;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -48,16 +45,14 @@ final class EngineKeyValueStore implements KeyValueStore {
   @Override
   public PutResult put(Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
     Objects.requireNonNull(value, NO_VALUE);
-    return BlockingCalls.result(
-        BlockingCalls.forOutcome(requests.put(key, value, options.apply(PutOptions.DEFAULT))),
-        PutResult.class);
+    return BlockingCalls.forWrite(
+        requests.put(key, value, options.apply(PutOptions.DEFAULT)), PutResult.class);
   }
 
   @Override
   public PutResult touch(Bytes key, UnaryOperator<PutOptions> options) {
-    return BlockingCalls.result(
-        BlockingCalls.forOutcome(requests.put(key, null, options.apply(PutOptions.DEFAULT))),
-        PutResult.class);
+    return BlockingCalls.forWrite(
+        requests.put(key, null, options.apply(PutOptions.DEFAULT)), PutResult.class);
   }
 
   @Override
@@ -103,16 +98,14 @@ final class EngineKeyValueStore implements KeyValueStore {
 
   @Override
   public DeleteResult delete(KeyRange range, UnaryOperator<DeleteOptions> options) {
-    return BlockingCalls.result(
-        BlockingCalls.forOutcome(requests.delete(range, options.apply(DeleteOptions.DEFAULT))),
-        DeleteResult.class);
+    return BlockingCalls.forWrite(
+        requests.delete(range, options.apply(DeleteOptions.DEFAULT)), DeleteResult.class);
   }
 
   @Override
   public CompactResult compact(Revision revision, UnaryOperator<CompactOptions> options) {
-    return BlockingCalls.result(
-        BlockingCalls.forOutcome(requests.compact(revision, options.apply(CompactOptions.DEFAULT))),
-        CompactResult.class);
+    return BlockingCalls.forWrite(
+        requests.compact(revision, options.apply(CompactOptions.DEFAULT)), CompactResult.class);
   }
 
   private void checkKey(Bytes key) {
@@ -138,13 +131,13 @@ final class EngineKeyValueStore implements KeyValueStore {
     public CompletableFuture<PutResult> put(
         Bytes key, Bytes value, UnaryOperator<PutOptions> options) {
       Objects.requireNonNull(value, NO_VALUE);
-      return outcome(
+      return callbacks.afterWrite(
           () -> requests.put(key, value, options.apply(PutOptions.DEFAULT)), PutResult.class);
     }
 
     @Override
     public CompletableFuture<PutResult> touch(Bytes key, UnaryOperator<PutOptions> options) {
-      return outcome(
+      return callbacks.afterWrite(
           () -> requests.put(key, null, options.apply(PutOptions.DEFAULT)), PutResult.class);
     }
 
@@ -179,21 +172,16 @@ final class EngineKeyValueStore implements KeyValueStore {
     @Override
     public CompletableFuture<DeleteResult> delete(
         KeyRange range, UnaryOperator<DeleteOptions> options) {
-      return outcome(
+      return callbacks.afterWrite(
           () -> requests.delete(range, options.apply(DeleteOptions.DEFAULT)), DeleteResult.class);
     }
 
     @Override
     public CompletableFuture<CompactResult> compact(
         Revision revision, UnaryOperator<CompactOptions> options) {
-      return outcome(
+      return callbacks.afterWrite(
           () -> requests.compact(revision, options.apply(CompactOptions.DEFAULT)),
           CompactResult.class);
-    }
-
-    private <T extends Result> CompletableFuture<T> outcome(
-        Supplier<CompletableFuture<Outcome>> change, Class<T> type) {
-      return callbacks.after(change, outcome -> BlockingCalls.result(outcome, type));
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.replistore.core.engine;
 
 import io.replistore.api.KeyRange;
-import io.replistore.api.Result;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.StoreException;
@@ -89,8 +88,7 @@ final class EngineLeases implements Leases {
 
   @Override
   public Lease grant(LeaseId id, Duration ttl) {
-    return BlockingCalls.result(
-        BlockingCalls.forOutcome(requests.grant(id, ttl, timeout)), Lease.class);
+    return BlockingCalls.forWrite(requests.grant(id, ttl, timeout), Lease.class);
   }
 
   @Override
@@ -100,8 +98,7 @@ final class EngineLeases implements Leases {
 
   @Override
   public LeaseRevoked revoke(LeaseId id, KeyRange within) {
-    return BlockingCalls.result(
-        BlockingCalls.forOutcome(requests.revoke(id, within, timeout)), LeaseRevoked.class);
+    return BlockingCalls.forWrite(requests.revoke(id, within, timeout), LeaseRevoked.class);
   }
 
   @Override
@@ -111,35 +108,32 @@ final class EngineLeases implements Leases {
   }
 
   private CompletableFuture<Lease> renew(LeaseId id) {
-    StoreException rejection = state.serving().rejection();
-    return rejection == null
-        ? measured(
-            Operation.LEASE_KEEP_ALIVE,
-            admissions.renewals,
-            () -> readYourWrites.renewal(authority.keepAlive(id, timeout), RENEWAL_TIMEOUT))
-        : CompletableFuture.failedFuture(rejection);
+    return ask(
+        Operation.LEASE_KEEP_ALIVE,
+        admissions.renewals,
+        () -> readYourWrites.renewal(authority.keepAlive(id, timeout), RENEWAL_TIMEOUT));
+  }
+
+  private CompletableFuture<LeaseStatus> status(LeaseId id) {
+    return ask(
+        Operation.LEASE_TIME_TO_LIVE,
+        admissions.questions,
+        () -> readYourWrites.result(authority.timeToLive(id, timeout), timeout));
   }
 
   /** Queries the lease authority, unless the store has stopped serving. */
-  private <T extends Result> CompletableFuture<T> query(Supplier<CompletableFuture<T>> question) {
+  private <T> CompletableFuture<T> ask(
+      Operation operation, InFlightLimit inFlight, Supplier<CompletableFuture<T>> request) {
     StoreException rejection = state.serving().rejection();
     return rejection == null
-        ? measured(
-            Operation.LEASE_TIME_TO_LIVE,
-            admissions.questions,
-            () -> readYourWrites.result(question.get(), timeout))
+        ? state.timings().measureLater(operation, () -> inFlight.admit(request))
         : CompletableFuture.failedFuture(rejection);
-  }
-
-  private <T> CompletableFuture<T> measured(
-      Operation operation, InFlightLimit inFlight, Supplier<CompletableFuture<T>> request) {
-    return state.timings().measureLater(operation, () -> inFlight.admit(request));
   }
 
   @Override
   public LeaseStatus timeToLive(LeaseId id) {
     Objects.requireNonNull(id, "id");
-    return BlockingCalls.forRead(query(() -> authority.timeToLive(id, timeout)), timeout);
+    return BlockingCalls.forRead(status(id), timeout);
   }
 
   /** Every member has the keys of all leases, so this needs no request to the leader. */
@@ -203,9 +197,7 @@ final class EngineLeases implements Leases {
 
     @Override
     public CompletableFuture<Lease> grant(LeaseId id, Duration ttl) {
-      return callbacks.after(
-          () -> requests.grant(id, ttl, timeout),
-          outcome -> BlockingCalls.result(outcome, Lease.class));
+      return callbacks.afterWrite(() -> requests.grant(id, ttl, timeout), Lease.class);
     }
 
     @Override
@@ -215,9 +207,7 @@ final class EngineLeases implements Leases {
 
     @Override
     public CompletableFuture<LeaseRevoked> revoke(LeaseId id, KeyRange within) {
-      return callbacks.after(
-          () -> requests.revoke(id, within, timeout),
-          outcome -> BlockingCalls.result(outcome, LeaseRevoked.class));
+      return callbacks.afterWrite(() -> requests.revoke(id, within, timeout), LeaseRevoked.class);
     }
 
     @Override
@@ -229,8 +219,7 @@ final class EngineLeases implements Leases {
     @Override
     public CompletableFuture<LeaseStatus> timeToLive(LeaseId id) {
       Objects.requireNonNull(id, "id");
-      return callbacks.after(
-          () -> query(() -> authority.timeToLive(id, timeout)), Function.identity());
+      return callbacks.after(() -> status(id), Function.identity());
     }
 
     @Override

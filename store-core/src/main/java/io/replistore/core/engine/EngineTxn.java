@@ -77,8 +77,7 @@ final class EngineTxn implements Txn {
                   return reader.txn(request);
                 });
       }
-      return BlockingCalls.result(
-          BlockingCalls.forOutcome(requests.txn(request, options)), TxnResult.class);
+      return BlockingCalls.forWrite(requests.txn(request, options), TxnResult.class);
     }
 
     CompletableFuture<TxnResult> commitAsync(
@@ -95,9 +94,7 @@ final class EngineTxn implements Txn {
                         () -> reader.whenReady(options.consistency(), timeout),
                         (ready, use) -> reader.txn(request, use)));
       }
-      return callbacks.after(
-          () -> requests.txn(request, options),
-          outcome -> BlockingCalls.result(outcome, TxnResult.class));
+      return callbacks.afterWrite(() -> requests.txn(request, options), TxnResult.class);
     }
   }
 }

@@ -120,7 +120,6 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
    */
   public record Load(int readsForRevision, int watchers) {}
 
-  /** A store over {@code state}. */
   public StoreEngine(LocalState state, Seams seams) {
     this.state = state;
     this.seams = seams;

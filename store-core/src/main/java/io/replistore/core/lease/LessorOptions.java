@@ -37,7 +37,6 @@ public record LessorOptions(
     int inheritedPerSecondMax,
     int waitingRenewalsMax) {
 
-  /** The options that a store uses by default. */
   public static final LessorOptions DEFAULT =
       new LessorOptions(
           Duration.ofMillis(100),
@@ -71,7 +70,6 @@ public record LessorOptions(
     requirePositive("waitingRenewalsMax", waitingRenewalsMax);
   }
 
-  /** These options with another tick. */
   public LessorOptions withTick(Duration tick) {
     return new LessorOptions(
         tick,

@@ -73,7 +73,6 @@ public final class Compactor {
 
   private record Waiter(long revision, CompletableFuture<Void> done) {}
 
-  /** A compactor that works on {@code executor}. */
   public Compactor(MvccStore store, Executor executor) {
     this(store, executor, PART_BATCHES);
   }

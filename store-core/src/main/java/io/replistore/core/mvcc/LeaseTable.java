@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseTable {
   private final Map<LeaseId, LeaseCodec.Entry> leases = new ConcurrentHashMap<>();
 
-  /** A table with the leases in {@code view}. */
   public LeaseTable(ReadView view) {
     reload(view);
   }
@@ -58,17 +57,14 @@ public final class LeaseTable {
     return lease == null ? null : LeaseCodec.decode(lease);
   }
 
-  /** The lease {@code id}, or null if there is none. */
   public LeaseCodec.@Nullable Entry get(LeaseId id) {
     return leases.get(id);
   }
 
-  /** Whether lease {@code id} exists. */
   public boolean contains(LeaseId id) {
     return leases.containsKey(id);
   }
 
-  /** How many leases there are. */
   public int size() {
     return leases.size();
   }

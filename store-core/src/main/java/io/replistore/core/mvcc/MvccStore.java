@@ -81,7 +81,6 @@ public final class MvccStore implements AutoCloseable {
     return published.meta();
   }
 
-  /** How many changes were made so far. */
   public ChangeCounts counts() {
     return counts;
   }

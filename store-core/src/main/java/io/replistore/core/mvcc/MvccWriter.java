@@ -82,7 +82,6 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return compactRevision;
   }
 
-  /** Whether there is anything to commit. */
   public boolean isEmpty() {
     return batch.isEmpty()
         && compactRevision == base.compactRevision()
@@ -294,13 +293,11 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return super.find(range, values || events.wantsPrevious(), meter);
   }
 
-  /** Writes a new lease. */
   public void addLease(LeaseId id, LeaseCodec.Entry lease) {
     size.addLeases(1);
     putLease(id, lease);
   }
 
-  /** Updates an existing lease. */
   public void putLease(LeaseId id, LeaseCodec.Entry lease) {
     byte[] record = LeaseCodec.encode(lease);
     batch.atCommit(last -> last.put(Table.LEASES, LeaseCodec.key(id.value()), record));
@@ -317,7 +314,6 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     return batch.hasMovedKeys(id.value());
   }
 
-  /** Writes the member table. */
   public void putMembers(MemberTable members) {
     byte[] table = MembersCodec.encode(members);
     batch.atCommit(last -> last.put(Table.META, MembersCodec.key(), table));

@@ -18,7 +18,6 @@ public final class RangeSet {
     return ranges.isEmpty();
   }
 
-  /** Whether {@code key} is in one of the ranges. */
   public boolean contains(Bytes key) {
     Map.Entry<Bytes, Optional<Bytes>> range = ranges.floorEntry(key);
     return range != null && isBelow(key, range.getValue());

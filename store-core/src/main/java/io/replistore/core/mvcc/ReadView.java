@@ -68,7 +68,6 @@ public final class ReadView extends KeyReader implements AutoCloseable {
     return meta;
   }
 
-  /** The member table. */
   public MemberTable members() {
     return members(snapshot);
   }

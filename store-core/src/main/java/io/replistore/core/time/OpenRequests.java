@@ -22,7 +22,6 @@ public final class OpenRequests<T extends OpenRequests.Request> {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** A pending request. */
   public interface Request {
     /** The deadline in ticker time. Must not change. */
     long deadlineNanos();

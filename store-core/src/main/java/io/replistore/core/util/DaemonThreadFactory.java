@@ -24,7 +24,6 @@ public final class DaemonThreadFactory implements ThreadFactory {
     return new DaemonThreadFactory(() -> name);
   }
 
-  /** For threads called {@code prefix} with a number. */
   public static DaemonThreadFactory numbered(String prefix) {
     AtomicInteger number = new AtomicInteger();
     return new DaemonThreadFactory(() -> prefix + number.incrementAndGet());

@@ -40,7 +40,6 @@ public final class RefCount {
     return false;
   }
 
-  /** Removes a user. */
   public void release() {
     if (state.addAndGet(-USE) == CLOSED) {
       free();

@@ -28,7 +28,6 @@ public final class BackupReader implements RevisionFilter.Closing {
     this.codec = new VersionCodec(fileHeader.header().revision().value());
   }
 
-  /** Opens the full backup in {@code source}. */
   public static BackupReader open(BackupSource source) {
     BackupReader reader = openAny(source);
     if (reader.fileHeader.after().isPresent()) {
@@ -41,7 +40,6 @@ public final class BackupReader implements RevisionFilter.Closing {
     return reader;
   }
 
-  /** Opens the incremental backup in {@code source}. */
   public static BackupReader openChanges(BackupSource source) {
     BackupReader reader = openAny(source);
     if (reader.fileHeader.after().isEmpty()) {

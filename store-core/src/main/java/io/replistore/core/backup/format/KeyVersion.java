@@ -44,7 +44,6 @@ public record KeyVersion(
         value);
   }
 
-  /** The version, which is not a delete, as the API shows it. */
   public KeyValue toKeyValue() {
     return new KeyValue(
         key, value, Revision.of(create), Revision.of(mod), version, LeaseId.of(lease));

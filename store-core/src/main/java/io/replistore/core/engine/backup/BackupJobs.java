@@ -75,7 +75,6 @@ public final class BackupJobs implements AutoCloseable {
         () -> jobs.removeIf(BackupJob::isClosed));
   }
 
-  /** The status of each job. */
   public List<BackupStatus> status() {
     return jobs.stream().map(BackupJob::status).toList();
   }

@@ -42,10 +42,10 @@ public final class BlockingCalls {
     }
   }
 
-  /** Waits for the outcome of a write. */
-  public static Outcome forOutcome(CompletableFuture<Outcome> future) {
+  /** Waits for the result of a write, or throws its rejection. */
+  public static <T extends Result> T forWrite(CompletableFuture<Outcome> future, Class<T> type) {
     try {
-      return future.get();
+      return result(future.get(), type);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IndeterminateException("interrupted while waiting for the outcome", e);

@@ -1,6 +1,8 @@
 package io.replistore.core.engine.request;
 
+import io.replistore.api.Result;
 import io.replistore.api.error.OverloadedException;
+import io.replistore.core.command.Outcome;
 import io.replistore.core.threads.Tasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -61,6 +63,12 @@ public final class Callbacks implements Executor {
     return waiting.get() >= waitingMax
         ? CompletableFuture.failedFuture(new OverloadedException("callbacksMax", waitingMax))
         : BlockingCalls.later(request.get(), function, this);
+  }
+
+  /** Like {@link #after}, with the result of a write or its rejection. */
+  public <T extends Result> CompletableFuture<T> afterWrite(
+      Supplier<CompletableFuture<Outcome>> write, Class<T> type) {
+    return after(write, outcome -> BlockingCalls.result(outcome, type));
   }
 
   /**

@@ -43,7 +43,6 @@ public final class InFlightLimit {
     return response.whenComplete((done, failure) -> inside.decrementAndGet());
   }
 
-  /** The number of requests in flight. */
   public int count() {
     return inside.get();
   }

@@ -51,7 +51,6 @@ public final class LocalReader {
     this.defaultTimeout = defaultTimeout;
   }
 
-  /** Records the latency of reads. */
   public LatencyRecorder timings() {
     return state.timings();
   }
@@ -146,7 +145,6 @@ public final class LocalReader {
         });
   }
 
-  /** Executes a read-only transaction. */
   public TxnResult txn(TxnRequest request) {
     return txn(request, response -> {});
   }

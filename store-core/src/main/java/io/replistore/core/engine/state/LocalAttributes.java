@@ -14,7 +14,6 @@ public final class LocalAttributes {
 
   private final Map<String, String> attributes = new ConcurrentHashMap<>();
 
-  /** All of them, by name. */
   public Map<String, String> all() {
     return Map.copyOf(attributes);
   }

@@ -93,7 +93,6 @@ public final class RevisionGate {
     return current;
   }
 
-  /** How many reads wait. */
   public int readsCount() {
     return reads.get();
   }

@@ -40,7 +40,6 @@ public final class ServingState {
     gate = changed;
   }
 
-  /** Calls the gate. */
   public void admit() {
     gate.run();
   }
@@ -116,7 +115,6 @@ public final class ServingState {
     return repair != null;
   }
 
-  /** The number of completed repairs. */
   public long repairs() {
     return repairs;
   }

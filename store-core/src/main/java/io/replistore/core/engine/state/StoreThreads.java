@@ -78,7 +78,6 @@ public final class StoreThreads implements AutoCloseable {
     return events;
   }
 
-  /** The executors that the local state needs. */
   public StateThreads ofState() {
     return ofState;
   }

@@ -28,7 +28,6 @@ public final class ResponseSize {
   private long bytes;
   private boolean hasEntry;
 
-  /** A meter for a response of at most {@code bytesMax}. */
   public ResponseSize(long bytesMax) {
     this(bytesMax, size -> {});
   }

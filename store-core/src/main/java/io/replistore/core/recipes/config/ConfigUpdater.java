@@ -53,7 +53,7 @@ final class ConfigUpdater<T> {
       RangeResult before = store.kv().range(KeyRange.prefix(prefix));
       Edit edit = new Edit(ConfigContent.of(prefix, before.keyValues()));
       change.accept(edit);
-      T value = checked(edit.outcome());
+      T value = checked(edit.content.with(edit.edits));
       Optional<Revision> made = commit(edit, before.revision());
       if (made.isPresent()) {
         return new ConfigVersion<>(value, made.get());
@@ -78,8 +78,8 @@ final class ConfigUpdater<T> {
    * read}.
    */
   private Optional<Revision> commit(Edit edit, Revision read) {
-    Compare[] guards = edit.guards().toArray(Compare[]::new);
-    List<Compare> conditions = new ArrayList<>(edit.guards());
+    Compare[] guards = edit.guards.toArray(Compare[]::new);
+    List<Compare> conditions = new ArrayList<>(edit.guards);
     conditions.add(Compare.modRevision(KeyRange.prefix(prefix)).isLessThan(read.next()));
     TxnResult result =
         store
@@ -138,16 +138,6 @@ final class ConfigUpdater<T> {
         guards.add(Objects.requireNonNull(guard, "guard"));
       }
       return this;
-    }
-
-    /** The content of the configuration after the edits. */
-    ConfigContent outcome() {
-      return content.with(edits);
-    }
-
-    /** The conditions for the change. */
-    List<Compare> guards() {
-      return guards;
     }
 
     /**

@@ -13,9 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class RejectedConfigs {
   private final Set<StoreConfig<?>> open = ConcurrentHashMap.newKeySet();
 
-  /** Creates one without views. */
-  public RejectedConfigs() {}
-
   void add(StoreConfig<?> view) {
     open.add(view);
   }

@@ -24,7 +24,6 @@ import io.replistore.core.recipes.session.RecipeContext;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,7 +48,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final RejectedConfigs monitored;
   private final ConfigListeners<T> listeners;
   private final LiveView view;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
 
   /** Written with the lock held. The reader is called without the lock. */
   private volatile ConfigState<T> known = ConfigState.nothing();
@@ -137,8 +136,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
   @SuppressWarnings("ReferenceEquality")
   private boolean install(
       ConfigState<T> before, ConfigState<T> next, CompletableFuture<Void> saving) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (known != before || (isLive && next == before)) {
         return false;
       }
@@ -146,8 +144,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
       known = next;
       isLive = true;
       return true;
-    } finally {
-      lock.unlock();
     }
   }
 

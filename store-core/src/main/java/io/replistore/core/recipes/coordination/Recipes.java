@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Recipes(
     SessionRegistry registry, @Nullable Function<String, NotPermittedException> rejection) {
-  /** Recipes that may write, with the sessions of {@code registry}. */
   public Recipes(SessionRegistry registry) {
     this(registry, null);
   }

@@ -26,8 +26,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +45,16 @@ final class Candidate implements Candidacy {
   private final RecipeKeys keys;
   private final Bytes value;
   private final CandidateListener listener;
-  private final SerialTasks tasks;
+  private final CoalescingTask turn;
+
+  /**
+   * Run in order by {@link #turn}, which must be signalled without the lock. They must not throw.
+   */
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
   private final Backoff attempts = new Backoff();
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   // Guarded by lock, down to "office"; the last two are also read without it.
   private @Nullable Acquisition acquisition;
   private volatile boolean closed;
@@ -76,7 +80,7 @@ final class Candidate implements Candidacy {
     this.keys = keys;
     this.value = value;
     this.listener = listener;
-    this.tasks = new SerialTasks(sessions.context().listeners());
+    this.turn = new CoalescingTask(sessions.context().listeners(), this::runTasks);
   }
 
   /** Joins the election, unless closed. Does not block. */
@@ -121,12 +125,9 @@ final class Candidate implements Candidacy {
   }
 
   private boolean adopt(Acquisition taken) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       acquisition = closed ? acquisition : taken;
       return !closed;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -155,7 +156,7 @@ final class Candidate implements Candidacy {
           failure instanceof UnavailableException,
           failure);
       tasks.add(() -> notifyRejected(failure));
-      tasks.run();
+      turn.signal();
     }
   }
 
@@ -174,21 +175,18 @@ final class Candidate implements Candidacy {
     rejection = null;
     QueueLeadership won = new QueueLeadership(name, held, this);
     boolean isLate;
-    lock.lock();
-    try {
+    synchronized (lock) {
       isLate = closed;
       if (!isLate) {
         office = won;
         tasks.add(() -> notifyElected(won));
       }
-    } finally {
-      lock.unlock();
     }
     if (isLate) {
       won.abandon();
       return;
     }
-    tasks.run();
+    turn.signal();
     won.onLost((LossListener & NeverBlocks) reason -> onOfficeGone(won, reason));
   }
 
@@ -208,17 +206,14 @@ final class Candidate implements Candidacy {
 
   /** Notifies the listener once that {@code lost} has ended, then rejoins the election. */
   private void onOfficeGone(QueueLeadership lost, LossReason reason) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (office != lost) {
         return;
       }
       office = null;
       tasks.add(() -> notifyRevoked(reason));
-    } finally {
-      lock.unlock();
     }
-    tasks.run();
+    turn.signal();
   }
 
   private void notifyRevoked(LossReason reason) {
@@ -245,13 +240,10 @@ final class Candidate implements Candidacy {
   public void close() {
     Acquisition last;
     QueueLeadership held;
-    lock.lock();
-    try {
+    synchronized (lock) {
       closed = true;
       last = acquisition;
       held = office;
-    } finally {
-      lock.unlock();
     }
     if (held != null) {
       resign(held);
@@ -268,39 +260,14 @@ final class Candidate implements Candidacy {
       reported.complete(null);
     } else {
       tasks.add(() -> reported.complete(null)); // after the last call, if there is one
-      tasks.run();
+      turn.signal();
     }
     return reported;
   }
 
-  /**
-   * Runs tasks one at a time, in the order in which they were added, on the threads of an executor.
-   */
-  private static final class SerialTasks {
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final CoalescingTask turn;
-
-    SerialTasks(Executor executor) {
-      turn = new CoalescingTask(executor, this::runAll);
-    }
-
-    /** Adds a task, which must not throw. {@link #run} must follow; locks may be held here. */
-    void add(Runnable task) {
-      tasks.add(task);
-    }
-
-    /**
-     * Starts running the added tasks, unless they are already being run. Must be called without a
-     * lock.
-     */
-    void run() {
-      turn.signal();
-    }
-
-    private void runAll() {
-      for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-        task.run();
-      }
+  private void runTasks() {
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      task.run();
     }
   }
 }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ final class WaitQueue implements ListWatch.Handler {
   private final Consumer<WaitQueue> onEnd;
   private final ListWatch listWatch;
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   // Guarded by lock, down to "ended".
   private final Waiters waiters;
   private boolean isReading;
@@ -85,16 +84,13 @@ final class WaitQueue implements ListWatch.Handler {
   /** False if the queue has ended. */
   private boolean join(Waiter waiter, boolean isImpatient) {
     boolean isFirst;
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (ended) {
         return false;
       }
       isFirst = !isReading;
       isReading = true;
       waiters.add(waiter, isImpatient);
-    } finally {
-      lock.unlock();
     }
     if (isFirst) {
       listWatch.start();
@@ -106,11 +102,8 @@ final class WaitQueue implements ListWatch.Handler {
 
   /** From now on, notifies {@code waiter} if it has to wait. */
   void expedite(Waiter waiter) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       waiters.expedite(waiter);
-    } finally {
-      lock.unlock();
     }
     resume();
   }
@@ -118,11 +111,8 @@ final class WaitQueue implements ListWatch.Handler {
   /** Does nothing if {@code waiter} is no longer waiting. */
   void leave(Waiter waiter) {
     boolean isLast;
-    lock.lock();
-    try {
+    synchronized (lock) {
       isLast = waiters.remove(waiter);
-    } finally {
-      lock.unlock();
     }
     if (isLast) {
       resume();
@@ -139,12 +129,9 @@ final class WaitQueue implements ListWatch.Handler {
   }
 
   private WatchOptions onListed(RangeResult keys) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       waiters.reset(keys.keyValues(), keys.revision());
       isRead = true;
-    } finally {
-      lock.unlock();
     }
     resume(); // before the watch, which may be rejected: some waiters only need the current state
     return WatchOptions.DEFAULT.from(keys.revision().next());
@@ -167,11 +154,8 @@ final class WaitQueue implements ListWatch.Handler {
   }
 
   private void apply(List<Event> events, Revision now) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       waiters.apply(events, now);
-    } finally {
-      lock.unlock();
     }
     resume();
   }
@@ -192,8 +176,7 @@ final class WaitQueue implements ListWatch.Handler {
     List<Runnable> news;
     boolean needsProgress;
     boolean isOver;
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (!isRead || ended) {
         return;
       }
@@ -201,8 +184,6 @@ final class WaitQueue implements ListWatch.Handler {
       needsProgress = waiters.needsProgress();
       isOver = waiters.isEmpty();
       ended = isOver;
-    } finally {
-      lock.unlock();
     }
     if (isOver) {
       close();
@@ -214,15 +195,12 @@ final class WaitQueue implements ListWatch.Handler {
 
   private void end(@Nullable StoreException cause) {
     List<Waiter> left;
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (ended) {
         return;
       }
       ended = true;
       left = waiters.all();
-    } finally {
-      lock.unlock();
     }
     close();
     left.forEach(waiter -> waiter.onUnknown(cause));

@@ -20,16 +20,14 @@ final class Waiters {
   /** The waiters that want to be notified promptly if they have to wait. */
   private final List<Waiter> impatient = new ArrayList<>();
 
-  /** The keys by their create revisions, and the other way round. */
-  private final TreeMap<Revision, Predecessor> keys = new TreeMap<>();
+  /** The share of each key by its create revision, and the create revision of each key. */
+  private final TreeMap<Revision, Long> keys = new TreeMap<>();
 
   private final Map<Bytes, Revision> created = new HashMap<>();
   private final Predecessors predecessors;
 
   /** All changes up to it are known; zero before the keys were read. */
   private Revision revision = Revision.ZERO;
-
-  private record Predecessor(Revision created, long share) {}
 
   /** A waiter in a queue. Its methods must not block. */
   interface Waiter {
@@ -108,9 +106,7 @@ final class Waiters {
   private void put(KeyValue key) {
     delete(key.key());
     created.put(key.key(), key.createRevision());
-    keys.put(
-        key.createRevision(),
-        new Predecessor(key.createRevision(), predecessors.share(key.value())));
+    keys.put(key.createRevision(), predecessors.share(key.value()));
   }
 
   private void delete(Bytes key) {
@@ -133,13 +129,13 @@ final class Waiters {
   /** A waiter's predecessors are a subset of the next waiter's, so each is summed only once. */
   private void takeFirst(List<Runnable> news) {
     long taken = 0;
-    Iterator<Predecessor> rest = keys.values().iterator();
-    Predecessor next = rest.hasNext() ? rest.next() : null;
+    Iterator<Map.Entry<Revision, Long>> rest = keys.entrySet().iterator();
+    Map.Entry<Revision, Long> next = rest.hasNext() ? rest.next() : null;
     while (!waiting.isEmpty()) {
       Waiter first = waiting.firstEntry().getValue();
       long space = first.predecessors().space();
-      while (next != null && next.created.isBefore(first.token()) && taken <= space) {
-        taken += next.share;
+      while (next != null && next.getKey().isBefore(first.token()) && taken <= space) {
+        taken += next.getValue();
         next = rest.hasNext() ? rest.next() : null;
       }
       if (taken > space || first.token().isAfter(revision)) {

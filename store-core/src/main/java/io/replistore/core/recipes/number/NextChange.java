@@ -1,19 +1,17 @@
 package io.replistore.core.recipes.number;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.GetResult;
+import io.replistore.api.watch.Event;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the first change of a key after a known version, using the history. */
 final class NextChange {
@@ -55,22 +53,10 @@ final class NextChange {
   }
 
   private KeyValue firstInHistory(Seen seen) {
-    AtomicReference<@Nullable KeyValue> first = new AtomicReference<>();
-    EventWait.End unused =
-        new EventWait()
-            .await(
-                store.watch(),
-                KeyRange.single(key),
-                seen.asOf().next(),
-                events -> {
-                  first.set(events.get(0).keyValue());
-                  return true;
-                },
-                Deadline.after(TIMEOUT, ticker));
-    KeyValue found = first.get();
-    if (found == null) {
-      throw new UnavailableException("the history of the key is no longer readable");
-    }
-    return found;
+    return EventWait.firstEvent(
+            store, key, seen.asOf(), any -> true, Deadline.after(TIMEOUT, ticker))
+        .map(Event::keyValue)
+        .orElseThrow(
+            () -> new UnavailableException("the history of the key is no longer readable"));
   }
 }

@@ -15,7 +15,8 @@ import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
-import io.replistore.core.time.Ticker;
+import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.SessionSource;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
@@ -31,10 +32,10 @@ final class NumberCell {
   private final Bytes key;
   private final NextChange nextChange;
 
-  NumberCell(ReplicatedStore store, Bytes key, Ticker ticker) {
-    this.store = store;
-    this.key = key;
-    this.nextChange = new NextChange(store, key, ticker);
+  NumberCell(SessionSource sessions, String kind, String name) {
+    this.store = sessions.part();
+    this.key = RecipeKeys.of(kind, name).key("value");
+    this.nextChange = new NextChange(store, key, sessions.context().ticker());
   }
 
   Bytes key() {

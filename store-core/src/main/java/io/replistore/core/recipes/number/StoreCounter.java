@@ -6,7 +6,6 @@ import io.replistore.api.coordination.SharedCounter;
 import io.replistore.core.recipes.number.NumberCell.Outcome;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.ConflictRetry;
-import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.util.function.LongUnaryOperator;
 
@@ -16,11 +15,7 @@ public final class StoreCounter implements SharedCounter {
   private final SessionSource sessions;
 
   public StoreCounter(SessionSource sessions, String name) {
-    this.cell =
-        new NumberCell(
-            sessions.part(),
-            RecipeKeys.of("counter", name).key("value"),
-            sessions.context().ticker());
+    this.cell = new NumberCell(sessions, "counter", name);
     this.sessions = sessions;
   }
 

@@ -8,7 +8,6 @@ import io.replistore.core.recipes.number.NumberCell.MarkedNumber;
 import io.replistore.core.recipes.number.NumberCell.Seen;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.EventWait;
-import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -21,11 +20,7 @@ public final class StoreLatch implements SharedLatch {
 
   public StoreLatch(SessionSource sessions, String name) {
     this.store = sessions.part();
-    this.cell =
-        new NumberCell(
-            sessions.part(),
-            RecipeKeys.of("latch", name).key("value"),
-            sessions.context().ticker());
+    this.cell = new NumberCell(sessions, "latch", name);
     this.sessions = sessions;
   }
 

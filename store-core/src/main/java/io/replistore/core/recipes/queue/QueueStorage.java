@@ -1,7 +1,6 @@
 package io.replistore.core.recipes.queue;
 
 import io.replistore.api.Bytes;
-import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -24,9 +23,7 @@ import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of one queue, and the operations that add items. */
@@ -182,23 +179,10 @@ public final class QueueStorage {
 
   /** The revision that deleted a claim's key; null if the history does not show it. */
   private @Nullable Revision endOfClaim(String mark, Revision since) {
-    AtomicReference<@Nullable Revision> end = new AtomicReference<>();
-    EventWait.End unused =
-        new EventWait()
-            .await(
-                store().watch(),
-                KeyRange.single(keys.claim(mark)),
-                since.next(),
-                events -> noteDelete(events, end),
-                Deadline.after(HISTORY_TIMEOUT, ticker()));
-    return end.get();
-  }
-
-  private static boolean noteDelete(List<Event> events, AtomicReference<@Nullable Revision> end) {
-    events.stream()
-        .filter(event -> event.type() == Event.Type.DELETE)
-        .findFirst()
-        .ifPresent(event -> end.set(event.revision()));
-    return end.get() != null;
+    Deadline deadline = Deadline.after(HISTORY_TIMEOUT, ticker());
+    return EventWait.firstEvent(
+            store(), keys.claim(mark), since, event -> event.type() == Event.Type.DELETE, deadline)
+        .map(Event::revision)
+        .orElse(null);
   }
 }

@@ -216,8 +216,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   private void completed() {
     state.set(State.COMPLETED);
     loss.forget();
-    session.sessionLease().remove(this);
-    monitor.forget(this);
+    untrack();
   }
 
   /** Its key is gone. Called by the monitor, with no lock held. */
@@ -228,8 +227,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
     State next = end == End.COMPLETED ? State.COMPLETED : State.GONE;
     if (state.compareAndSet(State.HELD, next)) {
-      session.sessionLease().remove(this);
-      monitor.forget(this);
+      untrack();
       // The application may have completed the item in a transaction of its own.
       session.sendIfApplicable(storage.keys().cleanUp(mark()));
     }
@@ -239,8 +237,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     if (state.compareAndSet(State.HELD, State.LOST)
         || state.compareAndSet(State.GONE, State.LOST)) {
       boolean unused = loss.lose(reason);
-      session.sessionLease().remove(this);
-      monitor.forget(this);
+      untrack();
       loss.report();
     }
   }
@@ -266,7 +263,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
               .when(guard())
               .then(Op.delete(key()))
               .commit(o -> o.timeout(session.gracePeriod().next()));
-      released();
+      untrack();
     } catch (StoreException e) {
       // The release failed or its outcome is unknown. Retry now and after each renewal until it is
       // confirmed.
@@ -275,7 +272,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
   }
 
-  private void released() {
+  private void untrack() {
     session.sessionLease().remove(this);
     monitor.forget(this);
   }
@@ -287,7 +284,7 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
           TxnRequest.when(guard()).then(Op.delete(key())),
           (result, failure) -> {
             if (failure == null) {
-              released();
+              untrack();
             }
           });
     }

@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.queue;
 
-import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.QueueConsumer;
@@ -102,14 +101,10 @@ final class StoreConsumer implements QueueConsumer {
       }
       GetResult value = storage.store().kv().get(storage.keys().value(first.get().mark()));
       if (value.exists()) {
-        return value.find().map(entry -> item(entry, first.get()));
+        return value.find().map(entry -> new QueueItem(entry.value(), first.get().added()));
       }
       retry.failed(); // it was completed meanwhile
     }
-  }
-
-  private static QueueItem item(KeyValue value, Item item) {
-    return new QueueItem(value.value(), item.added());
   }
 
   private long now() {

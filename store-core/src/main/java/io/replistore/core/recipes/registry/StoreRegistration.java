@@ -25,10 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +41,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   private final ListWatch listWatch;
   private final List<StateNotifier> listeners = new CopyOnWriteArrayList<>();
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   // Guarded by lock, down to "state"; both are read without it.
   private volatile ServiceInstance instance;
   private volatile State state = State.REJOINING;
@@ -151,15 +147,12 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   }
 
   private boolean moveTo(State next) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       boolean isOutdated = next == State.REGISTERED && !reconciler.state().isUp();
       if (isEnded() || isOutdated) {
         return false;
       }
       state = next;
-    } finally {
-      lock.unlock();
     }
     listeners.forEach(StateNotifier::signal);
     return true;
@@ -177,24 +170,16 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
 
   @Override
   public void update(Map<String, String> metadata) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       instance =
           new ServiceInstance(instance.service(), instance.id(), instance.address(), metadata);
-    } finally {
-      lock.unlock();
     }
     reconciler.reconcile();
   }
 
   @Override
   public Subscription addListener(RegistrationListener listener) {
-    StateNotifier turn =
-        new StateNotifier(
-            Objects.requireNonNull(listener, "listener"),
-            this::state,
-            context.listeners(),
-            listeners::remove);
+    StateNotifier turn = new StateNotifier(Objects.requireNonNull(listener, "listener"));
     listeners.add(turn);
     turn.signal();
     return turn;
@@ -259,28 +244,20 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
   /**
    * Calls one listener with the newest state, if it differs from the last one that was reported.
    */
-  private static final class StateNotifier extends ListenerNotifier implements Subscription {
+  private final class StateNotifier extends ListenerNotifier implements Subscription {
     private final RegistrationListener listener;
-    private final Supplier<State> newest;
-    private final Consumer<StateNotifier> onEnd;
 
     /** The state last reported to the listener. Written by the running turn. */
     private @Nullable State reported;
 
-    StateNotifier(
-        RegistrationListener listener,
-        Supplier<State> newest,
-        Executor executor,
-        Consumer<StateNotifier> onEnd) {
-      super("a registration listener", executor);
+    StateNotifier(RegistrationListener listener) {
+      super("a registration listener", context.listeners());
       this.listener = listener;
-      this.newest = newest;
-      this.onEnd = onEnd;
     }
 
     @Override
     protected void report() {
-      State now = newest.get();
+      State now = state;
       if (now != reported) {
         reported = now;
         call(() -> listener.onState(now));
@@ -290,7 +267,7 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     @Override
     public void close() {
       super.close();
-      onEnd.accept(this);
+      listeners.remove(this);
     }
   }
 }

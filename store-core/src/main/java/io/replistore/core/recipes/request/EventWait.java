@@ -13,14 +13,14 @@ import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
 import io.replistore.api.watch.Watches;
-import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Blocks the caller until keys change, using a watch instead of polling. */
 public final class EventWait {
@@ -104,20 +104,26 @@ public final class EventWait {
       Deadline deadline) {
     Ticker.Timer timer = deadline.whenOver(() -> end.complete(End.TIME_OVER));
     try (Watcher watcher = watches.watch(range, o -> o.from(from), new Handler(isIt))) {
-      return get();
+      return BlockingWaits.result(end);
     } finally {
       timer.cancel();
     }
   }
 
-  private End get() {
-    try {
-      return end.get();
-    } catch (InterruptedException e) {
-      throw BlockingWaits.interrupted(e);
-    } catch (ExecutionException e) {
-      throw Rethrown.here(RequestFailures.asStoreException(e));
-    }
+  /**
+   * The first event of {@code key} after {@code since} that {@code isIt} accepts, if it is found.
+   */
+  public static Optional<Event> firstEvent(
+      ReplicatedStore store, Bytes key, Revision since, Predicate<Event> isIt, Deadline deadline) {
+    AtomicReference<@Nullable Event> first = new AtomicReference<>();
+    Predicate<List<Event>> findsIt =
+        events -> {
+          events.stream().filter(isIt).findFirst().ifPresent(first::set);
+          return first.get() != null;
+        };
+    End unused =
+        new EventWait().await(store.watch(), KeyRange.single(key), since.next(), findsIt, deadline);
+    return Optional.ofNullable(first.get());
   }
 
   private final class Handler implements WatchHandler {

@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 record NamespacedResponses(KeyPrefix prefix) {
   /** Runs {@code call}, and converts its result or failure. */
   <T> T of(Supplier<T> call, UnaryOperator<T> own) {
-    return prefix.isNone() ? call.get() : Translated.result(call, own, prefix::own);
+    return prefix.isNone() ? call.get() : result(call, own, prefix::own);
   }
 
   /**
@@ -30,7 +30,7 @@ record NamespacedResponses(KeyPrefix prefix) {
    * throws.
    */
   <T> CompletableFuture<T> later(Supplier<CompletableFuture<T>> call, UnaryOperator<T> own) {
-    return prefix.isNone() ? call.get() : Translated.future(call, own, prefix::own);
+    return prefix.isNone() ? call.get() : future(call, own, prefix::own);
   }
 
   PutResult put(PutResult result) {
@@ -80,46 +80,41 @@ record NamespacedResponses(KeyPrefix prefix) {
     throw new IllegalStateException("unknown result");
   }
 
-  /** Runs calls, and converts their results and failures. */
-  static final class Translated {
-    private Translated() {}
-
-    /** Runs {@code call}, and converts its result or failure. */
-    static <T> T result(
-        Supplier<T> call, UnaryOperator<T> response, UnaryOperator<StoreException> failure) {
-      T given;
-      try {
-        given = call.get();
-      } catch (StoreException e) {
-        throw failure.apply(e);
-      }
-      return response.apply(given);
+  /** Runs {@code call}, and converts its result or failure. */
+  static <T> T result(
+      Supplier<T> call, UnaryOperator<T> response, UnaryOperator<StoreException> failure) {
+    T given;
+    try {
+      given = call.get();
+    } catch (StoreException e) {
+      throw failure.apply(e);
     }
+    return response.apply(given);
+  }
 
-    /**
-     * Runs {@code call}, and converts the result or failure of its future, or what the call itself
-     * throws.
-     */
-    static <T> CompletableFuture<T> future(
-        Supplier<CompletableFuture<T>> call,
-        UnaryOperator<T> response,
-        UnaryOperator<StoreException> failure) {
-      return result(call, UnaryOperator.identity(), failure)
-          .handle(
-              (given, thrown) -> {
-                if (thrown != null) {
-                  throw translated(thrown, failure);
-                }
-                return response.apply(given);
-              });
-    }
+  /**
+   * Runs {@code call}, and converts the result or failure of its future, or what the call itself
+   * throws.
+   */
+  static <T> CompletableFuture<T> future(
+      Supplier<CompletableFuture<T>> call,
+      UnaryOperator<T> response,
+      UnaryOperator<StoreException> failure) {
+    return result(call, UnaryOperator.identity(), failure)
+        .handle(
+            (given, thrown) -> {
+              if (thrown != null) {
+                throw translated(thrown, failure);
+              }
+              return response.apply(given);
+            });
+  }
 
-    private static RuntimeException translated(
-        Throwable thrown, UnaryOperator<StoreException> failure) {
-      Throwable cause = Futures.cause(thrown);
-      return cause instanceof StoreException reported
-          ? failure.apply(reported)
-          : new CompletionException(cause);
-    }
+  private static RuntimeException translated(
+      Throwable thrown, UnaryOperator<StoreException> failure) {
+    Throwable cause = Futures.cause(thrown);
+    return cause instanceof StoreException reported
+        ? failure.apply(reported)
+        : new CompletionException(cause);
   }
 }

@@ -33,7 +33,7 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
   @Override
   public LeaseRevoked revoke(LeaseId id) {
     restriction.checkChange("revoke");
-    return NamespacedResponses.Translated.result(
+    return NamespacedResponses.result(
         () -> leases.revoke(id, responses.prefix().whole(KeyRange.all())),
         UnaryOperator.identity(),
         failure -> rejection(failure, restriction));
@@ -47,7 +47,7 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
   @Override
   public LeaseRevoked revoke(LeaseId id, KeyRange within) {
     restriction.checkChange("revoke");
-    return NamespacedResponses.Translated.result(
+    return NamespacedResponses.result(
         () -> leases.revoke(id, responses.prefix().whole(within)),
         UnaryOperator.identity(),
         failure -> rejection(failure, within));
@@ -104,7 +104,7 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
       return restriction.change(
           "revoke",
           () ->
-              NamespacedResponses.Translated.future(
+              NamespacedResponses.future(
                   () -> leases.revoke(id, responses.prefix().whole(KeyRange.all())),
                   UnaryOperator.identity(),
                   failure -> ScopedLeases.rejection(failure, restriction)));
@@ -115,7 +115,7 @@ record ScopedLeases(Leases leases, NamespacedResponses responses, Restriction re
       return restriction.change(
           "revoke",
           () ->
-              NamespacedResponses.Translated.future(
+              NamespacedResponses.future(
                   () -> leases.revoke(id, responses.prefix().whole(within)),
                   UnaryOperator.identity(),
                   failure -> ScopedLeases.rejection(failure, within)));

@@ -122,7 +122,6 @@ public final class BoundSession implements SessionSource {
     send(request, o -> o, then);
   }
 
-  /** Sends a transaction with {@code options}. */
   public void send(
       TxnRequest request,
       UnaryOperator<TxnOptions> options,

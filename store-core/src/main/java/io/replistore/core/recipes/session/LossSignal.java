@@ -11,13 +11,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A one-shot loss notification and its listeners. */
 public final class LossSignal {
   private final RecipeContext context;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
 
   /** The listeners not yet notified. Guarded by lock. */
   private final Set<Registration> waiting = new LinkedHashSet<>();
@@ -29,22 +28,18 @@ public final class LossSignal {
     this.context = context;
   }
 
-  /** The reason for the loss, or null. */
   public @Nullable LossReason reason() {
     return reason;
   }
 
   /** Records the loss without notifying listeners. Returns false if it was already recorded. */
   public boolean lose(LossReason why) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (reason != null) {
         return false;
       }
       reason = why;
       return true;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -52,13 +47,10 @@ public final class LossSignal {
   public void report() {
     LossReason why;
     List<Registration> reported;
-    lock.lock();
-    try {
+    synchronized (lock) {
       why = reason;
       reported = List.copyOf(waiting);
       waiting.clear();
-    } finally {
-      lock.unlock();
     }
     if (why != null) {
       reported.forEach(registration -> dispatch(registration.listener, why));
@@ -67,25 +59,19 @@ public final class LossSignal {
 
   /** Drops the listeners, because the hold was released, not lost. */
   public void forget() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       waiting.clear();
-    } finally {
-      lock.unlock();
     }
   }
 
   public Subscription add(LossListener listener) {
     Registration registration = new Registration(Objects.requireNonNull(listener, "listener"));
     LossReason why;
-    lock.lock();
-    try {
+    synchronized (lock) {
       why = reason;
       if (why == null) {
         waiting.add(registration);
       }
-    } finally {
-      lock.unlock();
     }
     if (why != null) {
       dispatch(listener, why);
@@ -94,22 +80,16 @@ public final class LossSignal {
   }
 
   private void remove(Registration registration) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       waiting.remove(registration);
-    } finally {
-      lock.unlock();
     }
   }
 
   private void dispatch(LossListener listener, LossReason why) {
     boolean isOwn = listener instanceof NeverBlocks;
     Executor executor = isOwn ? context.own() : context.listeners();
-    Tasks.executeOrRun(executor, () -> call(listener, why));
-  }
-
-  private static void call(LossListener listener, LossReason why) {
-    ListenerCall.run("a loss listener", () -> listener.onLost(why));
+    Tasks.executeOrRun(
+        executor, () -> ListenerCall.run("a loss listener", () -> listener.onLost(why)));
   }
 
   /** One call of {@code add}; the same listener may be added twice. */

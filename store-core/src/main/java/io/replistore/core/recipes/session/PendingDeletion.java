@@ -55,7 +55,6 @@ public final class PendingDeletion implements SessionLease.Dependent {
     this.onUnused = onUnused;
   }
 
-  /** Removes {@code key}. Does not block. */
   public static void remove(BoundSession session, Bytes key, Doubt doubt) {
     Runnable onUnused =
         doubt != Doubt.OTHER ? () -> session.sessionLease().tickets().release(key) : () -> {};

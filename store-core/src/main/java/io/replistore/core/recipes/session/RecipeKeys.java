@@ -41,7 +41,6 @@ public record RecipeKeys(Bytes directory) {
     return Bytes.utf8(ROOT + "session/" + lease);
   }
 
-  /** A subdirectory. */
   public RecipeKeys inner(String name) {
     return new RecipeKeys(key(name + "/"));
   }

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,13 +58,12 @@ public final class SessionLease {
   private final Tickets tickets = new Tickets();
   private final Map<ReplicatedStore, Revision> gates = new ConcurrentHashMap<>();
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   // Guarded by lock, down to "expiry"; the deadline is read without it.
   private volatile long deadlineNanos;
   private Ticker.@Nullable Timer renewal;
   private Ticker.@Nullable Timer expiry;
 
-  /** Something that ends with the lease. */
   public interface Dependent {
     /** The lease has ended because of {@code reason}; called at most once. */
     void onLeaseEnd(LossReason reason);
@@ -124,7 +122,6 @@ public final class SessionLease {
     return gates;
   }
 
-  /** The allocator of its keys. */
   public Tickets tickets() {
     return tickets;
   }
@@ -152,21 +149,13 @@ public final class SessionLease {
   }
 
   private void renewIn(Duration delay) {
-    replaceRenewal(ticker.schedule(delay, this::renew));
-  }
-
-  private void replaceRenewal(Ticker.Timer next) {
+    Ticker.Timer next = ticker.schedule(delay, this::renew);
     Ticker.Timer old;
-    lock.lock();
-    try {
+    synchronized (lock) {
       old = loss.reason() == null ? renewal : next;
       renewal = next;
-    } finally {
-      lock.unlock();
     }
-    if (old != null) {
-      old.cancel();
-    }
+    cancel(old);
   }
 
   /** Sends a renewal now, and schedules the next one, whether this one succeeds or not. */
@@ -194,14 +183,11 @@ public final class SessionLease {
   }
 
   private void onRenewed(long sentNanos) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (loss.reason() != null || isOver()) {
         return; // isAlive may already have returned false. The timer notifies the rest.
       }
       deadlineNanos = Math.max(deadlineNanos, Nanos.plus(sentNanos, Nanos.of(ttl)));
-    } finally {
-      lock.unlock();
     }
     dependents.forEach(Dependent::onLeaseRenewed);
   }
@@ -214,12 +200,9 @@ public final class SessionLease {
     Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - ticker.nanos()));
     Ticker.Timer next = ticker.schedule(left, this::watchDeadline);
     boolean isLate;
-    lock.lock();
-    try {
+    synchronized (lock) {
       isLate = loss.reason() != null;
       expiry = next;
-    } finally {
-      lock.unlock();
     }
     if (isLate) {
       next.cancel();
@@ -256,12 +239,9 @@ public final class SessionLease {
   }
 
   private boolean lose(LossReason why) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       boolean renewedMeanwhile = why == LossReason.UNCONFIRMED && !isOver();
       return !renewedMeanwhile && loss.lose(why);
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -285,12 +265,9 @@ public final class SessionLease {
   private void cancelTimers() {
     Ticker.Timer lastRenewal;
     Ticker.Timer lastExpiry;
-    lock.lock();
-    try {
+    synchronized (lock) {
       lastRenewal = renewal;
       lastExpiry = expiry;
-    } finally {
-      lock.unlock();
     }
     cancel(lastRenewal);
     cancel(lastExpiry);
@@ -304,12 +281,7 @@ public final class SessionLease {
 
   /** Revokes the lease. The future completes with the response and never fails. */
   CompletableFuture<Void> revoke() {
-    return leases
-        .revoke(id)
-        .handle(
-            (revoked, failure) -> {
-              // If it was not revoked, it expires, because it is no longer renewed.
-              return null;
-            });
+    // If it was not revoked, it expires, because it is no longer renewed.
+    return leases.revoke(id).handle((revoked, failure) -> null);
   }
 }

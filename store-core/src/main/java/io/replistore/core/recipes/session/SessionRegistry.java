@@ -91,7 +91,12 @@ public final class SessionRegistry implements AutoCloseable {
       }
       CompletableFuture<SessionLease> next = new CompletableFuture<>();
       if (shared.compareAndSet(current, next)) {
-        openShared(next);
+        try {
+          grantShared(next);
+        } catch (RuntimeException | Error e) {
+          next.completeExceptionally(e); // Otherwise all callers would wait forever.
+          throw e;
+        }
         return next;
       }
     }
@@ -99,15 +104,6 @@ public final class SessionRegistry implements AutoCloseable {
 
   private static boolean isUseless(CompletableFuture<SessionLease> opened) {
     return opened.isCompletedExceptionally() || (opened.isDone() && !opened.join().isAlive());
-  }
-
-  private void openShared(CompletableFuture<SessionLease> promise) {
-    try {
-      grantShared(promise);
-    } catch (RuntimeException | Error e) {
-      promise.completeExceptionally(e); // Otherwise all callers would wait forever.
-      throw e;
-    }
   }
 
   private void grantShared(CompletableFuture<SessionLease> promise) {

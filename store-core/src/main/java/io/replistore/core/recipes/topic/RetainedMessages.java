@@ -52,7 +52,7 @@ final class RetainedMessages {
                 o -> o.serializable().atRevision(at).minCreateRevision(from).keysOnly())
             .map(entry -> new Position(entry.createRevision(), entry.key()))
             .filter(position -> position.revision().isAfter(trimmed))
-            .sorted()
+            .sorted(Comparator.comparing(Position::revision).thenComparing(Position::key))
             .collect(Collectors.toCollection(ArrayDeque::new));
     return new RetainedMessages(store, at, trimmed, left);
   }
@@ -107,13 +107,5 @@ final class RetainedMessages {
    * The position of a message in its topic, and its key. The messages of one revision have one
    * publisher, so their key order is their sequence order.
    */
-  private record Position(Revision revision, Bytes key) implements Comparable<Position> {
-    private static final Comparator<Position> ORDER =
-        Comparator.comparing(Position::revision).thenComparing(Position::key);
-
-    @Override
-    public int compareTo(Position other) {
-      return ORDER.compare(this, other);
-    }
-  }
+  private record Position(Revision revision, Bytes key) {}
 }

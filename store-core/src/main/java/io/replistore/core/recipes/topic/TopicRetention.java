@@ -1,6 +1,5 @@
 package io.replistore.core.recipes.topic;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -161,7 +160,7 @@ final class TopicRetention {
     List<Op> ops = new ArrayList<>();
     messages.forEach(message -> ops.add(Op.delete(message.key())));
     Revision last = messages.get(messages.size() - 1).createRevision();
-    ops.add(Op.put(keys.trimmed(), encode(last)));
+    ops.add(Op.put(keys.trimmed(), Codec.int64().encode(last.value())));
     return ReserveAccess.of(store)
         .txn()
         .when(Compare.modRevision(keys.trimmed()).isEqualTo(mark))
@@ -209,9 +208,5 @@ final class TopicRetention {
       end--;
     }
     return end;
-  }
-
-  private static Bytes encode(Revision revision) {
-    return Codec.int64().encode(revision.value());
   }
 }

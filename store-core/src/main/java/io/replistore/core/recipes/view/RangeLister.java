@@ -50,28 +50,20 @@ final class RangeLister {
    * with {@link LimitExceededException} if it is too large.
    */
   CompletableFuture<TreeSnapshot> read() {
-    CompletableFuture<TreeSnapshot> listed = new CompletableFuture<>();
-    CompletableFuture<?> unused =
-        context
-            .fresh()
-            .get(ANY_KEY, o -> o)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure != null) {
-                    listed.completeExceptionally(failure);
-                  } else {
-                    readInBackground(response.revision(), listed);
-                  }
-                });
-    return listed;
+    return context
+        .fresh()
+        .get(ANY_KEY, o -> o)
+        .thenCompose(now -> readInBackground(now.revision()));
   }
 
-  private void readInBackground(Revision revision, CompletableFuture<TreeSnapshot> listed) {
+  private CompletableFuture<TreeSnapshot> readInBackground(Revision revision) {
+    CompletableFuture<TreeSnapshot> listed = new CompletableFuture<>();
     Tasks.executeOrRetry(
         context.background(),
         context.ticker(),
         () -> complete(revision, listed),
         () -> listed.completeExceptionally(new StoreClosedException()));
+    return listed;
   }
 
   private void complete(Revision revision, CompletableFuture<TreeSnapshot> listed) {

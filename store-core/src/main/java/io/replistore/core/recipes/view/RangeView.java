@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,7 @@ public final class RangeView implements LiveView {
   private final List<ViewNotifier> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<ViewSnapshot> ready = new CompletableFuture<>();
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   // Guarded by lock, down to "waiters"; the contents are read without it.
   private volatile ViewState contents = ViewState.NONE;
   private final RevisionWaiters waiters;
@@ -70,15 +69,12 @@ public final class RangeView implements LiveView {
   /** Changes the contents, unless the view has ended, and notifies listeners and waiters. */
   void change(UnaryOperator<ViewState> change) {
     Runnable notifyWaiters;
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (contents.isClosed()) {
         return;
       }
       contents = change.apply(contents);
       notifyWaiters = waiters.reached(contents.snapshot());
-    } finally {
-      lock.unlock();
     }
     notifyWaiters.run();
     listeners.forEach(ViewNotifier::signal);
@@ -88,15 +84,12 @@ public final class RangeView implements LiveView {
   public void end(@Nullable StoreException failure) {
     StoreException reason = failure == null ? new StoreClosedException() : failure;
     Runnable notifyWaiters;
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (contents.isClosed()) {
         return;
       }
       contents = contents.closed(failure);
       notifyWaiters = waiters.failed(reason);
-    } finally {
-      lock.unlock();
     }
     listWatch.close();
     if (failure != null && !RequestFailures.isFinal(failure)) {
@@ -153,8 +146,7 @@ public final class RangeView implements LiveView {
   @Override
   public CompletableFuture<ViewSnapshot> await(Revision revision) {
     CompletableFuture<ViewSnapshot> waiter = new CompletableFuture<>();
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (!contents.snapshot().revision().isBefore(revision)) {
         return CompletableFuture.completedFuture(contents.snapshot());
       }
@@ -164,8 +156,6 @@ public final class RangeView implements LiveView {
             failure == null ? new StoreClosedException() : failure);
       }
       waiters.add(revision, waiter);
-    } finally {
-      lock.unlock();
     }
     CompletableFuture<?> unused =
         context
@@ -182,11 +172,8 @@ public final class RangeView implements LiveView {
       listWatch.requestProgress();
       return;
     }
-    lock.lock();
-    try {
+    synchronized (lock) {
       waiters.remove(revision, waiter);
-    } finally {
-      lock.unlock();
     }
     context.callbacks().execute(() -> waiter.completeExceptionally(asStoreException(failure)));
   }
