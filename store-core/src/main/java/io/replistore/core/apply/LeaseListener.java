@@ -21,7 +21,6 @@ public interface LeaseListener {
         public void onCheckpointed(LeaseId id, long remainingMillis) {}
       };
 
-  /** A lease was granted. */
   void onGranted(GrantedLease lease, long ttlMillis);
 
   /** A lease was revoked, or has expired. */

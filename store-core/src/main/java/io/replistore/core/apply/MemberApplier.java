@@ -54,7 +54,6 @@ final class MemberApplier {
     }
   }
 
-  /** Publishes the committed table. */
   void publish() {
     holder.publish(table);
   }

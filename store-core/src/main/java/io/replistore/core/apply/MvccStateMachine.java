@@ -131,12 +131,8 @@ public final class MvccStateMachine implements StateMachine {
     if (writer.isEmpty()) {
       return false;
     }
-    commit(writer);
-    return true;
-  }
-
-  private void commit(MvccWriter writer) {
     writer.commit(appliedIndex, appliedTerm);
+    return true;
   }
 
   /**
@@ -174,7 +170,7 @@ public final class MvccStateMachine implements StateMachine {
   public void saveSnapshot(Path directory) {
     // Entries that changed nothing are not committed individually, but a snapshot must cover them.
     try (MvccWriter writer = store.newWriter()) {
-      commit(writer);
+      writer.commit(appliedIndex, appliedTerm);
     }
     store.checkpoint(directory);
   }

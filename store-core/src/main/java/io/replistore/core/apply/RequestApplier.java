@@ -120,7 +120,6 @@ final class RequestApplier extends TxnRunner {
         : options.lease();
   }
 
-  /** Executes or rejects a delete outside a transaction. */
   DeleteResult delete(Op.Delete delete, long answerBytesMax) {
     return delete(
         delete,

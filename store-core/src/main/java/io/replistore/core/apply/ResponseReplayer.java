@@ -26,14 +26,7 @@ import org.jspecify.annotations.Nullable;
  * command is replayed on the state that preceded it and its changes are discarded. Apply thread
  * only; all earlier changes must be committed.
  */
-final class ResponseReplayer {
-  private final MemberId self;
-  private final MvccStore store;
-
-  ResponseReplayer(MemberId self, MvccStore store) {
-    this.self = self;
-    this.store = store;
-  }
+record ResponseReplayer(MemberId self, MvccStore store) {
 
   /** The outcome of {@code copy}, whose original had the outcome {@code then}. */
   Outcome replay(LogEntry copy, RememberedOutcome then) {

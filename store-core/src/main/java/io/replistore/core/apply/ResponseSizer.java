@@ -87,15 +87,11 @@ final class ResponseSizer {
       if (isReturned(op)) {
         meter.addRange(writer, delete.range(), RangeOptions.DEFAULT, this::isUnchanged);
       }
-      addDeleted(delete.range());
+      if (!delete.range().isEmpty()) {
+        deleted.add(delete.range());
+      }
     } else if (op instanceof Op.Range range && isReturned(op)) {
       addRead(range);
-    }
-  }
-
-  private void addDeleted(KeyRange range) {
-    if (!range.isEmpty()) {
-      deleted.add(range);
     }
   }
 

@@ -120,7 +120,6 @@ public class TxnRunner {
     throw new IllegalStateException("a read-only transaction cannot contain " + op);
   }
 
-  /** Executes a put or delete. */
   OpResult change(Op op) {
     throw new IllegalStateException("a read-only transaction cannot contain " + op);
   }

@@ -63,8 +63,6 @@ public record ArchiveFile(BackupName name, FileHeader fileHeader, BackupSource s
 
   /** Reads the whole file and verifies its integrity. Throws the exceptions of {@link #read}. */
   public BackupSummary verify() {
-    try (BackupReader reader = BackupReader.openAny(source)) {
-      return reader.finish();
-    }
+    return BackupReader.verify(source);
   }
 }

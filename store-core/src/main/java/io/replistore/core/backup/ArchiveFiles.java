@@ -55,7 +55,6 @@ public record ArchiveFiles(List<ArchiveFile> files, List<Unreadable> unreadable)
     return BackupTimeline.of(files, file -> true);
   }
 
-  /** The revision of the oldest file. */
   Revision oldest() {
     return files.get(files.size() - 1).revision();
   }

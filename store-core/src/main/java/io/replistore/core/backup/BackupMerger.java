@@ -57,7 +57,6 @@ public record BackupMerger(
     }
   }
 
-  /** The leases that any of {@code files} holds. */
   private static Collection<BackedUpLease> leases(List<ArchiveFile> files) {
     SortedMap<Long, BackedUpLease> leases = new TreeMap<>(Long::compareUnsigned);
     for (ArchiveFile file : files) {

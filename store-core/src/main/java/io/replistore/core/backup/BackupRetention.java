@@ -28,7 +28,7 @@ public final class BackupRetention {
     Revision oldest = newest.get(newest.size() - 1).revision();
     Set<ArchiveFile> kept = new HashSet<>(newest);
     files.stream().filter(file -> file.revision().isAfter(oldest)).forEach(kept::add);
-    kept.addAll(lastOfEach(backups, BackupRetention::day, schedule.keepDaily()));
+    kept.addAll(lastOfEach(backups, LocalDate::toEpochDay, schedule.keepDaily()));
     kept.addAll(lastOfEach(backups, BackupRetention::week, schedule.keepWeekly()));
     return files.stream().filter(file -> !kept.contains(file)).toList();
   }
@@ -45,10 +45,6 @@ public final class BackupRetention {
       }
     }
     return last;
-  }
-
-  private static long day(LocalDate date) {
-    return date.toEpochDay();
   }
 
   /** Identifies the week by the epoch day before its Monday. */

@@ -5,25 +5,18 @@ import io.replistore.api.backup.BackupTarget;
 import io.replistore.core.backup.format.BackupReader;
 import io.replistore.core.backup.format.BackupSource;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Writes backups to a target and verifies each by reading it back. */
 public final class CheckedFiles {
   private CheckedFiles() {}
 
-  /** Produces a full or incremental backup. */
-  @FunctionalInterface
-  public interface Maker {
-    /** Writes the backup to {@code out} and returns its summary. */
-    BackupSummary writeTo(OutputStream out) throws IOException;
-  }
-
   /**
    * Writes the new file {@code name}. If writing or verification fails, the file is deleted,
    * because a target may report a failure after it has stored the file.
    */
-  public static BackupSummary write(BackupTarget target, String name, Maker maker)
+  public static BackupSummary write(
+      BackupTarget target, String name, BackupFile.Content<BackupSummary> maker)
       throws IOException {
     try {
       return writeAndRead(target, name, maker);
@@ -37,18 +30,16 @@ public final class CheckedFiles {
     }
   }
 
-  private static BackupSummary writeAndRead(BackupTarget target, String name, Maker maker)
+  private static BackupSummary writeAndRead(
+      BackupTarget target, String name, BackupFile.Content<BackupSummary> maker)
       throws IOException {
     AtomicReference<BackupSummary> written = new AtomicReference<>();
     target.write(name, out -> written.set(maker.writeTo(out)));
-    BackupSource source = BackupSource.of(name, () -> target.read(name));
-    try (BackupReader reader = BackupReader.openAny(source)) {
-      BackupSummary read = reader.finish();
-      if (!read.equals(written.get())) {
-        throw new IOException(
-            "the backup read back from the target differs from the one written: " + name);
-      }
-      return read;
+    BackupSummary read = BackupReader.verify(BackupSource.of(name, () -> target.read(name)));
+    if (!read.equals(written.get())) {
+      throw new IOException(
+          "the backup read back from the target differs from the one written: " + name);
     }
+    return read;
   }
 }

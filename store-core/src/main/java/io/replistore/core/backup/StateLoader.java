@@ -147,7 +147,6 @@ final class StateLoader implements AutoCloseable {
     }
   }
 
-  /** Removes the leases that have no attached keys. */
   void dropUnusedLeases() {
     commit();
     try (StorageSnapshot snapshot = storage.snapshot();

@@ -13,22 +13,12 @@ import io.replistore.core.storage.StorageSnapshot;
 import io.replistore.core.storage.Table;
 import java.util.function.Consumer;
 
-/** Reads the versions of all keys in a snapshot, in key order, newest version first. */
-final class StoredVersions {
-  private final StorageSnapshot snapshot;
-  private final Runnable check;
-  private final Consumer<KeyVersion> sink;
-
-  /**
-   * Passes the versions in {@code snapshot} to {@code sink}.
-   *
-   * @param check throws to abort reading
-   */
-  StoredVersions(StorageSnapshot snapshot, Runnable check, Consumer<KeyVersion> sink) {
-    this.snapshot = snapshot;
-    this.check = check;
-    this.sink = sink;
-  }
+/**
+ * Reads the versions of all keys in a snapshot, in key order, newest version first.
+ *
+ * @param check throws to abort reading
+ */
+record StoredVersions(StorageSnapshot snapshot, Runnable check, Consumer<KeyVersion> sink) {
 
   /** Reads the newest version of each live key. */
   void readNewest() {

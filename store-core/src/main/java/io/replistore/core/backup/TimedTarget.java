@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -71,16 +72,11 @@ public final class TimedTarget implements BackupTarget {
   }
 
   @FunctionalInterface
-  private interface Task<T> {
-    T get() throws IOException;
-  }
-
-  @FunctionalInterface
   private interface Action {
     void run() throws IOException;
   }
 
-  private static Task<Boolean> task(Action action) {
+  private static Callable<Boolean> task(Action action) {
     return () -> {
       action.run();
       return true;
@@ -109,7 +105,7 @@ public final class TimedTarget implements BackupTarget {
       this.what = what;
     }
 
-    T run(Task<T> task) throws IOException {
+    T run(Callable<T> task) throws IOException {
       Future<?> running = threads.submit(() -> complete(task));
       try {
         return await();
@@ -130,9 +126,9 @@ public final class TimedTarget implements BackupTarget {
       }
     }
 
-    private void complete(Task<T> task) {
+    private void complete(Callable<T> task) {
       try {
-        T value = task.get();
+        T value = task.call();
         if (!result.complete(value) && value instanceof InputStream abandoned) {
           abandoned.close();
         }

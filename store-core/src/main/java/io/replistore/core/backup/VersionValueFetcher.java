@@ -48,12 +48,10 @@ final class VersionValueFetcher {
     bytes += valueLength + MemoryBudget.ENTRY_OVERHEAD_BYTES;
   }
 
-  /** Whether the batch has reached its size limit. */
   boolean isFull() {
     return bytes >= bytesMax;
   }
 
-  /** Fetches the values of the batch. */
   void fetch() {
     Bytes[] values = new Bytes[wanted.size()];
     wanted.sort(Comparator.comparingLong(Wanted::mod).thenComparingInt(Wanted::sub));

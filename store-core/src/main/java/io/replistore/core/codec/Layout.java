@@ -60,14 +60,12 @@ final class Layout {
     }
   }
 
-  /** Checks that {@code length} is at least {@code minimum}. */
   static void checkLength(int length, int minimum, String what) {
     if (length < minimum) {
       throw new CorruptionException(what + " has " + length + " bytes, needs at least " + minimum);
     }
   }
 
-  /** Checks that {@code bytes} is exactly {@code expected} bytes long. */
   static void checkExactLength(byte[] bytes, int expected, String what) {
     if (bytes.length != expected) {
       throw new CorruptionException(what + " has " + bytes.length + " bytes, needs " + expected);

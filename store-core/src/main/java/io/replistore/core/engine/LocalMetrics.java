@@ -5,20 +5,12 @@ import io.replistore.core.engine.state.LocalState;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/** The metrics of a member without replication. */
-public final class LocalMetrics implements StoreEngine.Metrics {
-  private final LocalState state;
-  private final IntSupplier pending;
-
-  /**
-   * Creates the metrics of {@code state}.
-   *
-   * @param pending the number of writes waiting for their outcome
-   */
-  public LocalMetrics(LocalState state, IntSupplier pending) {
-    this.state = state;
-    this.pending = pending;
-  }
+/**
+ * The metrics of a member without replication.
+ *
+ * @param pending the number of writes waiting for their outcome
+ */
+public record LocalMetrics(LocalState state, IntSupplier pending) implements StoreEngine.Metrics {
 
   @Override
   public StoreMetrics with(StoreEngine.Load load) {

@@ -106,7 +106,6 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     /** All metrics, including those that the engine passes in {@code load}. */
     StoreMetrics with(Load load);
 
-    /** The member's traffic with its peers. */
     default PeerTraffic peerTraffic() {
       return PeerTraffic.NONE;
     }

@@ -49,7 +49,6 @@ final class LeaseClock {
     return proposals;
   }
 
-  /** Advances the current time. */
   void observe(long nanos) {
     nowNanos = Math.max(nowNanos, nanos);
   }
@@ -109,7 +108,6 @@ final class LeaseClock {
     return entry.takeWaiting();
   }
 
-  /** A checkpoint of the lease was applied. */
   void checkpointed(LeaseId id, long remainingMillis) {
     LeaseEntry entry = leases.get(id);
     if (entry != null && remainingMillis > 0) {

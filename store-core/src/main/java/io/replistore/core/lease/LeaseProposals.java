@@ -15,9 +15,7 @@ import java.util.concurrent.CompletableFuture;
  * the outcome of the previous one is known or has timed out.
  */
 public interface LeaseProposals {
-  /** Proposes the expiry of leases. */
   CompletableFuture<?> expire(List<GrantedLease> leases);
 
-  /** Proposes a checkpoint of the remaining TTL of leases. */
   CompletableFuture<?> checkpoint(List<Command.Remaining> entries);
 }

@@ -33,7 +33,6 @@ final class TimerWheel {
   private final Node due = new Head();
   private long now;
 
-  /** An empty wheel at the tick {@code now}. */
   TimerWheel(long now) {
     this.now = now;
     for (int i = 0; i < slots.length; i++) {
@@ -50,7 +49,6 @@ final class TimerWheel {
     }
   }
 
-  /** Removes {@code node} if it is scheduled. */
   void cancel(Node node) {
     if (!node.isScheduled()) {
       return;

@@ -39,7 +39,6 @@ final class CollectedEvents {
     this.endedRevision = baseRevision;
   }
 
-  /** Whether a watcher requested previous values. */
   boolean wantsPrevious() {
     return wantsPrevious;
   }
@@ -51,7 +50,6 @@ final class CollectedEvents {
     }
   }
 
-  /** {@code key} was deleted at {@code revision}. */
   void delete(Bytes key, long revision, IndexEntry previous) {
     if (isWanted && !full) {
       KeyValue tombstone =

@@ -11,7 +11,6 @@ import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.Table;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -262,32 +261,21 @@ public final class Compactor {
   }
 
   private void completeWaiters() {
-    long finished = store.meta().compactedRevision();
-    List<Waiter> ready = new ArrayList<>();
-    lock.lock();
-    try {
-      for (Iterator<Waiter> i = waiters.iterator(); i.hasNext(); ) {
-        Waiter waiter = i.next();
-        if (waiter.revision() <= finished) {
-          ready.add(waiter);
-          i.remove();
-        }
-      }
-    } finally {
-      lock.unlock();
-    }
-    ready.forEach(waiter -> waiter.done().complete(null));
+    takeWaiters(store.meta().compactedRevision()).forEach(waiter -> waiter.done().complete(null));
   }
 
   private void failWaiters(RuntimeException failure) {
-    List<Waiter> failed;
+    takeWaiters(Long.MAX_VALUE).forEach(waiter -> waiter.done().completeExceptionally(failure));
+  }
+
+  private List<Waiter> takeWaiters(long upTo) {
     lock.lock();
     try {
-      failed = List.copyOf(waiters);
-      waiters.clear();
+      List<Waiter> taken = waiters.stream().filter(waiter -> waiter.revision() <= upTo).toList();
+      waiters.removeIf(waiter -> waiter.revision() <= upTo);
+      return taken;
     } finally {
       lock.unlock();
     }
-    failed.forEach(waiter -> waiter.done().completeExceptionally(failure));
   }
 }

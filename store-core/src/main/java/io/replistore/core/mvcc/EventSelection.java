@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param previous whether events carry the previous entry, or the reason it is missing
  */
 public record EventSelection(KeyRange range, boolean puts, boolean deletes, boolean previous) {
-  /** Whether {@code record} is selected. */
   boolean includes(byte[] record) {
     return (RecordCodec.isTombstone(record) ? deletes : puts)
         && range.contains(RecordCodec.key(record));

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -275,41 +276,45 @@ public final class MvccStore implements AutoCloseable {
    * thread.
    */
   void commitCompaction(StorageBatch batch) {
-    commitLock.lock();
-    try {
-      storage.commit(batch);
-    } finally {
-      commitLock.unlock();
-    }
+    locked(() -> storage.commit(batch));
   }
 
   /**
    * Records that all versions that a compaction at {@code revision} made unreadable are removed.
    */
   void finishCompaction(long revision) {
-    commitLock.lock();
-    try (StorageBatch batch = storage.newBatch()) {
-      StoreMeta meta = meta().withCompactedRevision(revision);
-      batch.put(Table.META, META_KEY, meta.encode());
-      storage.commit(batch);
-      published.publish(meta);
-    } finally {
-      commitLock.unlock();
-    }
+    changeMeta(meta -> meta.withCompactedRevision(revision));
   }
 
   /** Completes the pending revision jump of a restored store. Apply thread only. */
   public void jumpTo(long revision) {
-    commitLock.lock();
+    changeMeta(meta -> meta.restoredAt(revision, false));
+    listener.onJump(revision);
+  }
+
+  private void changeMeta(UnaryOperator<StoreMeta> change) {
+    locked(
+        () -> {
+          StoreMeta meta = change.apply(meta());
+          putMeta(META_KEY, meta.encode());
+          published.publish(meta);
+        });
+  }
+
+  private void putMeta(byte[] key, byte[] value) {
     try (StorageBatch batch = storage.newBatch()) {
-      StoreMeta meta = meta().restoredAt(revision, false);
-      batch.put(Table.META, META_KEY, meta.encode());
+      batch.put(Table.META, key, value);
       storage.commit(batch);
-      published.publish(meta);
+    }
+  }
+
+  private void locked(Runnable action) {
+    commitLock.lock();
+    try {
+      action.run();
     } finally {
       commitLock.unlock();
     }
-    listener.onJump(revision);
   }
 
   /**
@@ -317,13 +322,7 @@ public final class MvccStore implements AutoCloseable {
    * member writes its own, and backups, hashes and older releases ignore them.
    */
   public void putRevisionAges(byte[] ages) {
-    commitLock.lock();
-    try (StorageBatch batch = storage.newBatch()) {
-      batch.put(Table.META, AGES_KEY, ages);
-      storage.commit(batch);
-    } finally {
-      commitLock.unlock();
-    }
+    locked(() -> putMeta(AGES_KEY, ages));
   }
 
   /**
@@ -341,12 +340,7 @@ public final class MvccStore implements AutoCloseable {
 
   /** Writes a complete, synced copy of the newest state into {@code directory}. */
   public void checkpoint(Path directory) {
-    commitLock.lock();
-    try {
-      storage.checkpoint(directory);
-    } finally {
-      commitLock.unlock();
-    }
+    locked(() -> storage.checkpoint(directory));
   }
 
   /** Verifies the integrity of a copy written by {@link #checkpoint}. */
@@ -359,12 +353,7 @@ public final class MvccStore implements AutoCloseable {
    * state have finished. New readers wait for the new state.
    */
   public void restore(Path directory) {
-    commitLock.lock();
-    try {
-      replaceContent(() -> storage.restore(directory));
-    } finally {
-      commitLock.unlock();
-    }
+    replaceContent(() -> storage.restore(directory));
     listener.onReset(revision());
   }
 
@@ -373,25 +362,21 @@ public final class MvccStore implements AutoCloseable {
    * may go back, and the listener is not notified.
    */
   public void replaceStorage(OrderedStorage next) {
-    commitLock.lock();
-    try {
-      replaceContent(
-          () -> {
-            OrderedStorage old = storage;
-            storage = next;
-            old.close();
-          });
-    } finally {
-      commitLock.unlock();
-    }
+    replaceContent(
+        () -> {
+          OrderedStorage old = storage;
+          storage = next;
+          old.close();
+        });
   }
 
   private void replaceContent(Runnable replacement) {
-    published.replace(
+    Runnable withCaches =
         () -> {
           replacement.run();
           clearCaches();
-        });
+        };
+    locked(() -> published.replace(withCaches));
   }
 
   private void clearCaches() {
@@ -405,11 +390,6 @@ public final class MvccStore implements AutoCloseable {
   @Override
   public void close() {
     published.close(); // Without the lock, which a writer may need to finish.
-    commitLock.lock();
-    try {
-      storage.close();
-    } finally {
-      commitLock.unlock();
-    }
+    locked(() -> storage.close());
   }
 }

@@ -56,7 +56,6 @@ final class PublishedView {
     return view.meta();
   }
 
-  /** The key ranges known to be empty. */
   EmptyRanges emptyRanges() {
     return emptyRanges;
   }

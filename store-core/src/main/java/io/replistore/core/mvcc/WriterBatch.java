@@ -197,7 +197,6 @@ final class WriterBatch implements AutoCloseable {
     }
   }
 
-  /** Defers {@code change} until the commit. */
   void atCommit(Consumer<StorageBatch> change) {
     atCommit.add(change);
   }

@@ -77,7 +77,6 @@ final class LocalLog implements Proposer {
     }
   }
 
-  /** How many commands wait for their outcome. */
   int pendingCount() {
     return pending.count();
   }

@@ -164,14 +164,7 @@ public final class LocalStore {
    * A clock that settles the dispatcher after each task, so that listeners are called before a
    * test's call of {@code advance} returns.
    */
-  private static final class SettlingTicker implements Ticker {
-    private final Ticker clock;
-    private final Dispatcher dispatcher;
-
-    SettlingTicker(Ticker clock, Dispatcher dispatcher) {
-      this.clock = clock;
-      this.dispatcher = dispatcher;
-    }
+  private record SettlingTicker(Ticker clock, Dispatcher dispatcher) implements Ticker {
 
     @Override
     public long nanos() {

@@ -2,7 +2,6 @@ package io.replistore.core.storage;
 
 /** An iterator over a key range of a table. Not thread-safe. */
 public interface StorageIterator extends AutoCloseable {
-  /** Whether the iterator is positioned on an entry. */
   boolean isValid();
 
   /** Advances to the next entry. Requires {@link #isValid()}. */

@@ -42,7 +42,6 @@ public class DaemonPool extends ThreadPoolExecutor {
     return factory.isInside();
   }
 
-  /** The live threads. */
   final Set<Worker> workers() {
     return alive;
   }

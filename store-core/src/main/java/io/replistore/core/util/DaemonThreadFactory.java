@@ -43,7 +43,6 @@ public final class DaemonThreadFactory implements ThreadFactory {
   public static class DaemonThread extends Thread {
     private final DaemonThreadFactory factory;
 
-    /** Creates an unstarted thread. */
     @SuppressWarnings("this-escape") // Escapes only to the JDK's own Thread methods.
     protected DaemonThread(Runnable work, DaemonThreadFactory factory) {
       super(null, work, factory.names.get(), 0, false);

@@ -94,7 +94,6 @@ final class Backlog {
     return signal;
   }
 
-  /** The number of queued events. */
   int eventsCount() {
     return eventsCount;
   }

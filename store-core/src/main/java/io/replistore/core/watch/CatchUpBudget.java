@@ -72,7 +72,6 @@ final class CatchUpBudget {
     next.forEach(HubWatcher::runTask);
   }
 
-  /** The size of a page that was read. */
   static long bytes(List<Event> events) {
     return events instanceof StoredList
         ? UNREAD_BYTES // the piece that it caches

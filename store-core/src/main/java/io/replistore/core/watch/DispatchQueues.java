@@ -68,12 +68,10 @@ final class DispatchQueues {
         space);
   }
 
-  /** For handlers of the library. */
   Lane own() {
     return own;
   }
 
-  /** For listeners of the application. */
   Lane listeners() {
     return listeners;
   }

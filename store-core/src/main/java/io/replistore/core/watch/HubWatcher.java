@@ -256,7 +256,6 @@ final class HubWatcher implements Watcher {
     }
   }
 
-  /** The last signal has been delivered. */
   void markEnded() {
     ended = true;
   }

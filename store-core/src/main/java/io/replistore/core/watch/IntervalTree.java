@@ -31,7 +31,6 @@ final class IntervalTree<V> {
   // Random priorities keep a treap balanced. The seed is fixed, so that runs are repeatable.
   private long seed = 0x9E3779B97F4A7C15L;
 
-  /** The number of ranges. */
   int size() {
     return size;
   }

@@ -3,25 +3,15 @@ package io.replistore.core.watch;
 import io.replistore.api.KeyRange;
 import io.replistore.api.watch.Event;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
 
 /**
  * Delivers a commit whose events do not fit on the heap. They are read from the history in parts,
  * and the hub's lock is held only while a part is offered. Apply thread only.
+ *
+ * @param lock guards {@code registry}
  */
-final class LargeCommit {
+record LargeCommit(EventHistory history, HubLock lock, WatcherRegistry registry) {
   private static final int PART_EVENTS_MAX = 256;
-
-  private final EventHistory history;
-  private final Lock lock;
-  private final WatcherRegistry registry;
-
-  /** Delivers to the watchers in {@code registry}, which is guarded by {@code lock}. */
-  LargeCommit(EventHistory history, Lock lock, WatcherRegistry registry) {
-    this.history = history;
-    this.lock = lock;
-    this.registry = registry;
-  }
 
   /** Delivers the events after the head, up to {@code revision}. */
   void deliver(long revision) {
@@ -32,34 +22,21 @@ final class LargeCommit {
         List<Event> events = page.events();
         for (int i = 0; i < events.size(); i += PART_EVENTS_MAX) {
           int end = Math.min(i + PART_EVENTS_MAX, events.size());
-          offer(List.copyOf(events.subList(i, end)));
+          List<Event> part = List.copyOf(events.subList(i, end));
+          lock.runAsStore(() -> registry.offerPart(part));
         }
         from = page.next();
       }
     }
-    lock.lock();
-    try {
-      registry.endParts();
-    } finally {
-      lock.unlock();
-    }
+    lock.runAsStore(registry::endParts);
   }
 
   private boolean begin(long revision) {
-    lock.lock();
+    lock.ofStore().lock();
     try {
       return registry.beginParts(revision);
     } finally {
-      lock.unlock();
-    }
-  }
-
-  private void offer(List<Event> part) {
-    lock.lock();
-    try {
-      registry.offerPart(part);
-    } finally {
-      lock.unlock();
+      lock.ofStore().unlock();
     }
   }
 }

@@ -60,7 +60,6 @@ final class ProgressSweep {
     }
   }
 
-  /** Removes {@code watcher} if it is present. */
   void remove(HubWatcher watcher) {
     lock.lock();
     try {

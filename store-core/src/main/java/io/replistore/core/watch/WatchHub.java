@@ -83,7 +83,7 @@ public final class WatchHub implements AutoCloseable {
     this.sweep = new ProgressSweep(ticker, lanes::dispatch);
     this.registry = new WatcherRegistry(history.currentRevision(), waitingBytesMax);
     this.lastCalls = new ShutdownDrain(lock.ofStore(), registry::size);
-    this.largeCommit = new LargeCommit(history, lock.ofStore(), registry);
+    this.largeCommit = new LargeCommit(history, lock, registry);
   }
 
   /** How many watchers there are. Any thread. */

@@ -159,7 +159,6 @@ final class WatcherRegistry {
     }
   }
 
-  /** All parts were offered. */
   void endParts() {
     moveHead(offered);
   }

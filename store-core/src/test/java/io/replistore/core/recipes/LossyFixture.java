@@ -5,7 +5,6 @@ import io.replistore.api.coordination.Coordination;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayDeque;
@@ -33,7 +32,7 @@ public final class LossyFixture implements AutoCloseable {
   }
 
   public Coordination recipesOver(ReplicatedStore part) {
-    return new Recipes(new SessionRegistry(store, new RecipeContext(Runnable::run, clock)))
+    return new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, clock)))
         .over(part);
   }
 

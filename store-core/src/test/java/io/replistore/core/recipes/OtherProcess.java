@@ -4,7 +4,6 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.ManualTicker;
@@ -22,7 +21,7 @@ public final class OtherProcess {
   /** One that has its session from {@code store}, and sees {@code part} of it, or sees it so. */
   public OtherProcess(ReplicatedStore store, ReplicatedStore part, ManualTicker clock) {
     ticker = new PausableTicker(clock);
-    Recipes all = new Recipes(new SessionRegistry(store, new RecipeContext(Runnable::run, ticker)));
+    Recipes all = new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, ticker)));
     sessions = new SharedSession(part, all);
     recipes = all.over(part);
   }

@@ -6,7 +6,6 @@ import io.replistore.api.coordination.SessionOptions;
 import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.BoundSession;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -22,7 +21,7 @@ public final class Process implements AutoCloseable {
     ticker = new PausableTicker(clock);
     network = new FaultyStore(shared);
     store = network.view();
-    context = new SessionRegistry(store, new RecipeContext(Runnable::run, ticker));
+    context = new SessionRegistry(store, TestContexts.of(Runnable::run, ticker));
   }
 
   public Coordination recipes() {

@@ -1,11 +1,14 @@
 package io.replistore.raft.fault;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
+import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.SystemTicker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +39,11 @@ final class ClientRecipes {
               thread.setDaemon(true);
               return thread;
             });
-    this.context = new RecipeContext(listeners, new SystemTicker("recipes"));
+    SystemTicker ticker = new SystemTicker("recipes");
+    RevisionAges ages = new RevisionAges(ticker, () -> {});
+    this.context =
+        new RecipeContext(
+            listeners, listeners, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap());
   }
 
   /** What the keys of the recipes of that name begin with. */

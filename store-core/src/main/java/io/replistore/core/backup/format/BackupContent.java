@@ -3,6 +3,5 @@ package io.replistore.core.backup.format;
 /** What goes into a backup: all leases, and then all versions in their order. */
 @FunctionalInterface
 public interface BackupContent {
-  /** Adds the content to {@code blocks}. */
   void addTo(BlockBuilder blocks);
 }

@@ -48,7 +48,6 @@ public final class BackupInput extends FilterInputStream {
     this.backup = backup;
   }
 
-  /** Opens the backup in {@code source} at its first byte. */
   static BackupInput open(BackupSource source) {
     try {
       return new BackupInput(source.name(), source.open());
@@ -65,7 +64,6 @@ public final class BackupInput extends FilterInputStream {
     return backup;
   }
 
-  /** How many bytes were read. */
   long position() {
     return position;
   }

@@ -72,6 +72,13 @@ public final class BackupReader implements RevisionFilter.Closing {
     }
   }
 
+  /** Reads the full or incremental backup in {@code source} and verifies its integrity. */
+  public static BackupSummary verify(BackupSource source) {
+    try (BackupReader reader = openAny(source)) {
+      return reader.finish();
+    }
+  }
+
   public BackupHeader header() {
     return fileHeader.header();
   }

@@ -29,7 +29,6 @@ public interface BackupSource {
   /** Opens a backup. */
   @FunctionalInterface
   interface Opening {
-    /** Opens the backup at its first byte. */
     InputStream open() throws IOException;
   }
 
@@ -48,7 +47,6 @@ public interface BackupSource {
     };
   }
 
-  /** The backup in {@code path}. */
   static BackupSource file(Path path) {
     return new BackupSource() {
       @Override

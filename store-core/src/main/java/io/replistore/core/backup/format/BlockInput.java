@@ -19,12 +19,10 @@ final class BlockInput implements RevisionFilter.Closing {
     this.in = in;
   }
 
-  /** The kind of the current block. */
   byte kind() {
     return kind;
   }
 
-  /** Advances to the next block. */
   void next() {
     ByteBuffer head = ByteBuffer.wrap(in.readExactly(BackupFormat.HEAD_BYTES));
     int summed = BackupFormat.HEAD_BYTES - 4;

@@ -17,7 +17,6 @@ final class BlockOutput implements AutoCloseable {
     this.out = out;
   }
 
-  /** How many bytes were written. */
   long position() {
     return position;
   }

@@ -103,7 +103,6 @@ public final class BackupCreator {
     return state.dataCheck();
   }
 
-  /** The newest revision of this member. */
   Revision revision() {
     return Revision.of(state.store().revision());
   }

@@ -20,18 +20,11 @@ import java.util.function.Supplier;
 /**
  * Serves lease requests from this member's {@link Lessor}. The caller must have confirmed that this
  * member is the one that tracks the deadlines.
+ *
+ * @param term supplies the term for response headers
  */
-public final class LessorAuthority implements LeaseAuthority {
-  private final LocalState state;
-  private final Lessor lessor;
-  private final Supplier<Term> term;
-
-  /** An authority backed by {@code lessor}; {@code term} supplies the term for response headers. */
-  public LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> term) {
-    this.state = state;
-    this.lessor = lessor;
-    this.term = term;
-  }
+public record LessorAuthority(LocalState state, Lessor lessor, Supplier<Term> term)
+    implements LeaseAuthority {
 
   @Override
   public CompletableFuture<Lease> keepAlive(LeaseId id, Duration timeout) {

@@ -25,20 +25,11 @@ import java.util.function.UnaryOperator;
  * <p>If this member does not reach the revision before the timeout, the request fails instead. If
  * the member stops in the meantime, the response is returned anyway, because no later response from
  * this member can contradict it.
+ *
+ * @param gate belongs to the member {@code self}
  */
-public final class ReadYourWrites {
+public record ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
   private static final long NO_REVISION = 0;
-
-  private final MemberId self;
-  private final RevisionGate gate;
-  private final Ticker ticker;
-
-  /** Waits at {@code gate}, which belongs to the member {@code self}. */
-  public ReadYourWrites(MemberId self, RevisionGate gate, Ticker ticker) {
-    this.self = self;
-    this.gate = gate;
-    this.ticker = ticker;
-  }
 
   /**
    * Returns {@code given}, the outcome of a write, when this member has reached its revision; fails

@@ -14,10 +14,8 @@ public interface ClusterState extends Cluster {
   @Override
   String name();
 
-  /** The role of this member. */
   Role role();
 
-  /** The term that this member is in. */
   Term term();
 
   /** The release that all members are known to run. A store without peers runs this one. */

@@ -229,7 +229,6 @@ public final class EmptyRanges {
     gaps.put(from, next == null ? gap : gap.joinedWith(next));
   }
 
-  /** The next possible key. */
   private static Bytes after(Bytes key) {
     return key.concat(Bytes.of((byte) 0));
   }

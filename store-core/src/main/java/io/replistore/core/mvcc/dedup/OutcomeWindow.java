@@ -32,7 +32,6 @@ final class OutcomeWindow {
   private long last;
   private int size;
 
-  /** Creates a window for {@code sizeMax} outcomes. */
   OutcomeWindow(int sizeMax) {
     this.sizeMax = sizeMax;
     this.pages = new long[(sizeMax + PAGE_OUTCOMES - 1) / PAGE_OUTCOMES][];

@@ -35,13 +35,10 @@ public interface EntryCursor extends AutoCloseable {
         public void close() {}
       };
 
-  /** Whether the cursor is positioned on a key. */
   boolean isValid();
 
-  /** Advances to the next key. */
   void next();
 
-  /** The current key. */
   Bytes key();
 
   /** The version of that key. */

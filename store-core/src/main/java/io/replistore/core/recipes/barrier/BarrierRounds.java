@@ -13,6 +13,7 @@ import io.replistore.api.error.TooManyParticipantsException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.TxnOptions;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.core.recipes.request.BlockingWaits;
@@ -25,6 +26,7 @@ import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.time.Deadline;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The transactions of a double barrier.
@@ -101,7 +103,6 @@ final class BarrierRounds {
     this.participants = participants;
   }
 
-  /** All keys. */
   KeyRange all() {
     return keys.all();
   }
@@ -114,7 +115,6 @@ final class BarrierRounds {
     return ready;
   }
 
-  /** The key of a new participant. */
   Bytes newKey(BoundSession session) {
     return places.uniqueTicket(session.sessionLease());
   }
@@ -160,7 +160,7 @@ final class BarrierRounds {
           .then(Op.range(waiting, RangeOptions::countOnly))
           .orElse(session.fenceKey().check())
           .orElse(Op.range(waiting, RangeOptions::countOnly), Op.get(ready))
-          .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
+          .commit(until(deadline));
     } catch (LeaseNotFoundException e) {
       throw session.leaseNotFound();
     }
@@ -209,7 +209,7 @@ final class BarrierRounds {
             .when(all)
             .then(Op.put(ready, Bytes.empty()))
             .orElse(Op.get(member.key()))
-            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
+            .commit(until(deadline));
     if (!begun.succeeded() && begun.range(0).first() == null) {
       throw lostBefore(member.session());
     }
@@ -235,12 +235,7 @@ final class BarrierRounds {
 
   /** The state of the round of {@code member}. Throws if the member's key no longer exists. */
   Progress progress(Member member, Deadline deadline) {
-    TxnResult now =
-        store
-            .txn()
-            .when(member.isThere())
-            .then(Op.get(ready))
-            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
+    TxnResult now = store.txn().when(member.isThere()).then(Op.get(ready)).commit(until(deadline));
     if (!now.succeeded()) {
       throw lostBefore(member.session());
     }
@@ -257,7 +252,7 @@ final class BarrierRounds {
             .txn()
             .when(Compare.notExists(ready))
             .then(Op.delete(member.key()))
-            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
+            .commit(until(deadline));
     return gone.succeeded() ? Optional.empty() : progress(member, deadline).begun();
   }
 
@@ -270,7 +265,7 @@ final class BarrierRounds {
             .when(member.isThere(), Compare.notExists(below(key)), Compare.notExists(above(key)))
             .then(Op.delete(key), Op.delete(ready))
             .orElse(Op.nested(TxnRequest.when(member.isThere()).then(Op.delete(key))))
-            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
+            .commit(until(deadline));
     if (left.succeeded()) {
       return Departure.LAST;
     }
@@ -296,7 +291,11 @@ final class BarrierRounds {
             .txn()
             .when(Compare.createRevision(ready).isEqualTo(begun))
             .then(Op.range(waiting, RangeOptions::countOnly))
-            .commit(o -> o.timeout(BlockingWaits.requestTimeout(deadline, store)));
+            .commit(until(deadline));
     return new Others(now.succeeded() ? now.range(0).count() : 0, now.revision());
+  }
+
+  private UnaryOperator<TxnOptions> until(Deadline deadline) {
+    return o -> o.timeout(BlockingWaits.requestTimeout(deadline, store));
   }
 }

@@ -23,7 +23,6 @@ final class ConfigListeners<T> {
   private record State<T>(
       ConfigState<T> known, boolean isClosed, @Nullable StoreException failure) {}
 
-  /** Calls listeners on {@code executor}. */
   ConfigListeners(Executor executor) {
     this.executor = executor;
   }
@@ -46,7 +45,6 @@ final class ConfigListeners<T> {
     turns.forEach(Notification::signal);
   }
 
-  /** Reports that the view has ended. */
   void close(@Nullable StoreException failure) {
     newest = new State<>(newest.known(), true, failure);
     turns.forEach(Notification::signal);

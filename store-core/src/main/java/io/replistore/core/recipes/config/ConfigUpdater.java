@@ -34,18 +34,8 @@ import java.util.function.Consumer;
  * keys below the prefix. It does not detect deleted keys, so every change also puts the key that
  * equals the prefix.
  */
-final class ConfigUpdater<T> {
+record ConfigUpdater<T>(ReplicatedStore store, Bytes prefix, ConfigReader<T> reader) {
   private static final int ATTEMPTS_MAX = 20;
-
-  private final ReplicatedStore store;
-  private final Bytes prefix;
-  private final ConfigReader<T> reader;
-
-  ConfigUpdater(ReplicatedStore store, Bytes prefix, ConfigReader<T> reader) {
-    this.store = store;
-    this.prefix = prefix;
-    this.reader = reader;
-  }
 
   ConfigVersion<T> make(Consumer<ConfigEdit> change) {
     ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);

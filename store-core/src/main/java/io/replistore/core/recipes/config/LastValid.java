@@ -14,21 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the last valid configuration in this member's history and among the saved copies. */
-final class LastValid<T> {
+record LastValid<T>(KeyValueStore kv, Bytes prefix, ConfigReader<T> reader, Fallbacks fallbacks) {
   /** How many puts to go back at most. */
   private static final int STEPS_MAX = 100;
-
-  private final KeyValueStore kv;
-  private final Bytes prefix;
-  private final ConfigReader<T> reader;
-  private final Fallbacks fallbacks;
-
-  LastValid(KeyValueStore kv, Bytes prefix, ConfigReader<T> reader, Fallbacks fallbacks) {
-    this.kv = kv;
-    this.prefix = prefix;
-    this.reader = reader;
-    this.fallbacks = fallbacks;
-  }
 
   /**
    * The configuration to use when the content at {@code rejected} is invalid. It can be newer than

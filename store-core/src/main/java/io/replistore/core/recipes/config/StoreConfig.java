@@ -93,7 +93,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
     view.addListener(new Following());
   }
 
-  /** The state that results from {@code content}. */
   private ConfigState<T> evaluate(ConfigContent content, Revision revision) {
     try {
       ConfigVersion<T> version = new ConfigVersion<>(content.readBy(reader), revision);

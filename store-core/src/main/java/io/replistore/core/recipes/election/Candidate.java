@@ -224,7 +224,6 @@ final class Candidate implements Candidacy {
     stand();
   }
 
-  /** Gives up {@code held}. */
   void resign(QueueLeadership held) {
     held.close();
     onOfficeGone(held, LossReason.CLOSED);

@@ -273,7 +273,6 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
     return end() == State.HELD;
   }
 
-  /** The place is lost because of {@code reason}. */
   void lose(LossReason reason) {
     State before = end();
     if (before == State.HELD) {

@@ -84,7 +84,6 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
     return Op.put(key, value, o -> o.lease(session.lease()));
   }
 
-  /** Reads the key. */
   TxnRequest check() {
     return TxnRequest.when().then(Op.get(key));
   }
@@ -131,7 +130,6 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       this.session = queued.session();
     }
 
-    /** Sends an attempt. */
     void send() {
       attempts++;
       gate = session.fenceKey().revision();

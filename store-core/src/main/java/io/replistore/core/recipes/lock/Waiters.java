@@ -31,7 +31,6 @@ final class Waiters {
 
   /** A waiter in a queue. Its methods must not block. */
   interface Waiter {
-    /** Its own key. */
     Bytes key();
 
     /** When its own key was created. No two are the same. */

@@ -14,19 +14,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Finds the first change of a key after a known version, using the history. */
-final class NextChange {
+record NextChange(ReplicatedStore store, Bytes key, Ticker ticker) {
   /** The change is already applied on this member, so only watch delivery takes time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
-  private final ReplicatedStore store;
-  private final Bytes key;
-  private final Ticker ticker;
-
-  NextChange(ReplicatedStore store, Bytes key, Ticker ticker) {
-    this.store = store;
-    this.key = key;
-    this.ticker = ticker;
-  }
 
   /**
    * The entry after the first change following {@code seen}, as a watcher receives it; empty if the

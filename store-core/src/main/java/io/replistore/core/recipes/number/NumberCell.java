@@ -17,6 +17,7 @@ import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.time.Ticker;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
@@ -33,9 +34,13 @@ final class NumberCell {
   private final NextChange nextChange;
 
   NumberCell(SessionSource sessions, String kind, String name) {
-    this.store = sessions.part();
-    this.key = RecipeKeys.of(kind, name).key("value");
-    this.nextChange = new NextChange(store, key, sessions.context().ticker());
+    this(sessions.part(), RecipeKeys.of(kind, name).key("value"), sessions.context().ticker());
+  }
+
+  NumberCell(ReplicatedStore store, Bytes key, Ticker ticker) {
+    this.store = store;
+    this.key = key;
+    this.nextChange = new NextChange(store, key, ticker);
   }
 
   Bytes key() {

@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 
 /** The primary sort key of a queue's items. Ties are ordered by create revision. */
 public enum ItemOrder {
-  /** None. */
   FIFO("queue", 0),
 
   /** A priority, in eight digits. */
@@ -37,7 +36,6 @@ public enum ItemOrder {
     this.prefixLength = prefixLength;
   }
 
-  /** The keys of the queue of that name. */
   QueueKeys keys(String name) {
     return new QueueKeys(RecipeKeys.of(directory, name));
   }
@@ -58,12 +56,10 @@ public enum ItemOrder {
         && !mark.contains(UNREADABLE);
   }
 
-  /** The sort prefix of a mark. */
   String prefix(String mark) {
     return mark.substring(0, prefixLength);
   }
 
-  /** When an item with this mark is due. */
   long dueMillis(String mark) {
     return this == DELAY ? Long.parseUnsignedLong(mark, 0, prefixLength - 1, RADIX) : ALWAYS_DUE;
   }

@@ -118,7 +118,6 @@ final class QueueIndex {
     return order.fits(mark) && order.prefix(mark).compareTo(order.prefix(firstLeftOut.mark())) > 0;
   }
 
-  /** Applies a change to a watched key. */
   void apply(Event event, long nanos) {
     if (event.type() == Event.Type.PUT) {
       put(event.keyValue(), nanos);
@@ -216,7 +215,6 @@ final class QueueIndex {
     return items.containsKey(mark);
   }
 
-  /** The claim on an item, or null. */
   @Nullable KeyValue claim(String mark) {
     return claims.get(mark);
   }

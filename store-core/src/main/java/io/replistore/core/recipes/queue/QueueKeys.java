@@ -91,7 +91,6 @@ record QueueKeys(RecipeKeys keys) {
         .then(Op.delete(added()));
   }
 
-  /** The kind of the watched {@code key}. */
   Part part(Bytes key) {
     String rest = rest(key);
     return rest.startsWith(CLAIM) ? Part.CLAIM : rest.startsWith(ITEM) ? Part.ITEM : Part.LINE;

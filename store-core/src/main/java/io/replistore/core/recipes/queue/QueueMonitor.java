@@ -64,7 +64,6 @@ final class QueueMonitor {
     return !held.isEmpty() || index.isAnyInHand();
   }
 
-  /** A condition for waking one thread. */
   Condition newCondition() {
     return lock.newCondition();
   }
@@ -121,7 +120,6 @@ final class QueueMonitor {
     change(() -> held.add(claim));
   }
 
-  /** A claim has ended. */
   void forget(StoreClaim claim) {
     run(() -> held.remove(claim));
     onUnused.run();

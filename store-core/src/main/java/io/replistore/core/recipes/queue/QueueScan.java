@@ -52,7 +52,6 @@ final class QueueScan {
     return revision;
   }
 
-  /** What was read. */
   QueueIndex index() {
     return index;
   }

@@ -13,6 +13,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeOptions;
+import io.replistore.api.kv.Txn;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.watch.Event;
 import io.replistore.core.memory.MemoryBudget;
@@ -83,7 +84,6 @@ public final class QueueStorage {
     return keys;
   }
 
-  /** An empty index for this queue. */
   QueueIndex newIndex() {
     return new QueueIndex(order, keys, knownItemsMax);
   }
@@ -98,7 +98,7 @@ public final class QueueStorage {
     String mark = prefix + Nonces.next();
     try {
       return options.sizeMax() == QueueOptions.UNLIMITED
-          ? put(mark, value).revision()
+          ? put(mark, value).commit().revision()
           : putWithinBounds(mark, value);
     } catch (IndeterminateException e) {
       if (!Thread.currentThread().isInterrupted()) {
@@ -108,11 +108,10 @@ public final class QueueStorage {
     }
   }
 
-  private TxnResult put(String mark, Bytes value) {
+  private Txn put(String mark, Bytes value) {
     return store()
         .txn()
-        .then(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), value))
-        .commit();
+        .then(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), value));
   }
 
   /** All bounded adds write the same key, so each detects a concurrent one. */
@@ -129,12 +128,10 @@ public final class QueueStorage {
       }
       KeyValue last = seen.range(1).first();
       TxnResult put =
-          store()
-              .txn()
+          put(mark, value)
               .when(
                   Compare.modRevision(keys.added())
                       .isEqualTo(last == null ? Revision.ZERO : last.modRevision()))
-              .then(Op.put(keys.item(mark), Bytes.empty()), Op.put(keys.value(mark), value))
               .then(Op.put(keys.added(), Bytes.empty()))
               .commit();
       if (put.succeeded()) {

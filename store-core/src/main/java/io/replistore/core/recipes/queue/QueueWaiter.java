@@ -76,7 +76,6 @@ final class QueueWaiter implements AutoCloseable {
     return threads;
   }
 
-  /** The condition that wakes this thread. */
   Condition news() {
     return news;
   }
@@ -165,10 +164,8 @@ final class QueueWaiter implements AutoCloseable {
      */
     record Take(Item item) implements ConsumerStep {}
 
-    /** Joins the end of the line. */
     record LineUp() implements ConsumerStep {}
 
-    /** Returns without an item. */
     record Abandon() implements ConsumerStep {}
 
     /** Checks the session, which may have ended. */

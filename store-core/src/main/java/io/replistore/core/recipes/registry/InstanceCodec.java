@@ -18,15 +18,9 @@ import org.slf4j.LoggerFactory;
  * Encodes the value of an instance: a version, its address, and its metadata in the order of the
  * names. The format is documented in {@link io.replistore.api.registry.ServiceRegistry}.
  */
-final class InstanceCodec {
+record InstanceCodec(InstanceKeys keys) {
   private static final Logger log = LoggerFactory.getLogger(InstanceCodec.class);
   private static final byte VERSION = 1;
-
-  private final InstanceKeys keys;
-
-  InstanceCodec(InstanceKeys keys) {
-    this.keys = keys;
-  }
 
   static Bytes encode(ServiceInstance instance) {
     Map<Bytes, Bytes> metadata = new TreeMap<>();

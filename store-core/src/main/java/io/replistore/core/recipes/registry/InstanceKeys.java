@@ -40,13 +40,11 @@ record InstanceKeys(Bytes directory) {
     return name.replace("%2F", "/").replace("%25", "%");
   }
 
-  /** The service of the instance under {@code key}. */
   String service(Bytes key) {
     String text = text(key);
     return unescaped(text.substring(0, text.indexOf('/')));
   }
 
-  /** The id of the instance under {@code key}. */
   String id(Bytes key) {
     String text = text(key);
     return unescaped(text.substring(text.indexOf('/') + 1));

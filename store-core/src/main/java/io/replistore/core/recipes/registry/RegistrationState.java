@@ -31,7 +31,6 @@ final class RegistrationState {
   private boolean running;
   private boolean ended;
 
-  /** The content of a key. */
   record Content(LeaseId lease, ServiceInstance instance) {}
 
   /**

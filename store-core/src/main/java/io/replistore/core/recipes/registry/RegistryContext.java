@@ -23,13 +23,6 @@ public record RegistryContext(
     Executor listeners,
     Executor own,
     Ticker ticker) {
-  /** One executor for all. */
-  public RegistryContext(
-      Function<SessionOptions, CompletableFuture<Session>> sessions,
-      Executor executor,
-      Ticker ticker) {
-    this(sessions, new AttemptQueue(executor), executor, executor, ticker);
-  }
 
   /** Runs {@code task} on a thread that may block. The task is dropped if the store is closing. */
   void callLater(Runnable task) {

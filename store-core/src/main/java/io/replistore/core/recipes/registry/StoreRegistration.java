@@ -90,7 +90,6 @@ final class StoreRegistration implements Registration, Reconciler.Listener {
     return state == State.REPLACED || state == State.CLOSED;
   }
 
-  /** The key was put as {@code entry}. */
   private void onPut(KeyValue entry) {
     if (!reconciler.state().isForeign(entry)) {
       reconciler.state().onPut(entry);

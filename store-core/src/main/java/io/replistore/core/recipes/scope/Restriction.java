@@ -37,14 +37,12 @@ import java.util.function.UnaryOperator;
  * @param isReadOnly whether all writes are rejected
  */
 record Restriction(String scope, boolean isReadOnly) {
-  /** Throws if the write {@code operation} is not allowed. */
   void checkChange(String operation) {
     if (isReadOnly) {
       throw rejection(operation);
     }
   }
 
-  /** Runs the write {@code call} if it is allowed. */
   <T> CompletableFuture<T> change(String operation, Supplier<CompletableFuture<T>> call) {
     return isReadOnly ? rejected(operation) : call.get();
   }
@@ -167,7 +165,6 @@ record Restriction(String scope, boolean isReadOnly) {
     }
   }
 
-  /** A read-only view of the membership. */
   private record ListedMembership(Membership membership, Restriction restriction)
       implements Membership {
     @Override

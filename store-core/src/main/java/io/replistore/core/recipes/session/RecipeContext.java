@@ -22,14 +22,4 @@ public record RecipeContext(
     Ticker ticker,
     StoreLimits limits,
     RevisionAges ages,
-    MemoryBudget memory) {
-  /** A context that knows only the ages that recipes record themselves. */
-  public RecipeContext(Executor listeners, Executor own, Ticker ticker, StoreLimits limits) {
-    this(listeners, own, ticker, limits, new RevisionAges(ticker, () -> {}), MemoryBudget.onHeap());
-  }
-
-  /** One executor for all, and the default limits. */
-  public RecipeContext(Executor listeners, Ticker ticker) {
-    this(listeners, listeners, ticker, StoreLimits.DEFAULT);
-  }
-}
+    MemoryBudget memory) {}

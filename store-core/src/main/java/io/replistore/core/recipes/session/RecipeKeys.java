@@ -36,7 +36,6 @@ public record RecipeKeys(Bytes directory) {
     return new RecipeKeys(Bytes.utf8(ROOT + kind + "/" + written + "/"));
   }
 
-  /** The key of a session's {@link FenceKey}. */
   static Bytes ofSession(LeaseId lease) {
     return Bytes.utf8(ROOT + "session/" + lease);
   }

@@ -31,7 +31,6 @@ final class IsolatedReader {
     this.newest = known.at();
   }
 
-  /** The entry under {@code key}. */
   Optional<KeyValue> read(Bytes key) {
     Optional<KeyValue> reported = known.entries().get(key);
     if (reported != null) {

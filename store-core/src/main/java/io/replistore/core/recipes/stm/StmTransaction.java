@@ -118,7 +118,6 @@ final class StmTransaction implements StmContext {
     }
   }
 
-  /** The function has returned. */
   void end() {
     ended = true;
   }
@@ -158,7 +157,6 @@ final class StmTransaction implements StmContext {
     return Optional.empty();
   }
 
-  /** The conditions under which the writes take effect. */
   private List<Compare> compares() {
     List<Compare> compares = new ArrayList<>();
     if (isolation == Isolation.READ_COMMITTED) {

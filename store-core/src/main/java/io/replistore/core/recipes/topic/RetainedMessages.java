@@ -70,7 +70,6 @@ final class RetainedMessages {
     return trimmed;
   }
 
-  /** Whether any message of the topic was ever removed. */
   boolean isTrimmed() {
     return !trimmed.equals(Revision.ZERO);
   }

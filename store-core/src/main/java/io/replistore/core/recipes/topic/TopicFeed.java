@@ -75,13 +75,11 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     this.listWatch = new ListWatch(store::watch, keys.messages(), context.ticker(), this);
   }
 
-  /** Starts with the oldest retained message. */
   void startAtOldest() {
     wantsAll = false;
     listWatch.start();
   }
 
-  /** Begins at {@code revision}. */
   void startAt(Revision revision) {
     next = revision;
     listWatch.watch(fromNext());

@@ -10,7 +10,6 @@ import java.util.HexFormat;
  * @param directory the common prefix; its last byte is a slash
  */
 record TopicKeys(Bytes directory) {
-  /** All messages. */
   KeyRange messages() {
     return KeyRange.prefix(directory.concat(Bytes.utf8("m/")));
   }

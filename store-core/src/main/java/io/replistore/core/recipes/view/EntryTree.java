@@ -32,7 +32,6 @@ final class EntryTree extends AvlTree<Bytes, EntryTree> {
     return tree == null ? 0 : tree.bytes;
   }
 
-  /** The bytes of the key and the value. */
   static long bytes(KeyValue entry) {
     return (long) entry.key().length() + entry.value().length();
   }

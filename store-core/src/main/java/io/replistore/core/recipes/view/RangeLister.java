@@ -18,32 +18,17 @@ import java.util.function.Supplier;
 /**
  * Reads a whole range: first finds out the newest revision without blocking a thread, and then
  * streams the range at that revision from the data of this member.
+ *
+ * @param known the view's current snapshot. Unchanged entries are reused from it, so relisting does
+ *     not double the view's heap usage.
  */
-final class RangeLister {
+record RangeLister(
+    ViewContext context, KeyRange range, ViewOptions options, Supplier<TreeSnapshot> known) {
   /** The key for a read that is only used to obtain the current revision. */
   static final Bytes ANY_KEY = Bytes.of((byte) 0);
 
   /** The heap overhead per entry, beyond its key and value. */
   private static final long ENTRY_OVERHEAD_BYTES = 250;
-
-  private final ViewContext context;
-  private final KeyRange range;
-  private final ViewOptions options;
-  private final Supplier<TreeSnapshot> known;
-
-  /**
-   * A reader of {@code range}.
-   *
-   * @param known the view's current snapshot. Unchanged entries are reused from it, so relisting
-   *     does not double the view's heap usage.
-   */
-  RangeLister(
-      ViewContext context, KeyRange range, ViewOptions options, Supplier<TreeSnapshot> known) {
-    this.context = context;
-    this.range = range;
-    this.options = options;
-    this.known = known;
-  }
 
   /**
    * The range at a revision that was the newest after this call began; fails as a read does, and

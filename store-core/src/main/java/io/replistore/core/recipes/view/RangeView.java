@@ -105,7 +105,6 @@ public final class RangeView implements LiveView {
     listeners.forEach(ViewNotifier::signal);
   }
 
-  /** Converts any exception to a StoreException for the application. */
   static StoreException asStoreException(Throwable failure) {
     return StoreException.unexpected("a live view failed", Futures.cause(failure));
   }

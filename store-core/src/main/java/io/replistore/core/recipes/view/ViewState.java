@@ -26,7 +26,6 @@ record ViewState(
     return state == State.CLOSED;
   }
 
-  /** The range was read. */
   ViewState listed(TreeSnapshot read) {
     return new ViewState(read, listings + 1, State.LIVE, null);
   }
@@ -44,7 +43,6 @@ record ViewState(
     return new ViewState(snapshot, listings, next, why);
   }
 
-  /** The view has ended. */
   ViewState closed(@Nullable StoreException why) {
     return new ViewState(snapshot, listings, State.CLOSED, why);
   }

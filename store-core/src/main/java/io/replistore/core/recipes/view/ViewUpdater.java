@@ -16,18 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Applies listings and events to the view: one call at a time, in the order of revisions. */
-final class ViewUpdater implements ListWatch.Handler {
-  private final RangeView view;
-  private final RangeLister lister;
-  private final ViewOptions options;
-  private final MemoryBudget memory;
-
-  ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, MemoryBudget memory) {
-    this.view = view;
-    this.lister = lister;
-    this.options = options;
-    this.memory = memory;
-  }
+record ViewUpdater(RangeView view, RangeLister lister, ViewOptions options, MemoryBudget memory)
+    implements ListWatch.Handler {
 
   @Override
   public CompletableFuture<WatchOptions> list() {

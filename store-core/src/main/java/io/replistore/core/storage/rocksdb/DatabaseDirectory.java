@@ -116,7 +116,6 @@ final class DatabaseDirectory implements AutoCloseable {
     return root;
   }
 
-  /** The directory of the live database. */
   Path live() {
     return live;
   }

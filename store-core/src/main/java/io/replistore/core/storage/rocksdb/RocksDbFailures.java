@@ -51,14 +51,12 @@ public final class RocksDbFailures {
         && failure.getStatus().getSubCode() != Status.SubCode.Undefined;
   }
 
-  /** Whether RocksDB has reached a bound on its memory. */
   private static boolean isOutOfMemory(Exception e) {
     return e instanceof RocksDBException failure
         && failure.getStatus() != null
         && failure.getStatus().getSubCode() == Status.SubCode.MemoryLimit;
   }
 
-  /** Whether this build of RocksDB lacks the configured compression. */
   static boolean isCompressionMissing(Exception e) {
     return hasCode(e, Status.Code.InvalidArgument)
         && message(e).contains("is not linked with the binary");

@@ -20,7 +20,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.Proxies;
-import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.view.RangeView;
 import io.replistore.core.recipes.view.ViewContext;
 import io.replistore.core.time.ManualTicker;
@@ -166,7 +166,7 @@ class ConfigListenerTest implements ConfigListener<Limits> {
             withView(view),
             Bytes.utf8("/config/"),
             Limits::read,
-            new RecipeContext(Runnable::run, ticker),
+            TestContexts.of(Runnable::run, ticker),
             new RejectedConfigs());
     CompletableFuture<Void> served = config.ready().thenRun(() -> reported.add("serves"));
 

@@ -15,7 +15,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
-import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.List;
@@ -193,7 +193,7 @@ class LastValidTest {
         joining,
         Bytes.utf8("/config/"),
         Limits::read,
-        new RecipeContext(Runnable::run, clock),
+        TestContexts.of(Runnable::run, clock),
         new RejectedConfigs());
   }
 

@@ -3,14 +3,13 @@ package io.replistore.core.recipes.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Candidacy;
 import io.replistore.api.coordination.CandidateListener;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.util.ArrayDeque;
@@ -27,8 +26,7 @@ class CandidateTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final SessionRegistry context =
-      new SessionRegistry(
-          store, new RecipeContext(waiting::add, Runnable::run, clock, StoreLimits.DEFAULT));
+      new SessionRegistry(store, TestContexts.of(waiting::add, Runnable::run, clock));
   private final RecordingCandidate listener = new RecordingCandidate();
 
   @AfterEach

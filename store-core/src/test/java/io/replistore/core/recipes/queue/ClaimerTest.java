@@ -16,11 +16,11 @@ import io.replistore.core.recipes.LossyFixture;
 import io.replistore.core.recipes.LossyStore;
 import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.Process;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.request.RequestTimeouts;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class ClaimerTest {
   /** A claimer that believes that an item can be claimed, whatever has become of it meanwhile. */
   private final class Stale {
     final SessionRegistry context =
-        new SessionRegistry(fixture.store, new RecipeContext(Runnable::run, fixture.clock));
+        new SessionRegistry(fixture.store, TestContexts.of(Runnable::run, fixture.clock));
     final SessionSource sessions = new SharedSession(fixture.store, new Recipes(context));
     final QueueStorage storage =
         new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
-import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.QueueConsumer;
@@ -26,6 +25,7 @@ import io.replistore.core.recipes.LossyFixture;
 import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.PausableTicker;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
@@ -66,7 +66,7 @@ class CompletionTest {
             task.run();
           }
         };
-    RecipeContext context = new RecipeContext(Runnable::run, own, ticker, StoreLimits.DEFAULT);
+    RecipeContext context = TestContexts.of(Runnable::run, own, ticker);
     return new Recipes(new SessionRegistry(store, context)).over(view()).queue("q").consumer();
   }
 

@@ -21,10 +21,10 @@ import io.replistore.core.recipes.LossyStore;
 import io.replistore.core.recipes.LossyStore.Fate;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.RecipeContract;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
 import io.replistore.core.recipes.queue.QueueFixture.Taking;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
@@ -199,7 +199,7 @@ class WaitingConsumersTest {
   @Test
   void anItemIsGivenToOneWhoGivesUp_theNextOneGetsIt() {
     SessionRegistry context =
-        new SessionRegistry(store, new RecipeContext(Runnable::run, fixture.clock));
+        new SessionRegistry(store, TestContexts.of(Runnable::run, fixture.clock));
     SessionSource sessions = new SharedSession(store, new Recipes(context));
     QueueStorage storage = new QueueStorage(sessions, ItemOrder.FIFO, "q", QueueOptions.DEFAULT);
     QueueFollower follower = QueueFollower.join(storage);

@@ -36,6 +36,8 @@ class ReconcilerTest implements Reconciler.Listener {
   private final RegistryContext context =
       new RegistryContext(
           o -> CompletableFuture.completedFuture(store.coordination().openSession(p -> o)),
+          new AttemptQueue(executor),
+          executor,
           executor,
           ticker);
 

@@ -90,7 +90,12 @@ class RegisterLaterTest {
 
   private ServiceRegistry registry(ReplicatedStore seen) {
     RegistryContext context =
-        new RegistryContext(options -> openSession(seen, options.ttl()), Runnable::run, clock);
+        new RegistryContext(
+            options -> openSession(seen, options.ttl()),
+            new AttemptQueue(Runnable::run),
+            Runnable::run,
+            Runnable::run,
+            clock);
     return new StoreServiceRegistry(seen, DIRECTORY, context);
   }
 

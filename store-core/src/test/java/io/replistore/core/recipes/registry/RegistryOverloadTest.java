@@ -18,8 +18,8 @@ import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
-import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.Method;
@@ -39,7 +39,7 @@ class RegistryOverloadTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final ReplicatedStore seen = Proxies.of(ReplicatedStore.class, store, this::onStore);
   private final Coordination coordination =
-      new Recipes(new SessionRegistry(seen, new RecipeContext(Runnable::run, clock))).over(seen);
+      new Recipes(new SessionRegistry(seen, TestContexts.of(Runnable::run, clock))).over(seen);
 
   /** While true, grants are applied, other lease requests are not, and all of them time out. */
   private boolean isOverloaded;

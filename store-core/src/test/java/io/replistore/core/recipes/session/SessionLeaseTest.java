@@ -16,6 +16,7 @@ import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.api.lease.LeaseStatus;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ class SessionLeaseTest {
   private final SessionLease lease = grantedAtZero();
 
   private SessionLease grantedAtZero() {
-    RecipeContext context = new RecipeContext(Runnable::run, clock);
+    RecipeContext context = TestContexts.of(Runnable::run, clock);
     return new SessionLease(new SlowLeases(), context, GRANTED, 0, revocations, ended::add);
   }
 

@@ -14,6 +14,7 @@ import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.PausableTicker;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -29,8 +30,7 @@ class SessionTest {
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(clock));
   private final PausableTicker process = new PausableTicker(clock);
   private final Coordination pausable =
-      new Recipes(new SessionRegistry(store, new RecipeContext(Runnable::run, process)))
-          .over(store);
+      new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, process))).over(store);
   private final List<LossReason> losses = new ArrayList<>();
 
   @AfterEach

@@ -1,0 +1,23 @@
+package io.replistore.core.recipes;
+
+import io.replistore.api.StoreLimits;
+import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.session.RecipeContext;
+import io.replistore.core.time.RevisionAges;
+import io.replistore.core.time.Ticker;
+import java.util.concurrent.Executor;
+
+/** Creates contexts with the default limits, for recipes that run outside of a store. */
+public final class TestContexts {
+  private TestContexts() {}
+
+  public static RecipeContext of(Executor executor, Ticker ticker) {
+    return of(executor, executor, ticker);
+  }
+
+  public static RecipeContext of(Executor listeners, Executor own, Ticker ticker) {
+    RevisionAges ages = new RevisionAges(ticker, () -> {});
+    return new RecipeContext(
+        listeners, own, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap());
+  }
+}
