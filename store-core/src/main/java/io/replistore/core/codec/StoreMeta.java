@@ -2,7 +2,9 @@ package io.replistore.core.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.replistore.api.Revision;
 import io.replistore.api.error.CorruptionException;
+import java.util.Optional;
 
 /**
  * The metadata of a store. It is stored as one value, which is written in the same batch as the
@@ -142,5 +144,10 @@ public record StoreMeta(
         && compactedRevision <= compactRevision
         && size.isPossible()
         && alarmQuotaBytes >= 0;
+  }
+
+  /** The compact revision; empty if the store was never compacted. */
+  public Optional<Revision> lastCompaction() {
+    return compactRevision < 0 ? Optional.empty() : Optional.of(Revision.of(compactRevision));
   }
 }

@@ -18,7 +18,6 @@ import io.replistore.core.mvcc.StoreHasher;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The maintenance operations of this member. */
@@ -66,10 +65,6 @@ final class EngineMaintenance implements Maintenance {
   private StoreHash hash(StateCopy copy, Revision revision) {
     long hash = StoreHasher.hash(copy, revision.value(), () -> state.checkReadable(copy));
     StoreMeta meta = copy.meta();
-    Optional<Revision> compact =
-        meta.compactRevision() < 0
-            ? Optional.empty()
-            : Optional.of(Revision.of(meta.compactRevision()));
-    return new StoreHash(reader.header(meta.revision()), revision, compact, hash);
+    return new StoreHash(reader.header(meta.revision()), revision, meta.lastCompaction(), hash);
   }
 }

@@ -237,9 +237,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
         cluster.leader(),
         cluster.term(),
         Revision.of(meta.revision()),
-        meta.compactRevision() < 0
-            ? Optional.empty()
-            : Optional.of(Revision.of(meta.compactRevision())),
+        meta.lastCompaction(),
         state.machine().appliedIndex(),
         meta.size().liveBytes(),
         state.limits().quotaBytes(),

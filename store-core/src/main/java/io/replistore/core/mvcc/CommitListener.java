@@ -9,26 +9,6 @@ import java.util.List;
  * threads. Implementations must return quickly and must not block.
  */
 public interface CommitListener {
-  /** A no-op listener. */
-  CommitListener NONE =
-      new CommitListener() {
-        @Override
-        public boolean wantsEvents() {
-          return false;
-        }
-
-        @Override
-        public boolean wantsPrevious() {
-          return false;
-        }
-
-        @Override
-        public void onCommit(long revision, List<Event> events) {}
-
-        @Override
-        public void onReset(long revision) {}
-      };
-
   /** Whether it needs the events; otherwise they are not collected. Called once for each batch. */
   boolean wantsEvents();
 

@@ -229,11 +229,6 @@ final class SingleMemberCluster implements ClusterState {
     ListenerCall.run("a listener of the cluster", call);
   }
 
-  /**
-   * A fixed membership.
-   *
-   * @param list the members
-   */
   private record FixedMembership(List<Member> list) implements Membership {
     private static InvalidArgumentException rejection(MemberId id) {
       return new InvalidArgumentException(

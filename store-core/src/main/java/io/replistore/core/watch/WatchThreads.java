@@ -21,9 +21,4 @@ public record WatchThreads(
     Executor ownBehind,
     Executor listeners,
     Executor listenersBehind,
-    boolean callerRuns) {
-  /** One executor for all, which may have no threads. */
-  public static WatchThreads all(Executor executor) {
-    return new WatchThreads(executor, executor, executor, executor, true);
-  }
-}
+    boolean callerRuns) {}

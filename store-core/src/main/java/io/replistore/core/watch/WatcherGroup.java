@@ -67,7 +67,7 @@ final class WatcherGroup {
       Event[] events = new Event[matched.size()];
       int count = 0;
       for (CommitEvent event : matched) {
-        if (event.isFor(filter)) {
+        if (filter.accepts(event.event)) {
           events[count++] = event.inFormFor(filter);
         }
       }
@@ -91,10 +91,6 @@ final class WatcherGroup {
     /** Whether any group matched the event. */
     boolean isMatched() {
       return isMatched;
-    }
-
-    boolean isFor(EventFilter filter) {
-      return filter.accepts(event);
     }
 
     Event inFormFor(EventFilter filter) {

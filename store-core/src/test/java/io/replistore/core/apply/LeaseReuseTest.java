@@ -12,10 +12,10 @@ import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.command.RequestId;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ class LeaseReuseTest {
   private static final Bytes KEY = Bytes.utf8("a");
 
   private final MvccStore store =
-      new MvccStore(new InMemoryStorage(), CommitListener.NONE, 1 << 20);
+      new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 20);
   private final LeaseTable leases = readLeases();
   private final List<String> news = new ArrayList<>();
   private final StateMachine machine =

@@ -10,12 +10,12 @@ import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.codec.StoreSize;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.Compactor;
 import io.replistore.core.mvcc.EventReader;
 import io.replistore.core.mvcc.EventSelection;
 import io.replistore.core.mvcc.LeaseTable;
 import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StateCopy;
 import io.replistore.core.mvcc.StoreHasher;
@@ -42,7 +42,7 @@ final class OneMember implements AutoCloseable {
   }
 
   OneMember(OrderedStorage storage, int outcomesMax) {
-    store = new MvccStore(storage, CommitListener.NONE, 1 << 16);
+    store = new MvccStore(storage, new NoCommitListener(), 1 << 16);
     try (ReadView view = store.read()) {
       leases = new LeaseTable(view);
     }

@@ -46,7 +46,7 @@ class CompactorTest {
   private long index;
 
   private MvccStore open() {
-    return new MvccStore(storage, CommitListener.NONE, 1 << 20);
+    return new MvccStore(storage, new NoCommitListener(), 1 << 20);
   }
 
   private void reopen() {

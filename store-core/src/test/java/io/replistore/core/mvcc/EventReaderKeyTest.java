@@ -24,7 +24,7 @@ class EventReaderKeyTest {
 
   private final StepCounter counter = new StepCounter();
   private final MvccStore store =
-      new MvccStore(counter.counting(new InMemoryStorage()), CommitListener.NONE, 1);
+      new MvccStore(counter.counting(new InMemoryStorage()), new NoCommitListener(), 1);
   private final EventReader reader = new EventReader(store);
   private long index;
 

@@ -14,7 +14,7 @@ class EventReaderTest {
   private static final int FROM = 2;
   private static final int MANY = 1000;
 
-  private final MvccStore store = new MvccStore(new InMemoryStorage(), CommitListener.NONE, 1);
+  private final MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1);
 
   EventReaderTest() {
     for (int revision = FROM; revision <= 5; revision++) {

@@ -34,7 +34,7 @@ class LargeBatchTest {
   private long index;
 
   private MvccStore open() {
-    return new MvccStore(storage, CommitListener.NONE, 1 << 20, PART_BYTES);
+    return new MvccStore(storage, new NoCommitListener(), 1 << 20, PART_BYTES);
   }
 
   private static Bytes key(int number) {
@@ -111,7 +111,7 @@ class LargeBatchTest {
 
     // The same in one piece.
     LargeBatchTest whole = new LargeBatchTest();
-    whole.store = new MvccStore(whole.storage, CommitListener.NONE, 1 << 20);
+    whole.store = new MvccStore(whole.storage, new NoCommitListener(), 1 << 20);
     whole.fill();
     whole.change(LargeBatchTest::large);
     assertThat(inParts.equals(whole.content())).isTrue();

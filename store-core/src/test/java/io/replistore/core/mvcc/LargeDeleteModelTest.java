@@ -34,7 +34,7 @@ class LargeDeleteModelTest {
   @ValueSource(longs = {1, 2, 3})
   void changes_inABatch_areSeenByThoseAfterThem(long seed) {
     Random random = new Random(seed);
-    try (MvccStore store = new MvccStore(new InMemoryStorage(), CommitListener.NONE, 1 << 20)) {
+    try (MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 20)) {
       MvccWriter writer = store.newWriter();
       for (int step = 0; step < STEPS; step++) {
         change(random, writer);

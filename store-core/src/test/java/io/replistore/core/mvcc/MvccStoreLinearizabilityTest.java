@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 public class MvccStoreLinearizabilityTest {
   private final MvccStore store =
-      new MvccStore(new InMemoryStorage(), CommitListener.NONE, 1 << 16);
+      new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 16);
   private long index;
 
   /** There is one thread that writes. */

@@ -27,7 +27,7 @@ class RangeCountsTest {
 
   private final StepCounter counter = new StepCounter();
   private final MvccStore store =
-      new MvccStore(counter.counting(new InMemoryStorage()), CommitListener.NONE, 1);
+      new MvccStore(counter.counting(new InMemoryStorage()), new NoCommitListener(), 1);
   private final TreeSet<Bytes> keys = new TreeSet<>();
   private long index;
 

@@ -46,7 +46,7 @@ final class HubFixture {
       long waitingBytesMax) {
     return new WatchHub(
         history,
-        WatchThreads.all(executor),
+        new WatchThreads(executor, executor, executor, executor, true),
         ticker,
         backlogEventsMax,
         Integer.MAX_VALUE,

@@ -56,7 +56,11 @@ final class WatcherIndexTest {
 
   private HubWatcher add(KeyRange range) {
     DispatchQueues.Lane lane =
-        new DispatchQueues(WatchThreads.all(Runnable::run), store.ticker, 64L << 20).listeners();
+        new DispatchQueues(
+                new WatchThreads(Runnable::run, Runnable::run, Runnable::run, Runnable::run, true),
+                store.ticker,
+                64L << 20)
+            .listeners();
     HubWatcher watcher =
         new HubWatcher(store.hub, range, WatchOptions.DEFAULT, signal -> {}, lane, 2);
     index.add(watcher);

@@ -21,17 +21,13 @@ public final class BackupHeaders {
       StateCopy state, String cluster, MemberId member, boolean withHistory, Instant now) {
     StoreMeta meta = state.meta();
     Revision revision = Revision.of(meta.revision());
-    Optional<Revision> compact =
-        meta.compactRevision() < 0
-            ? Optional.empty()
-            : Optional.of(Revision.of(meta.compactRevision()));
     return new BackupHeader(
         BackupFormat.VERSION,
         cluster,
         clusterId(state.members().clusterId()),
         member,
         revision,
-        withHistory ? compact : Optional.of(revision),
+        withHistory ? meta.lastCompaction() : Optional.of(revision),
         meta.size().latestBytes(),
         now,
         RELEASE);

@@ -7,11 +7,7 @@ import io.replistore.core.lease.LeaseState;
 import io.replistore.core.lease.Lessor;
 import java.util.List;
 
-/**
- * Forwards applied lease changes to the lessor, and supplies its initial state.
- *
- * @param lessor the lessor to notify
- */
+/** Forwards applied lease changes to the lessor, and supplies its initial state. */
 public record LessorListener(Lessor lessor) implements LeaseListener {
   /** The leases in {@code state}, in the form that {@link Lessor#promote} needs. */
   public static List<LeaseState> leaseStates(LocalState state) {

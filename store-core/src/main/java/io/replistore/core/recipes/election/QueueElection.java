@@ -24,13 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An election as a queue of keys, in which the oldest key leads.
- *
- * @param name the election's name
- * @param sessions supplies the session that keys are attached to
- * @param keys the directory of the keys
- */
+/** An election as a queue of keys, in which the oldest key leads. */
 public record QueueElection(String name, SessionSource sessions, RecipeKeys keys)
     implements Election {
   @Override

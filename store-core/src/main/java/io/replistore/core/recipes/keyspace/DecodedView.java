@@ -17,12 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A typed view of a key space on top of a byte view.
- *
- * @param bytes the underlying view
- * @param coding decodes its entries
- */
+/** A typed view of a key space on top of a byte view. */
 record DecodedView<K, V>(LiveView bytes, EntryCodec<K, V> coding) implements KeySpaceView<K, V> {
   @Override
   public KeySpaceSnapshot<K, V> snapshot() {

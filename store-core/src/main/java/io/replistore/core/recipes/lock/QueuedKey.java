@@ -117,11 +117,6 @@ public record QueuedKey(BoundSession session, Bytes key, Bytes value, Predecesso
       void send(TxnRequest request, BiConsumer<@Nullable TxnResult, @Nullable StoreException> then);
     }
 
-    /**
-     * An attempt to take {@code acquisition}.
-     *
-     * @param sender sends the requests
-     */
     Enqueue(Acquisition acquisition, QueuedKey queued, Mode mode, Sender sender) {
       this.sender = sender;
       this.acquisition = acquisition;

@@ -157,11 +157,7 @@ final class QueueWaiter implements AutoCloseable {
 
   /** The next step of a waiting thread. */
   sealed interface ConsumerStep {
-    /**
-     * Claims a reserved item.
-     *
-     * @param item the item
-     */
+    /** Claims a reserved item. */
     record Take(Item item) implements ConsumerStep {}
 
     record LineUp() implements ConsumerStep {}

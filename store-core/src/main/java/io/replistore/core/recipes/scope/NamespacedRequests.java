@@ -5,11 +5,7 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 
-/**
- * Converts the keys in requests from keys of a namespace to whole keys.
- *
- * @param prefix which namespace
- */
+/** Converts the keys in requests from keys of a namespace to whole keys. */
 record NamespacedRequests(KeyPrefix prefix) {
   TxnRequest txn(TxnRequest request) {
     return new TxnRequest(

@@ -16,8 +16,6 @@ import java.util.function.UnaryOperator;
 
 /**
  * Translates the whole keys in results and failures to the keys of a namespace, if there is one.
- *
- * @param prefix the namespace
  */
 record NamespacedResponses(KeyPrefix prefix) {
   /** Runs {@code call}, and converts its result or failure. */

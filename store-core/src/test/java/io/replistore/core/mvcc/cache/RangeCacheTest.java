@@ -7,9 +7,9 @@ import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.StepCounter;
 import io.replistore.core.mvcc.read.EntryCursor;
@@ -43,7 +43,8 @@ class RangeCacheTest {
   private long index;
 
   private MvccStore open(long cacheBytesMax) {
-    return new MvccStore(steps.counting(new InMemoryStorage()), CommitListener.NONE, cacheBytesMax);
+    return new MvccStore(
+        steps.counting(new InMemoryStorage()), new NoCommitListener(), cacheBytesMax);
   }
 
   @AfterEach

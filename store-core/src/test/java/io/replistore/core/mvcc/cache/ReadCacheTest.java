@@ -8,9 +8,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.OwnThread;
 import io.replistore.core.codec.IndexEntry;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import java.util.ArrayList;
@@ -126,7 +126,7 @@ class ReadCacheTest {
   @ParameterizedTest
   @ValueSource(longs = {1500, 1 << 20})
   void readers_besideAWriter_getTheVersionOfTheirOwnRevision(long cacheBytesMax) throws Exception {
-    MvccStore store = new MvccStore(new InMemoryStorage(), CommitListener.NONE, cacheBytesMax);
+    MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), cacheBytesMax);
     AtomicBoolean done = new AtomicBoolean();
     List<CompletableFuture<Long>> readers = new ArrayList<>();
     for (int i = 0; i < 3; i++) {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.core.codec.RememberedOutcome;
 import io.replistore.core.codec.RememberedOutcome.Id;
 import io.replistore.core.codec.RememberedOutcome.Kind;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class OutcomeTableTest {
 
   @Test
   void reload_aPartOfAnEntryWasForgotten_hasTheOthers() {
-    try (MvccStore store = new MvccStore(new InMemoryStorage(), CommitListener.NONE, 1)) {
+    try (MvccStore store = new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1)) {
       OutcomeTable table = store.read(view -> new OutcomeTable(view, OUTCOMES_MAX));
       addEntry(table, store, 1, 1, 2, 3);
       addEntry(table, store, 2, 4, 5);

@@ -6,9 +6,9 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.kv.RangeOptions;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.MvccWriter;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.mvcc.read.RangeReader.PageSize;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Ten keys of 2 bytes with values of 100, the fourth with one of 5000. */
 class RangePageTest {
   private final MvccStore store =
-      new MvccStore(new InMemoryStorage(), CommitListener.NONE, 1 << 20);
+      new MvccStore(new InMemoryStorage(), new NoCommitListener(), 1 << 20);
 
   @BeforeEach
   void fill() {

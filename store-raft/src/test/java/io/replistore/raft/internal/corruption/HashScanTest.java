@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.core.mvcc.CommitListener;
 import io.replistore.core.mvcc.MvccStore;
+import io.replistore.core.mvcc.NoCommitListener;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -36,7 +36,7 @@ class HashScanTest {
       writer.kv().put("k", "v" + i);
     }
     writer.kv().compact(Revision.of(3));
-    store = new MvccStore(storage, CommitListener.NONE, 0);
+    store = new MvccStore(storage, new NoCommitListener(), 0);
     index = store.meta().appliedIndex();
   }
 
