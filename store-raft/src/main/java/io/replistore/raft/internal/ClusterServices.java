@@ -114,12 +114,12 @@ final class ClusterServices {
     peers =
         new ConfiguredPeers(
             context, leader, others::isConfiguredAsPeer, others::awaitsAdmission, state::fail);
-    state.raiseWhen(Alarm.PEERS_MISSING, peers::isAlarming);
+    state.alarmSources().raiseWhen(Alarm.PEERS_MISSING, peers::isAlarming);
     splitBrain = new SplitBrainGuard(context, others, probe, () -> probesNonMembers(state));
-    state.raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);
+    state.alarmSources().raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);
     corruptionCheck = new CorruptionCheck(context, state);
-    state.checkDataWith(corruptionCheck);
-    state.raiseWhen(Alarm.DATA_UNVERIFIED, corruptionCheck::isOverdue);
+    state.alarmSources().checkDataWith(corruptionCheck);
+    state.alarmSources().raiseWhen(Alarm.DATA_UNVERIFIED, corruptionCheck::isOverdue);
     attributes = new MemberAttributes(context);
     reporter = new SettingsReporter(context, () -> state.serving().failure() == null);
     autopilot = new Autopilot(context, leader, reports, replication, reporter);

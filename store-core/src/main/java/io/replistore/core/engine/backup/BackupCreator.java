@@ -100,7 +100,7 @@ public final class BackupCreator {
 
   /** The comparison of this member's data with that of the others. */
   DataCheck dataCheck() {
-    return state.dataCheck();
+    return state.alarmSources().dataCheck();
   }
 
   Revision revision() {

@@ -4,6 +4,7 @@ import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupStatus;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.backup.ScheduledBackups;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.core.backup.TimedTarget;
 import io.replistore.core.engine.state.ClusterState;
 import io.replistore.core.engine.state.LocalState;
@@ -27,7 +28,9 @@ public final class BackupJobs implements AutoCloseable {
     this.state = state;
     this.creator = creator;
     this.cluster = cluster;
-    state.raiseNoBackupWhen(() -> jobs.stream().anyMatch(BackupJob::needsAttention));
+    state
+        .alarmSources()
+        .raiseWhen(Alarm.NO_BACKUP, () -> jobs.stream().anyMatch(BackupJob::needsAttention));
   }
 
   public ScheduledBackups start(BackupTarget target, BackupSchedule schedule) {

@@ -17,9 +17,6 @@ import io.replistore.core.apply.MvccStateMachine;
 import io.replistore.core.apply.StateMachine;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.health.CertificateMonitor;
-import io.replistore.core.health.DataCheck;
-import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.members.MemberTable;
 import io.replistore.core.members.MemberTableHolder;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.memory.MemoryBudget.Row;
@@ -35,15 +32,11 @@ import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.watch.WatchHub;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,11 +66,9 @@ public final class LocalState implements AutoCloseable {
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
+  private final AlarmSources alarmSources;
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile Consumer<StoreException> failureHandler = this::stop;
-  private volatile BooleanSupplier lacksBackup = () -> false;
-  private volatile DataCheck dataCheck = DataCheck.NONE;
-  private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
 
   /** Opens the state with the default memory budget, except for the size of the key cache. */
   public LocalState(
@@ -120,6 +111,7 @@ public final class LocalState implements AutoCloseable {
     this.timings = new LatencyRecorder(ticker);
     this.threads = threads;
     this.certificates = new CertificateMonitor(self, ticker, threads::callListener);
+    this.alarmSources = new AlarmSources(serving, quotaAlarm, certificates, rejectedConfigs);
     Commits commits = new Commits();
     this.store = openStore(storage, commits, memory.cacheBytes());
     try {
@@ -297,51 +289,12 @@ public final class LocalState implements AutoCloseable {
   }
 
   public Set<Alarm> alarms(StoreMeta meta) {
-    Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
-    alarms.addAll(certificates.alarms());
-    if (serving.isRepairing()) {
-      alarms.add(Alarm.CORRUPT);
-    }
-    if (!rejectedConfigs.byPrefix().isEmpty()) {
-      alarms.add(Alarm.CONFIG_REJECTED);
-    }
-    if (quotaAlarm.update(meta)) {
-      alarms.add(Alarm.NO_SPACE);
-    }
-    MemberTable table = members().table();
-    if ((table.isEmpty() || table.version().supports(Feature.BACKUP_ALARM))
-        && lacksBackup.getAsBoolean()) {
-      alarms.add(Alarm.NO_BACKUP);
-    }
-    if (dataCheck.isDisputed()) {
-      alarms.add(Alarm.CORRUPT);
-    }
-    conditions.forEach(
-        (alarm, condition) -> {
-          if (condition.getAsBoolean()) {
-            alarms.add(alarm);
-          }
-        });
-    return alarms;
+    return alarmSources.raised(meta, members().table());
   }
 
-  /** Sets the check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */
-  public void checkDataWith(DataCheck check) {
-    dataCheck = check;
-  }
-
-  public DataCheck dataCheck() {
-    return dataCheck;
-  }
-
-  /** Raises {@code alarm} while {@code condition} is true. */
-  public void raiseWhen(Alarm alarm, BooleanSupplier condition) {
-    conditions.put(alarm, condition);
-  }
-
-  /** Raises {@link Alarm#NO_BACKUP} while {@code lacking} is true. */
-  public void raiseNoBackupWhen(BooleanSupplier lacking) {
-    lacksBackup = lacking;
+  /** Where other components register the conditions of their alarms. */
+  public AlarmSources alarmSources() {
+    return alarmSources;
   }
 
   /** The approximate storage size in bytes; empty if the storage has failed or is being closed. */

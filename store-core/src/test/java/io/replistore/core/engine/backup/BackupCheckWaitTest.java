@@ -57,7 +57,7 @@ class BackupCheckWaitTest {
         Proxies.of(ClusterState.class, null, (method, args) -> values.get(method.getName()));
     LocalReader reader =
         new LocalReader(state, timeout -> CompletableFuture.completedFuture(null), leader, SECOND);
-    state.checkDataWith(new EndlessCheck());
+    state.alarmSources().checkDataWith(new EndlessCheck());
     BackupCreator creator = new BackupCreator(state, reader, leader, SECOND);
     BackupSchedule schedule = BackupSchedule.DEFAULT.every(EVERY);
     new BackupJob(creator, leader, clock, folder, schedule, Runnable::run, () -> {}).start();

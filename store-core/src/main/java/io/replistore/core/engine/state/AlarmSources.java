@@ -1,0 +1,73 @@
+package io.replistore.core.engine.state;
+
+import io.replistore.api.cluster.Alarm;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.health.CertificateMonitor;
+import io.replistore.core.health.DataCheck;
+import io.replistore.core.members.ClusterVersion.Feature;
+import io.replistore.core.members.MemberTable;
+import io.replistore.core.recipes.config.RejectedConfigs;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+
+/** The conditions behind a member's alarms. They are evaluated on each query and must not block. */
+public final class AlarmSources {
+  private final ServingState serving;
+  private final QuotaAlarm quota;
+  private final CertificateMonitor certificates;
+  private final RejectedConfigs rejectedConfigs;
+  private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
+  private volatile DataCheck dataCheck = DataCheck.NONE;
+
+  AlarmSources(
+      ServingState serving,
+      QuotaAlarm quota,
+      CertificateMonitor certificates,
+      RejectedConfigs rejectedConfigs) {
+    this.serving = serving;
+    this.quota = quota;
+    this.certificates = certificates;
+    this.rejectedConfigs = rejectedConfigs;
+  }
+
+  /** Raises {@code alarm} while {@code condition} is true. Replaces its previous condition. */
+  public void raiseWhen(Alarm alarm, BooleanSupplier condition) {
+    conditions.put(alarm, condition);
+  }
+
+  /** Sets the check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */
+  public void checkDataWith(DataCheck check) {
+    dataCheck = check;
+  }
+
+  public DataCheck dataCheck() {
+    return dataCheck;
+  }
+
+  Set<Alarm> raised(StoreMeta meta, MemberTable table) {
+    Set<Alarm> alarms = EnumSet.noneOf(Alarm.class);
+    alarms.addAll(certificates.alarms());
+    if (serving.isRepairing() || dataCheck.isDisputed()) {
+      alarms.add(Alarm.CORRUPT);
+    }
+    if (!rejectedConfigs.byPrefix().isEmpty()) {
+      alarms.add(Alarm.CONFIG_REJECTED);
+    }
+    if (quota.update(meta)) {
+      alarms.add(Alarm.NO_SPACE);
+    }
+    conditions.forEach(
+        (alarm, condition) -> {
+          if (condition.getAsBoolean()) {
+            alarms.add(alarm);
+          }
+        });
+    if (!table.isEmpty() && !table.version().supports(Feature.BACKUP_ALARM)) {
+      alarms.remove(Alarm.NO_BACKUP);
+    }
+    return alarms;
+  }
+}
