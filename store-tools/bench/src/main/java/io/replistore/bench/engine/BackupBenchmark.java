@@ -94,7 +94,6 @@ public class BackupBenchmark {
     directory.close();
   }
 
-  /** Writes a backup. */
   @Benchmark
   public BackupResult backup() {
     return store.maintenance().backup(file, o -> o.bytesPerSecondMax(Long.MAX_VALUE));

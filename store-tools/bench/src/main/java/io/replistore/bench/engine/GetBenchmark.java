@@ -31,12 +31,11 @@ import org.rocksdb.RocksDBException;
 public class GetBenchmark {
   private static final int HOT_KEYS = 1_000;
 
-  /** The store. */
   @State(Scope.Benchmark)
   public static class Loaded {
-    private final Bytes[] keys = Dataset.keys(Dataset.KEYS);
+    final Bytes[] keys = Dataset.keys(Dataset.KEYS);
     private ScratchDirectory directory;
-    private ReplicatedStore store;
+    ReplicatedStore store;
 
     /** Loads and reopens the store, so that all data is on disk and the cache is empty. */
     @Setup(Level.Trial)
@@ -62,8 +61,8 @@ public class GetBenchmark {
   /** RocksDB with the same data. */
   @State(Scope.Benchmark)
   public static class Bare {
-    private final byte[][] keys = new byte[Dataset.KEYS][];
-    private BareRocksDb db;
+    final byte[][] keys = new byte[Dataset.KEYS][];
+    BareRocksDb db;
 
     @Setup(Level.Trial)
     public void setUp() throws RocksDBException {

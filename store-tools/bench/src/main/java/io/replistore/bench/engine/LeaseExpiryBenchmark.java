@@ -40,7 +40,6 @@ public class LeaseExpiryBenchmark {
   private ReplicatedStore store;
   private int next;
 
-  /** Opens the store. */
   @Setup(Level.Trial)
   public void setUp() {
     directory = new ScratchDirectory();
