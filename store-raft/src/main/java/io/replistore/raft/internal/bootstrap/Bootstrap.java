@@ -141,7 +141,6 @@ public final class Bootstrap {
     }
   }
 
-  /** Called with a header received from a member. */
   synchronized void onHeader(MemberId id, MessageHeader header) {
     recordOf(byName, id.name()).onHeader(header);
     evaluate();
@@ -159,7 +158,6 @@ public final class Bootstrap {
     evaluate();
   }
 
-  /** Called when a member does not respond. */
   synchronized void onSilence(MemberId id) {
     recordOf(byName, id.name()).onSilence();
     evaluate();

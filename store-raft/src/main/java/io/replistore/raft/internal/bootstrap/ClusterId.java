@@ -16,12 +16,10 @@ public record ClusterId(long id, boolean isCertain) {
   /** For a member that knows no cluster ID yet, or whose cluster has none. */
   public static final ClusterId NONE = new ClusterId(0, false);
 
-  /** A tentative ID for a new cluster. */
   public static ClusterId ofNewCluster(SecureRandom random) {
     return new ClusterId(random.nextLong() | 1, false);
   }
 
-  /** A tentative ID for an existing cluster. */
   static ClusterId ofExistingCluster(SecureRandom random) {
     long id = random.nextLong() & ~1L;
     return id == 0 ? ofExistingCluster(random) : new ClusterId(id, false);
@@ -32,7 +30,6 @@ public record ClusterId(long id, boolean isCertain) {
     return (id & 1) == 1;
   }
 
-  /** Formats an ID for display. */
   public static String text(long id) {
     return id == 0 ? "none" : String.format("%016x", id);
   }

@@ -36,7 +36,6 @@ public final class ClusterIdGuard {
 
   /** Persists the cluster ID beside the log. */
   public interface Storage {
-    /** The log's cluster ID. */
     ClusterId clusterId();
 
     /** Identifies the backup that the cluster was restored from; 0 if it started empty. */
@@ -50,7 +49,6 @@ public final class ClusterIdGuard {
     void record(ClusterId clusterId);
   }
 
-  /** The guard's view of this member's log. */
   public interface Log {
     /** The last entry; {@link #base} if there is none. */
     long lastIndex();
@@ -66,7 +64,6 @@ public final class ClusterIdGuard {
     /** The term of an entry; 0 if there is none. */
     long termOf(long index);
 
-    /** This member's current term. */
     long currentTerm();
   }
 
@@ -75,7 +72,6 @@ public final class ClusterIdGuard {
     own = storage.clusterId();
   }
 
-  /** This member's cluster ID. */
   public ClusterId own() {
     return own;
   }
@@ -91,7 +87,6 @@ public final class ClusterIdGuard {
     return present == null ? 0 : present.lastIndex();
   }
 
-  /** Whether this member has log entries. */
   boolean hasEntries() {
     Log present = log;
     return own.isCertain() || (present != null && !present.isEmpty());

@@ -81,7 +81,6 @@ public final class PeerIdentities {
     return guard;
   }
 
-  /** This member's header. */
   public MessageHeader own() {
     Bootstrap undecided = bootstrap;
     int incarnation = members.incarnation(members.self()).number();
@@ -162,7 +161,6 @@ public final class PeerIdentities {
     }
   }
 
-  /** Called when a member does not respond. */
   public void onSilence(MemberId id) {
     remember(id, false, NO_HEADER);
     Bootstrap undecided = bootstrap;

@@ -33,7 +33,6 @@ public abstract class LeaderRequest<T> implements OpenRequests.Request {
   /** Makes a local attempt while this member is the leader. */
   protected abstract CompletableFuture<T> here(Duration left);
 
-  /** Sends an attempt to a remote leader. */
   protected abstract CompletableFuture<T> query(MemberId leader, Duration left);
 
   /** Whether a retry may help although a member responded with {@code failure}. */

@@ -113,7 +113,6 @@ public final class LeaderTracker {
     set(new View(self, term, true));
   }
 
-  /** This member is no longer the leader. */
   public void stopLeading() {
     set(new View(null, view.term(), false));
   }

@@ -19,13 +19,11 @@ public interface LogConfiguration {
   /** Lets a member receive the log. */
   CompletableFuture<Result> addLearner(Incarnation member);
 
-  /** Removes a learner. */
   CompletableFuture<Result> removeLearner(Incarnation member);
 
   /** Adds a voter, which must not be in the configuration yet, as soon as it has caught up. */
   CompletableFuture<Result> addVoter(Incarnation member);
 
-  /** Removes a voter. */
   CompletableFuture<Result> removeVoter(Incarnation member);
 
   /**
@@ -50,7 +48,6 @@ public interface LogConfiguration {
     }
   }
 
-  /** The result of a change. */
   enum Result {
     /** The change is committed. */
     DONE,

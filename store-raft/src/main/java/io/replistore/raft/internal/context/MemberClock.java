@@ -29,7 +29,6 @@ public record MemberClock(Ticker ticker, Retries retries, RttEstimator rtt) {
     return new MemberClock(ticker, new Retries(ticker, executor), new RttEstimator(ticker, FAR));
   }
 
-  /** The deadline {@code timeout} from now. */
   public Deadline deadline(Duration timeout) {
     return Deadline.after(timeout, ticker);
   }

@@ -76,7 +76,6 @@ public final class Members {
     return new Members(cluster, self, selfAddress, contacts, true);
   }
 
-  /** The members listed in {@code config}. */
   public static Members of(RaftStoreConfig config) {
     return config.peers().isEmpty()
         ? joining(config.clusterName(), config.self(), config.selfAddress(), config.contacts())
@@ -166,7 +165,6 @@ public final class Members {
     return table.isEmpty() ? configured : table;
   }
 
-  /** Whether there is no other member. */
   public boolean isAlone() {
     List<MemberEntry> all = current().members();
     return all.size() == 1 && all.get(0).id().equals(self);
@@ -264,7 +262,6 @@ public final class Members {
     return isolation;
   }
 
-  /** Where the members may be reached. */
   public MemberAddresses addresses() {
     return addresses;
   }

@@ -47,10 +47,8 @@ public interface RaftPort {
   /** The newest entry whose effects can be read at this member. */
   long appliedIndex();
 
-  /** The number of entries proposed so far. */
   long proposedCount();
 
-  /** Notified of an entry's outcome. */
   interface EntryListener {
     /**
      * This member has applied the entry.
@@ -81,7 +79,6 @@ public interface RaftPort {
     void onUnknown(String reason);
   }
 
-  /** Notified of the result of a ReadIndex round. */
   @FunctionalInterface
   interface ReadListener {
     /** Whether the round succeeded; if not, another one may. */

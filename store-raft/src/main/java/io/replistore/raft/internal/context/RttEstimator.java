@@ -11,7 +11,6 @@ import java.util.Map;
  * minimum recent round-trip time. A busy member responds late, but rarely every time.
  */
 public final class RttEstimator {
-  /** The sampling window. */
   static final Duration WINDOW = Duration.ofSeconds(5);
 
   private final Ticker ticker;
@@ -43,7 +42,6 @@ public final class RttEstimator {
     }
   }
 
-  /** Whether any responding member is distant. */
   public boolean isFar() {
     return isFar;
   }

@@ -15,7 +15,6 @@ public final class Checksums {
 
   private Checksums() {}
 
-  /** Reads the file and computes its checksum. */
   public static String of(Path file) throws IOException {
     CRC32C crc = new CRC32C();
     long length = 0;
@@ -29,7 +28,6 @@ public final class Checksums {
     return text(crc, length);
   }
 
-  /** The checksum of {@code content}. */
   public static String of(byte[] content) {
     CRC32C crc = new CRC32C();
     crc.update(content);

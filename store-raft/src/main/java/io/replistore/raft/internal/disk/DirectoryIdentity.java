@@ -189,12 +189,10 @@ record DirectoryIdentity(
     return new DirectoryIdentity(cluster, member, term, 0, clusterId, incarnation, base, isFormat3);
   }
 
-  /** A copy with another cluster ID. */
   DirectoryIdentity with(ClusterId other) {
     return new DirectoryIdentity(cluster, member, term, index, other, incarnation, base, isFormat3);
   }
 
-  /** A copy with another incarnation. */
   DirectoryIdentity with(int other) {
     return new DirectoryIdentity(cluster, member, term, index, clusterId, other, base, isFormat3);
   }

@@ -24,7 +24,6 @@ public final class Divergence extends Exception {
         .withRemedy("move it away and open the member with an empty one to rejoin the cluster");
   }
 
-  /** Whether {@code failure} reports a divergence. */
   public static boolean isCauseOf(Throwable failure) {
     return failure.getCause() instanceof Divergence;
   }

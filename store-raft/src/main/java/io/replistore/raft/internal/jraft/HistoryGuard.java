@@ -96,7 +96,6 @@ public final class HistoryGuard {
     return entry.hasChecksum() ? entry.getChecksum() : entry.checksum();
   }
 
-  /** Whether the node may handle {@code request}. */
   boolean admits(AppendEntriesRequest request) {
     AppliedEntry own = applied.get();
     long committed = committedIndex.getAsLong();

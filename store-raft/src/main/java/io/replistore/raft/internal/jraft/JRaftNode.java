@@ -188,7 +188,6 @@ public final class JRaftNode implements AutoCloseable {
         .anyMatch(this::transferLeadershipTo);
   }
 
-  /** Called when the member table has changed. */
   public void onTable(RaftStoreConfig config) {
     JRaftOptions.share(node.getRaftOptions(), config, members);
     if (members.isVoter()) {
@@ -237,7 +236,6 @@ public final class JRaftNode implements AutoCloseable {
             && parts().isFree(peerId(from), GuardedNode.isHeartbeat(request)));
   }
 
-  /** The jraft peer ID of {@code id}. */
   PeerId peerId(MemberId id) {
     return PeerIds.of(members, id);
   }

@@ -15,7 +15,6 @@ public interface MemberDisk extends ClusterIdGuard.Storage, AutoCloseable {
   /** Opens the data. The caller closes it before this. */
   OrderedStorage openState();
 
-  /** The storage locations to pass to jraft. */
   RaftPaths raftPaths();
 
   /**

@@ -104,7 +104,6 @@ public record NodeProgress(
     }
   }
 
-  /** How many entries the log has. */
   public long logEntries() {
     return Math.max(0, lastIndex() - log.getFirstLogIndex() + 1);
   }
@@ -114,7 +113,6 @@ public record NodeProgress(
     return log.getTerm(index);
   }
 
-  /** The last entry of the log. */
   public long lastIndex() {
     return log.getLastLogIndex();
   }

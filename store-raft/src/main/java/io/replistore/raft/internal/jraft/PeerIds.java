@@ -16,7 +16,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.util.Endpoint;
 public final class PeerIds {
   private PeerIds() {}
 
-  /** The Raft address of a member. */
   public static PeerId of(Incarnation member) {
     return new PeerId(member.id().name(), member.number());
   }
@@ -26,12 +25,10 @@ public final class PeerIds {
     return of(members.incarnation(id));
   }
 
-  /** The member with a Raft address. */
   public static MemberId memberAt(PeerId peer) {
     return memberAt(peer.getEndpoint());
   }
 
-  /** The member with a Raft address. */
   public static MemberId memberAt(Endpoint endpoint) {
     return MemberId.of(endpoint.getIp());
   }

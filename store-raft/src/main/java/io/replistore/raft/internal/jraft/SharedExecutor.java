@@ -18,7 +18,6 @@ final class SharedExecutor {
 
   private SharedExecutor() {}
 
-  /** Makes jraft use this pool for {@code group}. */
   static void useFor(String group) {
     if (GROUPS.add(group)) {
       ThreadPoolsFactory.registerThreadPool(group, POOL);

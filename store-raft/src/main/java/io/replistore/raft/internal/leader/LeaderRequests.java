@@ -123,7 +123,6 @@ public final class LeaderRequests {
   /** A request in flight to another member. */
   private record SentRequest(MemberId leader, CompletableFuture<?> answer) {}
 
-  /** One request. */
   private final class Inquiry<T> extends LeaderRequest<T> {
     private final Exchange<T> request;
     private volatile @Nullable SentRequest current;

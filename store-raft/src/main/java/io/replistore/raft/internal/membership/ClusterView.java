@@ -56,9 +56,7 @@ public final class ClusterView implements ClusterState {
   private final Duration electionTimeout;
   private volatile boolean closed;
 
-  /** The operations of this member's Raft node. */
   public interface Node {
-    /** This member's current role. */
     Role role();
 
     /**

@@ -31,7 +31,6 @@ public final class MemberAttributes {
     timeout = context.config().electionTimeout();
   }
 
-  /** This member's attributes. */
   public Map<String, String> own() {
     return own.all();
   }

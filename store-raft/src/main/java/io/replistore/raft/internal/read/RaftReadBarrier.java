@@ -17,7 +17,6 @@ public final class RaftReadBarrier implements ReadBarrier {
   private final WaitingReads reads;
   private final ReadIndexRounds rounds;
 
-  /** What a round does. */
   @FunctionalInterface
   public interface Confirmation {
     /** Confirms the leader of {@code view} with a quorum; see {@link RaftPort#readIndex}. */

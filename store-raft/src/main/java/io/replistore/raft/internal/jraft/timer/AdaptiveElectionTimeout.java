@@ -62,7 +62,6 @@ public final class AdaptiveElectionTimeout {
     listener = changed;
   }
 
-  /** The current timeout. */
   public synchronized Duration timeout() {
     return Duration.ofNanos(configuredNanos * stretch);
   }

@@ -4,13 +4,10 @@ import io.replistore.api.cluster.MemberId;
 
 /** What the leader does next. */
 public sealed interface AutopilotAction {
-  /** A human-readable reason. */
   String reason();
 
-  /** Promotes a learner to a voter. */
   record Promote(MemberId member, String reason) implements AutopilotAction {}
 
-  /** Demotes a voter to a learner. */
   record Demote(MemberId member, String reason) implements AutopilotAction {}
 
   /** Removes a member, which may rejoin. */
@@ -19,6 +16,5 @@ public sealed interface AutopilotAction {
   /** Admits a new member as a learner. */
   record Admit(MemberId member, String address, String reason) implements AutopilotAction {}
 
-  /** Does nothing. */
   record Rest(String reason) implements AutopilotAction {}
 }

@@ -41,7 +41,6 @@ public final class AutopilotView {
     this.reporter = reporter;
   }
 
-  /** The leader's autopilot status. */
   public Arrangement arrangement() {
     Deadline deadline = context.timing().deadline(context.config().requestTimeout());
     Optional<Arrangement> reported = retryUntilResponse(this::query, deadline, () -> false);

@@ -103,7 +103,6 @@ public record ClusterObservation(
    */
   public record Newcomer(MemberId id, String address) {}
 
-  /** Copies the collections. */
   public ClusterObservation {
     members = List.copyOf(members);
     newcomers = List.copyOf(newcomers);

@@ -70,12 +70,10 @@ public final class FailureDetector {
     }
   }
 
-  /** How long this member has been the leader. */
   public Duration leading() {
     return time;
   }
 
-  /** For how long the voters have been the same. */
   public Duration sinceVotersChanged() {
     return time.minus(votersChanged);
   }

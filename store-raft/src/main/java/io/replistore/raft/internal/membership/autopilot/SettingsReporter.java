@@ -67,7 +67,6 @@ public final class SettingsReporter {
     reported = leadership.view();
   }
 
-  /** This instance's settings. */
   MemberSettings own() {
     return new MemberSettings(
         members.self(),

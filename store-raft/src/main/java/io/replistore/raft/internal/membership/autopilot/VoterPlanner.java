@@ -73,7 +73,6 @@ public final class VoterPlanner {
     voters = now.voters();
   }
 
-  /** What to do next. */
   public static AutopilotAction next(ClusterObservation now) {
     return new VoterPlanner(now).next();
   }

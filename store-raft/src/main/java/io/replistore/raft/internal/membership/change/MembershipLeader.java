@@ -392,7 +392,6 @@ public final class MembershipLeader {
     return waiter.future;
   }
 
-  /** The table has changed. */
   public void onTable(MemberTable table) {
     waiters.forEach(waiter -> waiter.checkProgress(table));
   }

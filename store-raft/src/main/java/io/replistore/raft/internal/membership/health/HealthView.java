@@ -39,7 +39,6 @@ public final class HealthView {
     return readiness;
   }
 
-  /** This member's current local view. */
   public ClusterHealth local() {
     return monitor.health();
   }

@@ -86,7 +86,6 @@ public final class MemberReports {
     this.onReplaced = onReplaced;
   }
 
-  /** This member's report for {@code requester}. */
   public ReportResponse response(Incarnation requester) {
     MemberTable table = members.table();
     boolean isGone =
@@ -124,7 +123,6 @@ public final class MemberReports {
     lastReport.keySet().retainAll(ids);
   }
 
-  /** The response timeout. */
   public Duration timeout() {
     return timeout;
   }

@@ -7,7 +7,6 @@ import java.time.Duration;
  * called, exactly once. No method may block.
  */
 public interface CallListener {
-  /** Called with the response. */
   void onResponse(int type, byte[] body);
 
   /**

@@ -14,7 +14,6 @@ public record CallRejection(String text) implements Serializable {
     return new CallRejection("unknown type " + type);
   }
 
-  /** The member is isolated. */
   public static CallRejection isolated(String member) {
     return new CallRejection(
         "member " + member + " is isolated, because its data directory may be a copy");

@@ -23,7 +23,6 @@ import org.slf4j.LoggerFactory;
 final class ClientConnection implements ConnectionListener {
   private static final Logger log = LoggerFactory.getLogger(ClientConnection.class);
 
-  /** The limit on pending calls. */
   private static final int CALLS_MAX = 1 << 16;
 
   /** The limit on bytes queued while connecting. */
@@ -32,7 +31,6 @@ final class ClientConnection implements ConnectionListener {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long QUIET_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The timeout for a ping. */
   private static final long PONG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final End end;

@@ -31,7 +31,6 @@ public interface RequestHandler {
    * closed.
    */
   interface Reply {
-    /** Sends a response. */
     void respond(int type, byte[] body);
 
     /** Rejects the request unread, for {@code reason}. */

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * <p>A text is its length in UTF-8 (2), and the bytes.
  */
 final class Handshake {
-  /** The maximum length of a handshake. */
   static final int BYTES_MAX = 1_024;
 
   private static final int MAGIC = 0x52504c53;
@@ -86,7 +85,6 @@ final class Handshake {
     return bytes;
   }
 
-  /** Decodes the connecting side's handshake. */
   static Hello decodeHello(ByteBuffer in) throws RejectedException {
     requireHead(in);
     Hello hello = new Hello(takeName(in), takeName(in), takeName(in));

@@ -32,7 +32,6 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
   /** The connection is open, and encrypted if there is a TLS configuration. */
   abstract void onReady(ChannelHandlerContext context);
 
-  /** The greeting of the other side has arrived. */
   abstract void onHandshake(ChannelHandlerContext context, ByteBuffer handshake)
       throws Handshake.RejectedException;
 

@@ -40,7 +40,6 @@ final class MemberChannel extends NioSocketChannel {
     this.counts = counts;
   }
 
-  /** Accepts such connections. */
   static final class Server extends NioServerSocketChannel {
     private final ByteCounts counts;
 

@@ -55,7 +55,6 @@ final class TcpPort implements NetworkPort {
     dialer = new Dialer(this, threads);
   }
 
-  /** Begins to listen. */
   void listen() {
     String host = local.bindHost();
     InetSocketAddress address = new InetSocketAddress(host, local.bindPort());
