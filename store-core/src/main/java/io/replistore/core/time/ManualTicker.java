@@ -26,14 +26,14 @@ public final class ManualTicker implements Ticker {
   private static final Logger log = LoggerFactory.getLogger(ManualTicker.class);
 
   // Held while the time moves, so that concurrent calls of advance run one after the other. Other
-  // threads can read the time and schedule tasks meanwhile, which only needs the lock below.
+  // threads can read the time meanwhile, and schedule tasks, which only needs the lock below.
   private final ReentrantLock advancing = new ReentrantLock();
   private final ReentrantLock lock = new ReentrantLock();
 
   // @GuardedBy("lock")
   private final TreeSet<Task> tasks = new TreeSet<>(Task.ORDER);
-  // @GuardedBy("lock")
-  private long nanos;
+  // Written under the lock. Reading must not park, because sessions read the time inside a monitor.
+  private volatile long nanos;
   // @GuardedBy("lock")
   private long sequence;
 
@@ -42,12 +42,7 @@ public final class ManualTicker implements Ticker {
 
   @Override
   public long nanos() {
-    lock.lock();
-    try {
-      return nanos;
-    } finally {
-      lock.unlock();
-    }
+    return nanos;
   }
 
   @Override
