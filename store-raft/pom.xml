@@ -118,6 +118,18 @@
               </archive>
             </configuration>
           </execution>
+          <!-- The tests of store-simulator use its helpers. See store-core/pom.xml on the
+               classifier. -->
+          <execution>
+            <id>testkit</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <classifier>testkit</classifier>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

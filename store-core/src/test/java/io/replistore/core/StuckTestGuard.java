@@ -30,6 +30,11 @@ public final class StuckTestGuard
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
   private static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("replistore.stuck", 10L));
 
+  /** A simulation has its own watchdog, and a campaign runs for as long as it was asked to. */
+  private static final boolean IS_SIMULATION =
+      Stream.of("replistore.simulator.worker", "replistore.seeds", "replistore.minutes")
+          .anyMatch(property -> System.getProperty(property) != null);
+
   private static final ScheduledExecutorService CLOCK =
       Executors.newScheduledThreadPool(
           2,
@@ -64,6 +69,9 @@ public final class StuckTestGuard
 
   /** Whatever comes next, be it the end of the JVM, has all of the time again. */
   private static void watch(ExtensionContext context) {
+    if (IS_SIMULATION) {
+      return;
+    }
     String name = context.getUniqueId();
     synchronized (StuckTestGuard.class) {
       alarm.cancel(false);
