@@ -761,6 +761,7 @@
                     <include>io/replistore/server/Main.class</include>
                     <include>io/replistore/jackson/*.class</include>
                     <include>io/replistore/junit5/*.class</include>
+                    <include>io/replistore/simulator/*.class</include>
                     <include>io/replistore/micrometer/*.class</include>
                     <include>io/replistore/shedlock/*.class</include>
                     <include>io/replistore/spring/*.class</include>

@@ -16,6 +16,7 @@
 
   <modules>
     <module>junit5</module>
+    <module>simulator</module>
     <module>micrometer</module>
     <module>jpms</module>
     <module>jackson</module>

@@ -36,6 +36,11 @@
       </dependency>
       <dependency>
         <groupId>io.replistore</groupId>
+        <artifactId>store-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.replistore</groupId>
         <artifactId>store-junit5</artifactId>
         <version>${project.version}</version>
       </dependency>

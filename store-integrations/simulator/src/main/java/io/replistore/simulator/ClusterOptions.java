@@ -1,0 +1,63 @@
+package io.replistore.simulator;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.raft.RaftStoreConfig;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/** The options of a {@link SimulatedCluster}. Immutable. */
+public final class ClusterOptions {
+  private static final int SIZE_MAX = 7;
+
+  static final ClusterOptions DEFAULT = new ClusterOptions(3, config -> config, store -> {});
+
+  /** What each process does with its store. */
+  @FunctionalInterface
+  public interface Application {
+    /**
+     * Runs on the main thread at each start of a process, possibly before there is a leader. It may
+     * start threads and return, or run forever. A {@code StoreException} makes the process exit
+     * until the cluster is healed, and any other exception fails the test.
+     */
+    void run(ReplicatedStore store) throws Exception;
+  }
+
+  final int size;
+  final UnaryOperator<RaftStoreConfig.Builder> config;
+  final Application application;
+
+  private ClusterOptions(
+      int size, UnaryOperator<RaftStoreConfig.Builder> config, Application application) {
+    this.size = size;
+    this.config = config;
+    this.application = application;
+  }
+
+  /**
+   * Sets the number of members, which are named {@code a}, {@code b} and so on. Default 3.
+   *
+   * @throws InvalidArgumentException if it is not from 1 to 7
+   */
+  public ClusterOptions size(int members) {
+    if (members < 1 || members > SIZE_MAX) {
+      throw new InvalidArgumentException(
+          "size", Integer.toString(members), "must be from 1 to " + SIZE_MAX);
+    }
+    return new ClusterOptions(members, config, application);
+  }
+
+  /**
+   * Sets options of all members, except for names, addresses and directories. The defaults are
+   * those of production. A second call adds to the first one.
+   */
+  public ClusterOptions config(UnaryOperator<RaftStoreConfig.Builder> options) {
+    Objects.requireNonNull(options, "options");
+    return new ClusterOptions(size, builder -> options.apply(config.apply(builder)), application);
+  }
+
+  /** Sets the application that runs in each member's process. */
+  public ClusterOptions application(Application main) {
+    return new ClusterOptions(size, config, Objects.requireNonNull(main, "main"));
+  }
+}

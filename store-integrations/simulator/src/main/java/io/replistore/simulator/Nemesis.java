@@ -1,0 +1,159 @@
+package io.replistore.simulator;
+
+import io.replistore.api.cluster.Role;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.BiConsumer;
+
+/** Chooses and injects faults. */
+final class Nemesis {
+  private static final Duration SHORTEST = Duration.ofMillis(30);
+
+  /** Longer than the default TTL of a session. */
+  private static final Duration LONGEST = Duration.ofSeconds(25);
+
+  private static final int OVERLAPPING_MAX = 3;
+
+  private final Simulation simulation;
+  private final SimulatedCluster cluster;
+  private final SimulatedNetwork network;
+  private final Random random;
+  private final List<Fault> kinds;
+
+  /** Each seed uses only some kinds, which finds bugs that need one fault several times. */
+  Nemesis(Simulation simulation, SimulatedCluster cluster, List<Fault> allowed) {
+    this.simulation = simulation;
+    this.cluster = cluster;
+    network = simulation.network();
+    random = simulation.random();
+    List<Fault> shuffled = new ArrayList<>(allowed);
+    Collections.shuffle(shuffled, random);
+    kinds = shuffled.subList(0, Math.min(shuffled.size(), 2 + random.nextInt(6)));
+  }
+
+  void run(Duration duration) {
+    Duration end = simulation.elapsed().plus(duration);
+    int active = 0;
+    while (simulation.elapsed().compareTo(end) < 0) {
+      simulation.sleep(between(SHORTEST, Duration.ofSeconds(3)));
+      inject(pick(kinds), target());
+      // Most failovers take a second or two, and most bugs are near them.
+      Duration length =
+          random.nextInt(4) == 0
+              ? Duration.ofMillis(random.nextLong(LONGEST.toMillis()))
+              : between(SHORTEST, Duration.ofSeconds(6));
+      simulation.sleep(Collections.min(List.of(length, end.minus(simulation.elapsed()))));
+      if (++active == OVERLAPPING_MAX || random.nextInt(3) > 0) {
+        cluster.heal();
+        active = 0;
+      }
+    }
+  }
+
+  private SimulatedMember target() {
+    SimulatedMember any = pick(cluster.members());
+    return random.nextBoolean() ? cluster.findLeader().orElse(any) : any;
+  }
+
+  private void inject(Fault kind, SimulatedMember target) {
+    switch (kind) {
+      case KILL -> target.kill();
+      case KILL_ALL -> cluster.members().forEach(SimulatedMember::kill);
+      case STOP -> target.stop();
+      case PAUSE -> target.pause();
+      case STALL -> target.stallThreads(between(Duration.ofMillis(200), Duration.ofSeconds(5)));
+      case CLOCK_SKEW ->
+          target.skewClock(
+              between(Duration.ofSeconds(1), Duration.ofDays(1))
+                  .multipliedBy(random.nextBoolean() ? 1 : -1));
+      case PARTITION -> partition(target);
+      case ONE_WAY -> cutOneWay(target);
+      case DELAY -> {
+        Duration max = between(Duration.ofMillis(10), Duration.ofSeconds(2));
+        forEachLink(target, (from, to) -> network.delay(from, to, max.dividedBy(10), max));
+      }
+      case LOSS -> {
+        double probability = random.nextDouble(0.02, 0.4);
+        forEachLink(target, (from, to) -> network.drop(from, to, probability));
+      }
+      case SLOW_DISK -> target.disk().slowDown(between(SHORTEST, Duration.ofSeconds(3)));
+      case FULL_DISK -> target.disk().fill();
+      case FAILING_DISK -> target.disk().fail();
+      case LOST_DISK -> destroyData(target, target.disk()::lose);
+      case ROLLED_BACK_DISK -> rollBack(target);
+    }
+  }
+
+  private void partition(SimulatedMember target) {
+    List<SimulatedMember> minority = new ArrayList<>(List.of(target));
+    int more = random.nextInt(Math.max(1, cluster.members().size() / 2));
+    minority.addAll(othersThan(target).subList(0, more));
+    network.partition(minority);
+  }
+
+  private void cutOneWay(SimulatedMember target) {
+    boolean isOutgoing = random.nextBoolean();
+    List<SimulatedMember> others = othersThan(target);
+    int links = random.nextBoolean() ? others.size() : Math.min(1, others.size());
+    for (SimulatedMember other : others.subList(0, links)) {
+      network.cut(isOutgoing ? target : other, isOutgoing ? other : target);
+    }
+  }
+
+  private void forEachLink(
+      SimulatedMember target, BiConsumer<SimulatedMember, SimulatedMember> fault) {
+    for (SimulatedMember other : othersThan(target)) {
+      fault.accept(target, other);
+      fault.accept(other, target);
+    }
+  }
+
+  private void rollBack(SimulatedMember target) {
+    target.kill();
+    target.disk().takeSnapshot();
+    destroyData(target, target.disk()::rollBack);
+  }
+
+  /**
+   * No consensus protocol survives the loss of a write's last copy. So this happens without other
+   * faults, and only after the others have committed something without the target.
+   */
+  private void destroyData(SimulatedMember target, Runnable destruction) {
+    cluster.heal();
+    cluster.awaitHealthy();
+    simulation.sleep(between(SHORTEST, Duration.ofSeconds(3)));
+    if (cluster.members().stream().filter(Nemesis::votes).count() >= 3) {
+      target.kill();
+      List<SimulatedMember> others = othersThan(target);
+      new HealthCheck(simulation, () -> others)
+          .await(() -> others.forEach(SimulatedMember::restart));
+      destruction.run();
+      cluster.awaitHealthy();
+    }
+  }
+
+  private static boolean votes(SimulatedMember member) {
+    return member.status().filter(s -> s.isLeader() || s.role() == Role.FOLLOWER).isPresent();
+  }
+
+  /** In random order. */
+  private List<SimulatedMember> othersThan(SimulatedMember member) {
+    List<SimulatedMember> others = new ArrayList<>(cluster.members());
+    others.remove(member);
+    Collections.shuffle(others, random);
+    return others;
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  /** Each order of magnitude is equally likely. */
+  private Duration between(Duration min, Duration max) {
+    double ratio = (double) max.toMillis() / min.toMillis();
+    return Duration.ofMillis((long) (min.toMillis() * StrictMath.pow(ratio, random.nextDouble())));
+  }
+}

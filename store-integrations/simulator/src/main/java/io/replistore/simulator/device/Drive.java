@@ -1,0 +1,203 @@
+package io.replistore.simulator.device;
+
+import io.replistore.simulator.runtime.Task;
+import io.replistore.simulator.runtime.TaskGroup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.AbstractImmutableNativeReference;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+
+/** The latency and the faults of one machine's disk. Its files are real. */
+public final class Drive implements TaskGroup.Disk {
+  private static final long SYNC_NANOS_MIN = 100_000;
+
+  /** The usual upper limit of a sync. */
+  public static final long SYNC_NANOS_MAX = 2_000_000;
+
+  /** Why writes fail. */
+  public enum Failure {
+    FULL("No space left on device", Status.SubCode.NoSpace),
+    BROKEN("Input/output error", Status.SubCode.None);
+
+    private final String text;
+    private final Status.SubCode code;
+
+    Failure(String text, Status.SubCode code) {
+      this.text = text;
+      this.code = code;
+    }
+  }
+
+  /** An open database, and how much of its write-ahead log is durable. */
+  private static final class Database {
+    private final RocksDB db;
+    private final Path directory;
+    private long writtenBytes;
+    private long syncedBytes;
+
+    Database(RocksDB db) {
+      this.db = db;
+      this.directory = Path.of(db.getName());
+    }
+  }
+
+  private final Random random;
+  private final List<AutoCloseable> resources = new ArrayList<>();
+  private final List<Database> databases = new ArrayList<>();
+  private long syncNanosMax = SYNC_NANOS_MAX;
+  private @Nullable Failure failure;
+  private int failedWrites;
+
+  public Drive(Random random) {
+    this.random = random;
+  }
+
+  public void setSyncNanosMax(long nanos) {
+    syncNanosMax = Math.max(nanos, SYNC_NANOS_MIN + 1);
+  }
+
+  public void setFailure(@Nullable Failure failure) {
+    this.failure = failure;
+  }
+
+  /** How many writes have failed since the process started. */
+  public int failedWrites() {
+    return failedWrites;
+  }
+
+  @Override
+  public void write() throws IOException {
+    if (failure != null) {
+      failedWrites++;
+      throw new IOException(failure.text);
+    }
+  }
+
+  @Override
+  public void sync() throws IOException {
+    awaitSync();
+    write();
+  }
+
+  private void awaitSync() {
+    Task me = Task.active();
+    if (me != null) {
+      me.delay(random.nextLong(SYNC_NANOS_MIN, syncNanosMax));
+    }
+  }
+
+  @Override
+  public void opened(AutoCloseable resource) {
+    resources.removeIf(Drive::isClosed);
+    databases.removeIf(database -> isClosed(database.db));
+    if (resources.stream().noneMatch(known -> known == resource)) {
+      resources.add(resource);
+      if (resource instanceof RocksDB db) {
+        databases.add(new Database(db));
+      }
+    }
+  }
+
+  private static boolean isClosed(AutoCloseable resource) {
+    return resource instanceof AbstractImmutableNativeReference handle
+        ? !handle.isOwningHandle()
+        : resource instanceof FileChannel channel && !channel.isOpen();
+  }
+
+  void checkNativeWrite() throws RocksDBException {
+    if (failure != null) {
+      failedWrites++;
+      throw new RocksDBException(
+          "IO error: " + failure.text, new Status(Status.Code.IOError, failure.code, failure.text));
+    }
+  }
+
+  /** Precedes a native call that syncs by itself. */
+  void beginNativeSync() throws RocksDBException {
+    awaitSync();
+    checkNativeWrite();
+    databases.forEach(database -> database.syncedBytes = database.writtenBytes);
+  }
+
+  /** Follows an append to a write-ahead log. Until it is synced, a crash tears it. */
+  void onAppended(RocksDB db, long bytes, boolean syncs) throws RocksDBException {
+    for (Database database : List.copyOf(databases)) {
+      if (database.db == db) {
+        database.writtenBytes += bytes;
+        long end = database.writtenBytes;
+        if (syncs) {
+          awaitSync();
+          checkNativeWrite();
+          database.syncedBytes = Math.max(database.syncedBytes, end);
+        }
+      }
+    }
+  }
+
+  /** Waits for RocksDB's own threads, so that their timing does not affect the run. */
+  void awaitBackgroundWork() throws RocksDBException {
+    for (Database database : databases) {
+      if (!isClosed(database.db)) {
+        database.db.pauseBackgroundWork();
+        database.db.continueBackgroundWork();
+      }
+    }
+  }
+
+  /**
+   * Releases what a killed process has left open, and tears the writes that it has not synced.
+   *
+   * @return how many bytes were lost
+   */
+  public long crash() {
+    databases.removeIf(database -> isClosed(database.db));
+    try {
+      while (!resources.isEmpty()) {
+        resources.remove(resources.size() - 1).close();
+      }
+      long lost = 0;
+      for (Database database : databases) {
+        lost += tear(database.directory, database.writtenBytes - database.syncedBytes);
+      }
+      return lost;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (Exception e) {
+      throw new IllegalStateException("cannot release the files of a killed process", e);
+    } finally {
+      databases.clear();
+      failedWrites = 0;
+    }
+  }
+
+  private long tear(Path directory, long unsyncedBytes) throws IOException {
+    if (unsyncedBytes == 0 || !Files.isDirectory(directory)) {
+      return 0;
+    }
+    Optional<Path> log;
+    try (Stream<Path> files = Files.list(directory)) {
+      log = files.filter(file -> file.toString().endsWith(".log")).max(Comparator.naturalOrder());
+    }
+    if (log.isEmpty() || random.nextInt(4) == 0) {
+      return 0;
+    }
+    try (FileChannel channel = FileChannel.open(log.get(), StandardOpenOption.WRITE)) {
+      long lost = Math.min(channel.size(), 1 + random.nextLong(unsyncedBytes));
+      channel.truncate(channel.size() - lost);
+      return lost;
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package io.replistore.simulator.device;
+
+import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
+import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
+
+import io.replistore.simulator.runtime.Hook;
+import io.replistore.simulator.runtime.SystemHooks;
+import java.util.List;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.DBOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/** Puts the real RocksDB on the {@link Drive} of the calling process. */
+public final class RocksHooks {
+  private static final String DB = "org.rocksdb.RocksDB";
+  private static final String CHECKPOINT = "org.rocksdb.Checkpoint";
+
+  private RocksHooks() {}
+
+  /** Turns off what RocksDB would do at a time of its own, and what only costs real time. */
+  @Hook(value = BEFORE, type = DB)
+  public static void open(
+      DBOptions options, String path, List<ColumnFamilyDescriptor> families, List<?> handles)
+      throws RocksDBException {
+    options.setAllowFAllocate(false).setAvoidUnnecessaryBlockingIO(false);
+    families.forEach(family -> family.getOptions().setDisableAutoCompactions(true));
+    beforeSync();
+  }
+
+  @Hook(
+      value = AFTER,
+      type = DB,
+      methods = {"open", "openReadOnly"})
+  public static RocksDB opened(RocksDB db) {
+    track(db);
+    return db;
+  }
+
+  @Hook(value = AFTER, type = DB)
+  public static RocksIterator newIterator(RocksIterator iterator) {
+    track(iterator);
+    return iterator;
+  }
+
+  private static void track(AutoCloseable resource) {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.opened(resource);
+    }
+  }
+
+  @Hook(value = BEFORE, type = DB)
+  public static void write(RocksDB db, WriteOptions options, WriteBatch batch)
+      throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive drive && !options.disableWAL()) {
+      drive.checkNativeWrite();
+    }
+  }
+
+  @Hook(value = AFTER, type = DB, methods = "write")
+  public static void written(RocksDB db, WriteOptions options, WriteBatch batch)
+      throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.awaitBackgroundWork();
+      if (!options.disableWAL()) {
+        drive.onAppended(db, batch.getDataSize(), options.sync());
+      }
+    }
+  }
+
+  @Hook(
+      value = BEFORE,
+      type = DB,
+      methods = {"put", "delete", "deleteRange", "flush", "ingestExternalFile"},
+      anyArguments = true)
+  public static void beforeSync() throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.beginNativeSync();
+    }
+  }
+
+  @Hook(
+      value = AFTER,
+      type = DB,
+      methods = {"flush", "ingestExternalFile", "compactRange"},
+      anyArguments = true)
+  public static void afterSync() throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.awaitBackgroundWork();
+    }
+  }
+
+  @Hook(value = BEFORE, type = CHECKPOINT, anyArguments = true)
+  public static void createCheckpoint() throws RocksDBException {
+    beforeSync();
+  }
+
+  @Hook(value = AFTER, type = CHECKPOINT, methods = "createCheckpoint", anyArguments = true)
+  public static void checkpointCreated() throws RocksDBException {
+    afterSync();
+  }
+}

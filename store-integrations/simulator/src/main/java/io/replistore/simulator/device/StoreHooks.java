@@ -1,0 +1,53 @@
+package io.replistore.simulator.device;
+
+import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
+import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
+
+import io.replistore.api.coordination.Leadership;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.transport.Network;
+import io.replistore.raft.shaded.lang.NonRejectingPool;
+import io.replistore.simulator.runtime.CodeHooks;
+import io.replistore.simulator.runtime.Hook;
+import io.replistore.simulator.runtime.PoolHooks;
+import io.replistore.simulator.runtime.Task;
+import org.jspecify.annotations.Nullable;
+
+/** The hooks in Replistore itself, which needs no code for being simulated. */
+public final class StoreHooks {
+  private StoreHooks() {}
+
+  /** Gives each member that {@code RaftStore.open} opens the simulated network. */
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.MemberEnvironment")
+  public static @Nullable Network tcp(RaftStoreConfig config) {
+    return Task.current() == null ? null : World.current().fabric();
+  }
+
+  /** jraft's pools are static, and each process needs its own. */
+  @Hook(value = BEFORE, type = "io.replistore.raft.shaded.lang.NonRejectingPool")
+  public static boolean execute(NonRejectingPool pool, Runnable work) {
+    Task me = Task.active();
+    if (me == null || !PoolHooks.isStatic(me, pool)) {
+      return false;
+    }
+    me.group()
+        .local(pool, NonRejectingPool.class, () -> new NonRejectingPool("replistore-raft-"))
+        .execute(work);
+    return true;
+  }
+
+  @Hook(
+      value = AFTER,
+      type = "io.replistore.core.recipes.lock.LockHandle",
+      methods = "<init>",
+      anyArguments = true)
+  public static void acquired(Object handle) {
+    Task me = Task.active();
+    if (me != null) {
+      CodeHooks.beginQuiet();
+      String action = handle instanceof Leadership ? " wins the election " : " acquires ";
+      World.current().timeline().addHolder(me.group().name() + action + handle);
+      CodeHooks.endQuiet();
+    }
+  }
+}

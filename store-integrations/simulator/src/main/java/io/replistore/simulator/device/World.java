@@ -1,0 +1,80 @@
+package io.replistore.simulator.device;
+
+import io.replistore.simulator.runtime.Scheduler;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Everything that exists for one seed. */
+public final class World {
+  private static volatile @Nullable World current;
+
+  private final long seed;
+  private final Scheduler scheduler;
+  private final Path directory;
+  private final Random random;
+  private final Timeline timeline;
+  private final Fabric fabric;
+  private final List<Drive> drives = new ArrayList<>();
+
+  private World(long seed, Scheduler scheduler, Path directory) {
+    this.seed = seed;
+    this.scheduler = scheduler;
+    this.directory = directory;
+    // The first values of Random barely differ between neighboring seeds.
+    random = new Random(new SplittableRandom(seed).nextLong());
+    timeline = new Timeline(scheduler::now);
+    fabric = new Fabric(scheduler, newRandom());
+  }
+
+  /** Replaces the world of the previous seed. */
+  public static World begin(long seed, Scheduler scheduler, Path directory) {
+    World world = new World(seed, scheduler, directory);
+    current = world;
+    return world;
+  }
+
+  public static World current() {
+    return Objects.requireNonNull(current, "no simulation is running");
+  }
+
+  public long seed() {
+    return seed;
+  }
+
+  public Scheduler scheduler() {
+    return scheduler;
+  }
+
+  /** For all files of this run. */
+  public Path directory() {
+    return directory;
+  }
+
+  public Timeline timeline() {
+    return timeline;
+  }
+
+  public Fabric fabric() {
+    return fabric;
+  }
+
+  public Random newRandom() {
+    return new Random(random.nextLong());
+  }
+
+  public Drive newDrive() {
+    Drive drive = new Drive(newRandom());
+    drives.add(drive);
+    return drive;
+  }
+
+  /** Releases native resources, once all threads have ended. */
+  public void end() {
+    drives.forEach(Drive::crash);
+  }
+}

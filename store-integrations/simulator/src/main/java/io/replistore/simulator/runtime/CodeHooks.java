@@ -1,0 +1,101 @@
+package io.replistore.simulator.runtime;
+
+import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
+
+import java.util.Objects;
+
+/** The hooks for instructions, which the agent inserts by name, and those for monitors. */
+public final class CodeHooks {
+  private static final String OBJECT = "java.lang.Object";
+
+  private CodeHooks() {}
+
+  /** Before a volatile access, a monitor, or a call into {@code java.util.concurrent}. */
+  public static void point(int place) {
+    Task me = Task.active();
+    if (me != null) {
+      me.scheduler.point(me, place);
+    }
+  }
+
+  /** Before each catch and finally block. */
+  public static void handler() {
+    Task me = Task.active();
+    if (me != null) {
+      me.checkAlive();
+    }
+  }
+
+  /** Begins code that must not affect the run. */
+  public static void beginQuiet() {
+    Task me = Task.current();
+    if (me != null) {
+      me.quiet++;
+    }
+  }
+
+  public static void endQuiet() {
+    Task me = Task.current();
+    if (me != null) {
+      me.quiet--;
+    }
+  }
+
+  public static void monitorEnter(Object object) {
+    Objects.requireNonNull(object);
+    Task me = Task.current();
+    if (me != null) {
+      me.scheduler.monitors.enter(me, object);
+    }
+  }
+
+  public static void monitorExit() {
+    Task me = Task.current();
+    if (me != null) {
+      me.scheduler.monitors.exit(me);
+    }
+  }
+
+  @Hook(value = INSTEAD, type = "java.lang.Thread")
+  public static boolean holdsLock(Object object) {
+    Task me = Task.current();
+    return me == null || me.scheduler.monitors.isHeld(me, object);
+  }
+
+  @Hook(value = INSTEAD, type = OBJECT, methods = "wait")
+  public static void await(Object object) throws InterruptedException {
+    await(object, 0, 0);
+  }
+
+  @Hook(value = INSTEAD, type = OBJECT, methods = "wait")
+  public static void await(Object object, long millis) throws InterruptedException {
+    await(object, millis, 0);
+  }
+
+  /** A thread that is not simulated holds no real monitor, so it wakes up spuriously. */
+  @Hook(value = INSTEAD, type = OBJECT, methods = "wait")
+  public static void await(Object object, long millis, int nanos) throws InterruptedException {
+    Task me = Task.current();
+    if (me == null) {
+      Thread.sleep(1);
+    } else {
+      me.scheduler.monitors.await(me, object, ThreadHooks.timeout(millis, nanos));
+    }
+  }
+
+  @Hook(value = INSTEAD, type = OBJECT, methods = "notify")
+  public static void signal(Object object) {
+    Task me = Task.current();
+    if (me != null) {
+      me.scheduler.monitors.signal(me, object, false);
+    }
+  }
+
+  @Hook(value = INSTEAD, type = OBJECT, methods = "notifyAll")
+  public static void signalAll(Object object) {
+    Task me = Task.current();
+    if (me != null) {
+      me.scheduler.monitors.signal(me, object, true);
+    }
+  }
+}

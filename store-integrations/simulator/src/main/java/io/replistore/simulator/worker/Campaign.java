@@ -1,0 +1,186 @@
+package io.replistore.simulator.worker;
+
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.time.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.opentest4j.TestAbortedException;
+
+/** Runs the seeds of one test, and reports the result. */
+public final class Campaign {
+  /** A campaign that was asked for continues after a failure, up to this many. */
+  private static final int FAILURES_MAX = 20;
+
+  private static final int TIMELINE_LINES_MAX = 30;
+  private static final Duration UNLIMITED = Duration.ofDays(10_000);
+
+  /** Workers are reused, because loading and rewriting the classes takes seconds. */
+  private static final Queue<WorkerProcess> IDLE = new ConcurrentLinkedQueue<>();
+
+  /**
+   * A test.
+   *
+   * @param id its JUnit unique ID
+   */
+  public record Test(String id, Class<?> type, String method, int seeds, int minutesMax) {}
+
+  private final Test test;
+  private final boolean isRepeat;
+  private final boolean isRequested;
+  private final long firstSeed;
+  private final long seeds;
+  private final Deadline deadline;
+
+  // Guarded by this.
+  private final List<Outcome> failures = new ArrayList<>();
+  private long started;
+  private long finished;
+  private long skipped;
+  private long simulatedNanos;
+  private long cpuNanos;
+
+  /** Reads from the system properties which seeds to run. */
+  public Campaign(Test test) {
+    if (test.seeds < 1 || test.minutesMax < 1) {
+      throw new InvalidConfigException(
+          "@Simulated",
+          "seeds = " + test.seeds + ", minutesMax = " + test.minutesMax,
+          "must both be at least 1");
+    }
+    this.test = test;
+    Optional<Long> seed = Settings.number("replistore.seed", 0);
+    Optional<Long> count = Settings.number("replistore.seeds", 1);
+    Optional<Duration> time = Settings.number("replistore.minutes", 1).map(Duration::ofMinutes);
+    isRequested = count.isPresent() || time.isPresent();
+    isRepeat = seed.isPresent() && !isRequested;
+    firstSeed = seed.orElse(time.isPresent() ? ThreadLocalRandom.current().nextLong(1L << 40) : 1);
+    seeds = count.orElse(time.isPresent() ? Long.MAX_VALUE : isRepeat ? 1L : test.seeds);
+    deadline = Deadline.inRealTime(time.orElse(UNLIMITED));
+  }
+
+  /** Throws if a seed fails. */
+  public void run() {
+    long workers =
+        Settings.number("replistore.workers", 1)
+            .orElse(isRequested ? Runtime.getRuntime().availableProcessors() : 1L);
+    Stream.generate(() -> CompletableFuture.runAsync(this::work, task -> new Thread(task).start()))
+        .limit(Math.min(workers, seeds))
+        .toList()
+        .forEach(CompletableFuture::join);
+    report();
+  }
+
+  private void work() {
+    for (long seed = nextSeed(); seed >= 0; seed = nextSeed()) {
+      WorkerProcess idle = IDLE.poll();
+      WorkerProcess worker = idle == null ? new WorkerProcess() : idle;
+      Outcome outcome = worker.run(test.id, seed, test.minutesMax);
+      if (outcome.endsWorker()) {
+        worker.close();
+      } else {
+        IDLE.add(worker);
+      }
+      record(outcome);
+    }
+  }
+
+  /** Negative at the end. */
+  private synchronized long nextSeed() {
+    boolean isOver =
+        started == seeds
+            || deadline.isOver()
+            || failures.size() >= (isRequested ? FAILURES_MAX : 1);
+    return isOver ? -1 : firstSeed + started++;
+  }
+
+  private synchronized void record(Outcome outcome) {
+    finished++;
+    simulatedNanos += outcome.simulatedNanos();
+    cpuNanos += outcome.cpuNanos();
+    if (outcome.failure() instanceof TestAbortedException) {
+      skipped++;
+    } else if (outcome.failure() != null) {
+      failures.add(outcome);
+      if (isRequested) {
+        System.out.println(summary(outcome).lines().findFirst().orElseThrow());
+      }
+    }
+    if (isRepeat) {
+      System.out.print(outcome.output());
+      outcome.timeline().forEach(System.out::println);
+      System.out.printf("trace %016x of %d thread switches%n", outcome.trace(), outcome.switches());
+    }
+  }
+
+  private synchronized void report() {
+    System.out.printf(
+        Locale.ROOT,
+        "%s.%s: %d of %d seeds passed, from seed %d; %.0f simulated s in %.1f CPU s%n",
+        test.type.getSimpleName(),
+        test.method,
+        finished - skipped - failures.size(),
+        finished,
+        firstSeed,
+        simulatedNanos / 1e9,
+        cpuNanos / 1e9);
+    failures.sort(Comparator.comparingLong(Outcome::seed));
+    if (!failures.isEmpty()) {
+      throw new AssertionError(describe(failures.get(0)), failures.get(0).failure());
+    }
+    if (skipped == finished) {
+      throw new TestAbortedException("an assumption has failed with every seed");
+    }
+  }
+
+  private static String summary(Outcome outcome) {
+    Throwable failure = outcome.failure();
+    return String.format(
+        Locale.ROOT,
+        "seed %d failed at %.3f s: %s",
+        outcome.seed(),
+        outcome.simulatedNanos() / 1e9,
+        failure instanceof AssertionError ? String.valueOf(failure.getMessage()).strip() : failure);
+  }
+
+  private String describe(Outcome outcome) {
+    List<String> lines = new ArrayList<>(List.of(summary(outcome)));
+    if (failures.size() > 1) {
+      lines.add("All failed seeds: " + failures.stream().map(Outcome::seed).toList());
+    }
+    lines.add("Repeat it, with its output: " + command(outcome.seed()));
+    List<String> timeline = outcome.timeline();
+    int omitted = Math.max(0, timeline.size() - TIMELINE_LINES_MAX);
+    if (!timeline.isEmpty()) {
+      lines.add("Timeline" + (omitted == 0 ? ":" : ", without the first " + omitted + " events:"));
+      lines.addAll(timeline.subList(omitted, timeline.size()));
+    }
+    return String.join("\n", lines);
+  }
+
+  private String command(long seed) {
+    String type = test.type.getName();
+    return System.getProperty("org.gradle.test.worker") != null
+        ? "REPLISTORE_SEED="
+            + seed
+            + " ./gradlew cleanTest test -i --tests '"
+            + type
+            + "."
+            + test.method
+            + "'"
+        : "mvn test -Dtest='"
+            + type.substring(type.lastIndexOf('.') + 1)
+            + "#"
+            + test.method
+            + "' -Dsurefire.failIfNoSpecifiedTests=false -Dreplistore.seed="
+            + seed;
+  }
+}

@@ -1,0 +1,162 @@
+package io.replistore.simulator.worker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
+
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.rocksdb.NativeLibrary;
+import io.replistore.simulator.agent.Agent;
+import io.replistore.simulator.device.World;
+import io.replistore.simulator.runtime.Scheduler;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/**
+ * The main class of a worker JVM. For each request on its input, it runs a test with its whole
+ * JUnit life cycle inside a simulation, and prints the {@link Outcome}.
+ */
+public final class Worker {
+  /** The system property that is set in a worker. */
+  public static final String PROPERTY = "replistore.simulator.worker";
+
+  /** Begins a line with an outcome. The JVM prints to the same stream. */
+  static final String OUTCOME = "replistore-outcome ";
+
+  /** How long a thread may run without a thread switch, in real time. */
+  private static final int STUCK_SECONDS = Integer.getInteger("replistore.simulator.stuck", 60);
+
+  private static final int RUN_SECONDS_MAX = 600;
+
+  private final Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+  private final RunOutput output = new RunOutput();
+
+  private final boolean isDebugged =
+      ManagementFactory.getRuntimeMXBean().getInputArguments().toString().contains("jdwp");
+
+  private Worker() {}
+
+  /** Serves requests until its input ends. */
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    PrintStream responses = System.out;
+    Worker worker = new Worker();
+    PrintStream captured = new PrintStream(worker.output, true, UTF_8);
+    System.setOut(captured);
+    System.setErr(captured);
+    NativeLibrary.load(); // This may start a process.
+    BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+    for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+      String[] request = line.split(" ", 3);
+      Outcome outcome =
+          worker.run(Long.parseLong(request[0]), Integer.parseInt(request[1]), request[2]);
+      responses.println("\n" + OUTCOME + outcome.encode());
+      responses.flush();
+    }
+    DurableFiles.deleteTree(Path.of(System.getProperty(PROPERTY)));
+    Runtime.getRuntime().halt(0);
+  }
+
+  private Outcome run(long seed, int minutesMax, String test)
+      throws IOException, InterruptedException {
+    long cpuBefore = cpuNanos();
+    Path files = Files.createDirectories(directory.resolve("run"));
+    Scheduler scheduler = new Scheduler(seed, TimeUnit.MINUTES.toNanos(minutesMax));
+    World world = World.begin(seed, scheduler, files);
+    output.begin(scheduler);
+    List<Throwable> failures = new ArrayList<>();
+    scheduler.start(() -> execute(test, failures));
+    AssertionError stuck = await(scheduler);
+    Throwable failure = stuck != null ? stuck : scheduler.failure();
+    if (failure == null && !failures.isEmpty()) {
+      failure = failures.get(0);
+    }
+    failure = Agent.failure().isPresent() ? Agent.failure().get() : failure;
+    if (failure != null && scheduler.handOff() != null) {
+      failure.addSuppressed(scheduler.handOff());
+    }
+    if (stuck == null) {
+      world.end();
+      DurableFiles.deleteTree(files);
+    }
+    return new Outcome(
+        seed,
+        scheduler.trace(),
+        scheduler.switches(),
+        scheduler.now(),
+        cpuNanos() - cpuBefore,
+        failure,
+        world.timeline().lines(),
+        output.text(),
+        stuck != null);
+  }
+
+  private static long cpuNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+  }
+
+  /** Waits for the end of the run, or returns where it is stuck. */
+  private @Nullable AssertionError await(Scheduler scheduler) throws InterruptedException {
+    long switches = -1;
+    int idle = 0;
+    for (int seconds = 0; !scheduler.awaitEnd(1_000); seconds += isDebugged ? 0 : 1) {
+      idle = scheduler.switches() == switches && !isDebugged ? idle + 1 : 0;
+      switches = scheduler.switches();
+      if (idle >= STUCK_SECONDS) {
+        return Scheduler.whereIsRunning(
+            "cannot be simulated: for "
+                + idle
+                + " real seconds it has been waiting in native code, for a monitor of the JDK, or"
+                + " in an endless loop");
+      }
+      if (seconds >= RUN_SECONDS_MAX) {
+        return Scheduler.whereIsRunning(
+            "still runs after " + seconds + " real seconds; does a loop never wait?");
+      }
+    }
+    return null;
+  }
+
+  private static void execute(String test, List<Throwable> failures) {
+    Launcher launcher =
+        LauncherFactory.create(
+            LauncherConfig.builder()
+                .enableTestExecutionListenerAutoRegistration(false)
+                .enableLauncherSessionListenerAutoRegistration(false)
+                .enableTestEngineAutoRegistration(true)
+                .build());
+    List<TestIdentifier> finished = new ArrayList<>();
+    launcher.execute(
+        LauncherDiscoveryRequestBuilder.request()
+            .selectors(selectUniqueId(test))
+            .filters(EngineFilter.includeEngines("junit-jupiter"))
+            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+            .build(),
+        new TestExecutionListener() {
+          @Override
+          public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
+            finished.add(identifier);
+            result.getThrowable().ifPresent(failures::add);
+          }
+        });
+    if (failures.isEmpty() && finished.stream().noneMatch(TestIdentifier::isTest)) {
+      failures.add(new AssertionError("the worker JVM did not find or did not run " + test));
+    }
+  }
+}

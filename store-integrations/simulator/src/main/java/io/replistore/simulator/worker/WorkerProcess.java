@@ -1,0 +1,78 @@
+package io.replistore.simulator.worker;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.replistore.core.storage.DurableFiles;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A worker JVM, which runs one seed at a time. It exits when this JVM does. */
+public final class WorkerProcess implements AutoCloseable {
+  /** A file system in memory, on which RocksDB's own syncs cost nothing. */
+  private static final Path MEMORY = Path.of("/dev/shm");
+
+  private static final long MEMORY_BYTES_MIN = 1L << 30;
+
+  private final Path directory;
+  private final Process process;
+  private final Writer requests;
+  private final BufferedReader responses;
+
+  /** Starts the JVM. */
+  public WorkerProcess() {
+    try {
+      String prefix = "replistore-simulator-";
+      directory =
+          Files.isWritable(MEMORY) && MEMORY.toFile().getUsableSpace() > MEMORY_BYTES_MIN
+              ? Files.createTempDirectory(MEMORY, prefix)
+              : Files.createTempDirectory(prefix);
+      ProcessBuilder builder = new ProcessBuilder(WorkerCommand.prepare(directory));
+      // The file system in memory may not allow executables.
+      builder
+          .environment()
+          .putIfAbsent("ROCKSDB_SHAREDLIB_DIR", System.getProperty("java.io.tmpdir"));
+      process = builder.redirectErrorStream(true).start();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot start a JVM for the simulation", e);
+    }
+    requests = process.outputWriter(UTF_8);
+    responses = process.inputReader(UTF_8);
+  }
+
+  /** Runs the test with the JUnit unique ID {@code test}. */
+  public Outcome run(String test, long seed, int minutesMax) {
+    StringBuilder printed = new StringBuilder();
+    try {
+      requests.write(seed + " " + minutesMax + " " + test + "\n");
+      requests.flush();
+      for (String line = responses.readLine(); line != null; line = responses.readLine()) {
+        if (line.startsWith(Worker.OUTCOME)) {
+          return Outcome.decode(line.substring(Worker.OUTCOME.length()));
+        }
+        printed.append(line.isEmpty() ? "" : line + "\n");
+        if (line.startsWith("Listening for transport")) {
+          System.out.println(line); // It waits for a debugger.
+        }
+      }
+    } catch (IOException e) {
+      printed.append(e);
+    }
+    AssertionError crash = new AssertionError("the worker JVM has exited:\n" + printed);
+    return new Outcome(seed, 0, 0, 0, 0, crash, List.of(), "", true);
+  }
+
+  @Override
+  public void close() {
+    process.destroyForcibly().onExit().join();
+    try {
+      DurableFiles.deleteTree(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

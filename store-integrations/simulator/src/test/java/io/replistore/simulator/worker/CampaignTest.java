@@ -1,0 +1,94 @@
+package io.replistore.simulator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.replistore.api.error.InvalidConfigException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** How failures are reported. */
+class CampaignTest {
+  @AfterEach
+  void clear() {
+    System.clearProperty("replistore.seed");
+    System.clearProperty("replistore.simulator.stuck");
+  }
+
+  private static Throwable failureOf(String method) {
+    return catchThrowable(
+        new Campaign(new Campaign.Test(Examples.id(method), Examples.class, method, 500, 2))::run);
+  }
+
+  @Test
+  void run_race_namesTheSeedThatRepeatsIt() {
+    String report = failureOf("lostUpdate").getMessage();
+    String seed = report.split(" ", 3)[1];
+
+    assertThat(report)
+        .startsWith("seed " + seed + " failed at 0.")
+        .contains("mvn test -Dtest='Examples#lostUpdate'", "-Dreplistore.seed=" + seed)
+        .containsPattern("Timeline:\n +0.\\d+ s  both have ended");
+    System.setProperty("replistore.seed", seed);
+    assertThat(failureOf("lostUpdate")).hasMessage(report);
+  }
+
+  @Test
+  void run_deadlock_showsThePlace() {
+    assertThat(failureOf("deadlock"))
+        .hasMessageContaining("deadlock: all threads wait")
+        .hasStackTraceContaining("Examples.deadlock(");
+  }
+
+  @Test
+  void run_testNeverEnds_showsThePlace() {
+    assertThat(failureOf("endless"))
+        .hasMessageContaining("has not ended after 2 simulated minutes")
+        .hasStackTraceContaining("Examples.endless(");
+  }
+
+  @Test
+  void run_socket_showsThePlace() {
+    assertThat(failureOf("socket"))
+        .hasMessageContaining("cannot be simulated: thread \"main\" of process test opens a socket")
+        .hasStackTraceContaining("Examples.socket(");
+  }
+
+  @Test
+  void run_uncaughtException_failsTheSeed() {
+    assertThat(failureOf("uncaught"))
+        .hasMessageContaining("thread \"worker\" of process p threw")
+        .hasRootCauseInstanceOf(IndexOutOfBoundsException.class);
+  }
+
+  @Test
+  void run_waitsForARealThread_namesIt() {
+    assertThat(failureOf("realThread"))
+        .hasStackTraceContaining("thread \"static\", which is not simulated, was given work here");
+  }
+
+  @Test
+  @Tag("slow")
+  void run_nativeWait_showsThePlaceInsteadOfHanging() {
+    System.setProperty("replistore.simulator.stuck", "8");
+    try (WorkerProcess worker = new WorkerProcess()) {
+      Outcome outcome = worker.run(Examples.id("nativeWait"), 1, 2);
+
+      assertThat(outcome.endsWorker()).isTrue();
+      assertThat(outcome.failure())
+          .hasMessageContaining("waiting in native code")
+          .hasStackTraceContaining("Examples.nativeWait(");
+    }
+  }
+
+  @Test
+  void new_seedIsNotANumber_isRejected() {
+    System.setProperty("replistore.seed", "4x");
+
+    assertThatThrownBy(() -> failureOf("deadlock"))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("replistore.seed", "4x");
+  }
+}

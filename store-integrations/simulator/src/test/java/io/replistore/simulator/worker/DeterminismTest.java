@@ -1,0 +1,41 @@
+package io.replistore.simulator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class DeterminismTest {
+  private record Run(long seed, long trace, long switches, List<String> timeline) {}
+
+  private static List<Run> inNewJvm(long... seeds) {
+    List<Run> runs = new ArrayList<>();
+    try (WorkerProcess worker = new WorkerProcess()) {
+      for (String test : List.of("clusterWithFaults", "randomValues")) {
+        for (long seed : seeds) {
+          Outcome outcome = worker.run(Examples.id(test), seed, 30);
+          assertThat(outcome.failure()).isNull();
+          runs.add(new Run(seed, outcome.trace(), outcome.switches(), outcome.timeline()));
+        }
+      }
+    }
+    return runs;
+  }
+
+  /** In opposite orders, because a failed seed is repeated without those that preceded it. */
+  @Test
+  void run_sameSeedsInTwoJvms_haveTheSameTraces() {
+    CompletableFuture<List<Run>> other = CompletableFuture.supplyAsync(() -> inNewJvm(2, 1));
+    List<Run> runs = inNewJvm(1, 2);
+
+    assertThat(runs).containsExactlyInAnyOrderElementsOf(other.join());
+    assertThat(runs).extracting(Run::timeline).doesNotHaveDuplicates();
+    assertThat(runs.get(0).trace()).isNotEqualTo(runs.get(1).trace());
+    assertThat(runs.get(0).switches()).isGreaterThan(1_000);
+    assertThat(runs.get(0).timeline())
+        .anyMatch(line -> line.matches(".* [abc] is the Raft leader in term \\d+"))
+        .anyMatch(line -> line.matches(".* [abc] acquires job with token .*"));
+  }
+}

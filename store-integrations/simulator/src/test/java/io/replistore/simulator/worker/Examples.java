@@ -1,0 +1,130 @@
+package io.replistore.simulator.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.error.StoreException;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.Simulation;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/** Simulated tests that other tests run. Most of them fail on purpose. */
+final class Examples {
+  private static final Random STATIC_RANDOM = new Random();
+  private static final AtomicInteger STATIC_COUNTER = new AtomicInteger();
+
+  static String id(String method) {
+    return "[engine:junit-jupiter]/[class:%s]/[method:%s(%s)]"
+        .formatted(Examples.class.getName(), method, Simulation.class.getName());
+  }
+
+  @Simulated
+  void clusterWithFaults(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(
+            o ->
+                o.config(config -> config.snapshotEntries(10))
+                    .application(
+                        store -> {
+                          while (true) {
+                            try (HeldLock held =
+                                store.coordination().lock("job").lock(Duration.ofSeconds(2))) {
+                              store.kv().put("/k", UUID.randomUUID() + " " + held.token());
+                            } catch (StoreException e) {
+                              simulation.note(e.getClass().getSimpleName());
+                            }
+                            Thread.sleep(500);
+                          }
+                        }));
+    cluster.injectFaults(Duration.ofSeconds(15));
+    simulation.note("value " + cluster.leader().store().kv().get("/k").utf8());
+  }
+
+  @Simulated
+  void randomValues(Simulation simulation) {
+    simulation.note(
+        List.of(
+                new Random().nextLong(),
+                STATIC_RANDOM.nextLong(),
+                STATIC_COUNTER.incrementAndGet(),
+                new SecureRandom().nextLong(),
+                ThreadLocalRandom.current().nextLong(),
+                Math.random(),
+                UUID.randomUUID(),
+                Instant.now(),
+                new Object().hashCode(),
+                Set.of("a", "b", "c", "d", "e"))
+            .toString());
+  }
+
+  @Simulated
+  void lostUpdate(Simulation simulation) throws InterruptedException {
+    AtomicInteger counter = new AtomicInteger();
+    Thread other = new Thread(() -> counter.set(counter.get() + 1));
+    other.start();
+    Thread.sleep(0);
+    counter.set(counter.get() + 1);
+    other.join();
+    simulation.note("both have ended");
+    assertThat(counter).hasValue(2);
+  }
+
+  @Simulated
+  void deadlock(Simulation simulation) throws InterruptedException {
+    new CountDownLatch(1).await();
+  }
+
+  @Simulated
+  void endless(Simulation simulation) throws InterruptedException {
+    while (true) {
+      Thread.sleep(1_000);
+    }
+  }
+
+  @Simulated
+  void socket(Simulation simulation) throws IOException {
+    new ServerSocket(0, 1, InetAddress.getLoopbackAddress()).close();
+  }
+
+  @Simulated
+  void nativeWait(Simulation simulation) throws IOException {
+    Pipe.open().source().read(ByteBuffer.allocate(1));
+  }
+
+  @Simulated
+  void uncaught(Simulation simulation) {
+    simulation.process("p", self -> new Thread(() -> List.of().get(0), "worker").start());
+    simulation.sleep(Duration.ofSeconds(1));
+  }
+
+  /** A thread of a static initializer is not simulated. */
+  private static final class Outside {
+    static final Thread THREAD = new Thread(LockSupport::park, "static");
+
+    static {
+      THREAD.start();
+    }
+  }
+
+  @Simulated
+  void realThread(Simulation simulation) throws InterruptedException {
+    LockSupport.unpark(Outside.THREAD);
+    new CountDownLatch(1).await();
+  }
+}
