@@ -1,0 +1,88 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Fenced;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.simulator.Simulation;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks that a fenced resource is never held beyond its capacity: neither at a revision, judged by
+ * guarded writes, nor at an instant, judged by {@link Fenced#isHeld}.
+ */
+final class Holders {
+  private final Simulation simulation;
+  private final String resource;
+  private final int capacity;
+  private final List<Span> instants = new ArrayList<>();
+  private final List<Span> revisions = new ArrayList<>();
+  private long clock;
+
+  /** Both ends are inclusive. */
+  private record Span(long token, int weight, long first, long last) {}
+
+  Holders(Simulation simulation, String resource, int capacity) {
+    this.simulation = simulation;
+    this.resource = resource;
+    this.capacity = capacity;
+  }
+
+  /** Call this as soon as {@code held} has been granted. */
+  Holder add(Fenced held, int weight) {
+    return new Holder(held, weight);
+  }
+
+  final class Holder {
+    private final Fenced held;
+    private final int weight;
+    private final long granted = ++clock;
+    private long firstWrite = Long.MAX_VALUE;
+
+    private Holder(Fenced held, int weight) {
+      this.held = held;
+      this.weight = weight;
+    }
+
+    /** Records whether it still considers itself a holder. */
+    boolean observe() {
+      long now = ++clock;
+      boolean isHeld = held.isHeld();
+      if (isHeld) {
+        record(instants, new Span(held.token().value(), weight, granted, now), "isHeld");
+      }
+      return isHeld;
+    }
+
+    /** Makes a guarded write, even if it knows that it is no longer a holder. */
+    boolean write(ReplicatedStore store) {
+      TxnResult result = store.txn().when(held.guard()).then(Op.put("/guarded", "")).commit();
+      if (result.succeeded()) {
+        long revision = result.revision().value();
+        firstWrite = Math.min(firstWrite, revision);
+        record(revisions, new Span(held.token().value(), weight, firstWrite, revision), "guard");
+      }
+      return result.succeeded();
+    }
+  }
+
+  private void record(List<Span> spans, Span added, String judge) {
+    spans.removeIf(span -> span.token == added.token);
+    spans.add(added);
+    for (Span span : spans) {
+      Span earlier = span.token < added.token ? span : added;
+      Span later = span.token < added.token ? added : span;
+      if (!span.equals(added)
+          && span.weight + added.weight > capacity
+          && earlier.last >= later.first) {
+        simulation.fail(resource + ", by " + judge + ": " + earlier + " outlasts " + later);
+      }
+      List<Span> atOnce =
+          spans.stream().filter(one -> one.first <= span.first && span.first <= one.last).toList();
+      if (atOnce.stream().mapToInt(Span::weight).sum() > capacity) {
+        simulation.fail(resource + ", by " + judge + ": more than " + capacity + " in " + atOnce);
+      }
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Fenced;
+import io.replistore.api.coordination.FencedLock;
+import io.replistore.api.coordination.FencedReadWriteLock;
+import io.replistore.api.coordination.FencedSemaphore;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.HeldPermits;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Locks, read-write locks and semaphores exclude as documented, and are free in the end. */
+final class LockWorkload extends RecipeWorkload {
+  private static final String NAME = "resource";
+  private static final int PERMITS = 3;
+  private static final int READERS_MAX = 1_000;
+
+  private enum Kind {
+    LOCK,
+    READ_WRITE_LOCK,
+    SEMAPHORE
+  }
+
+  private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+  private final int capacity =
+      switch (kind) {
+        case LOCK -> 1;
+        case READ_WRITE_LOCK -> READERS_MAX;
+        case SEMAPHORE -> PERMITS;
+      };
+  private final Holders holders = new Holders(simulation, kind.name(), capacity);
+  private int writes;
+
+  LockWorkload(Simulation simulation) {
+    super(simulation);
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    Supplier<SessionRecipes> sessions = sessions(store);
+    repeat(1_000, () -> use(store, sessions.get()));
+    if (oneIn(2)) {
+      Supplier<SessionRecipes> more = sessions(store);
+      repeat(2_000, () -> use(store, more.get()));
+    }
+  }
+
+  private void use(ReplicatedStore store, SessionRecipes recipes) {
+    switch (kind) {
+      case LOCK -> use(store, recipes.lock(NAME), capacity);
+      case READ_WRITE_LOCK -> {
+        FencedReadWriteLock lock = recipes.readWriteLock(NAME);
+        boolean isWriter = oneIn(3);
+        use(store, isWriter ? lock.writeLock() : lock.readLock(), isWriter ? capacity : 1);
+      }
+      case SEMAPHORE -> {
+        FencedSemaphore semaphore = recipes.semaphore(NAME, PERMITS);
+        int permits = 1 + random.nextInt(PERMITS);
+        Optional<HeldPermits> acquired =
+            oneIn(4)
+                ? semaphore.tryAcquire(permits)
+                : Optional.of(semaphore.acquire(permits, timeout()));
+        acquired.ifPresent(held -> hold(store, held, permits, held::close));
+      }
+    }
+  }
+
+  private void use(ReplicatedStore store, FencedLock lock, int weight) {
+    Optional<HeldLock> acquired = oneIn(4) ? lock.tryLock() : Optional.of(lock.lock(timeout()));
+    acquired.ifPresent(held -> hold(store, held, weight, held::close));
+  }
+
+  private Duration timeout() {
+    return Duration.ofMillis(1 + random.nextInt(oneIn(4) ? 50 : 4_000));
+  }
+
+  private void hold(ReplicatedStore store, Fenced held, int weight, Runnable release) {
+    try {
+      Holders.Holder holder = holders.add(held, weight);
+      holder.observe();
+      holder.write(store);
+      work();
+      holder.observe();
+      if (holder.write(store)) {
+        writes++;
+      }
+    } finally {
+      release.run();
+    }
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    int before = writes;
+    eventually("a holder writes", () -> writes > before);
+    stop();
+    ReplicatedStore store = cluster.leader().store();
+    eventually(
+        "no key of a holder or waiter is left",
+        () -> store.kv().stream(KeyRange.prefix("/coordination/")).findAny().isEmpty());
+  }
+}

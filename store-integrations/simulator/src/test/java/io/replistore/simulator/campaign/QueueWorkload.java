@@ -1,0 +1,185 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.ItemQueue;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueOptions;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.coordination.SharedDelayQueue;
+import io.replistore.api.coordination.SharedPriorityQueue;
+import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.kv.Op;
+import io.replistore.simulator.Fault;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Each acknowledged item is completed once, and has one consumer at a time. */
+final class QueueWorkload extends RecipeWorkload {
+  private static final String NAME = "jobs";
+
+  private enum Kind {
+    FIFO,
+    PRIORITY,
+    DELAY
+  }
+
+  private final class Item {
+    final String name = "item-" + items.size();
+    final Holders consumers = new Holders(simulation, name, 1);
+    Outcome added = Outcome.UNKNOWN;
+    long dueMillis;
+    boolean wasDelivered;
+    int completions;
+
+    /** Calls of {@link Claim#complete} with an unknown outcome. Transactions leave a key. */
+    int possibleCompletions;
+  }
+
+  private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+  private final long sizeMax = oneIn(3) ? 4 : QueueOptions.UNLIMITED;
+  private final Map<String, Item> items = new LinkedHashMap<>();
+  private boolean isDraining;
+
+  QueueWorkload(Simulation simulation) {
+    super(simulation);
+    simulation.note("a " + kind + " queue");
+  }
+
+  @Override
+  Set<Fault> faults() {
+    Set<Fault> faults = super.faults();
+    if (kind == Kind.DELAY) {
+      faults.remove(Fault.CLOCK_SKEW); // Due times need synchronized clocks.
+    }
+    return faults;
+  }
+
+  private ItemQueue queue(SessionRecipes recipes) {
+    return switch (kind) {
+      case FIFO -> recipes.queue(NAME, o -> o.sizeMax(sizeMax));
+      case PRIORITY -> recipes.priorityQueue(NAME, o -> o.sizeMax(sizeMax));
+      case DELAY -> recipes.delayQueue(NAME, o -> o.sizeMax(sizeMax));
+    };
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    ItemQueue queue = queue(store.coordination());
+    repeat(2_500, () -> produce(queue));
+    Supplier<SessionRecipes> sessions = sessions(store);
+    repeat(500, () -> consume(store, queue(sessions.get())));
+  }
+
+  private void produce(ItemQueue queue) {
+    if (!isDraining) {
+      Item item = new Item();
+      items.put(item.name, item);
+      item.added = attempt(() -> add(queue, item));
+      if (sizeMax != QueueOptions.UNLIMITED) {
+        check(queue.size() <= sizeMax, "the queue has more than " + sizeMax + " items");
+      }
+    }
+  }
+
+  private void add(ItemQueue queue, Item item) {
+    switch (kind) {
+      case FIFO -> ((SharedQueue) queue).add(item.name);
+      case PRIORITY -> ((SharedPriorityQueue) queue).add(item.name, random.nextInt(3));
+      case DELAY -> {
+        int delay = random.nextInt(2_000);
+        item.dueMillis = System.currentTimeMillis() + delay;
+        ((SharedDelayQueue) queue).add(item.name, Duration.ofMillis(delay));
+      }
+    }
+  }
+
+  private void consume(ReplicatedStore store, ItemQueue queue) {
+    try (QueueConsumer consumer = queue.consumer()) {
+      Optional<Claim> next;
+      do {
+        List<Item> completed = items.values().stream().filter(i -> i.completions > 0).toList();
+        next = oneIn(5) ? consumer.poll() : consumer.take(Duration.ofSeconds(2));
+        if (next.isPresent()) {
+          try (Claim claim = next.get()) {
+            Item item = Objects.requireNonNull(items.get(claim.utf8()), claim.utf8());
+            check(!completed.contains(item), item.name + " was delivered after its completion");
+            process(store, claim, item);
+          }
+        }
+      } while (next.isPresent());
+    }
+  }
+
+  private void process(ReplicatedStore store, Claim claim, Item item) {
+    item.wasDelivered = true;
+    check(System.currentTimeMillis() >= item.dueMillis, item.name + " was delivered early");
+    Holders.Holder holder = item.consumers.add(claim, 1);
+    holder.observe();
+    if (!isDraining) {
+      work();
+    }
+    holder.observe();
+    if (oneIn(6)) {
+      return; // The item returns to the queue.
+    }
+    if (oneIn(2) ? complete(claim, item) : completeInTransaction(store, claim, item)) {
+      check(++item.completions == 1, item.name + " was completed twice");
+    }
+  }
+
+  private boolean complete(Claim claim, Item item) {
+    item.possibleCompletions++;
+    Outcome outcome = attempt(claim::complete);
+    if (outcome != Outcome.UNKNOWN) {
+      item.possibleCompletions--;
+    }
+    return outcome == Outcome.APPLIED;
+  }
+
+  private static boolean completeInTransaction(ReplicatedStore store, Claim claim, Item item) {
+    return store
+        .txn()
+        .when(claim.guard())
+        .then(Op.put("/done/" + item.name, claim.token().toString()))
+        .then(claim.completion().toArray(Op[]::new))
+        .commit()
+        .succeeded();
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    isDraining = true;
+    ReplicatedStore store = cluster.leader().store();
+    ItemQueue queue = queue(store.coordination());
+    List<Item> acknowledged =
+        items.values().stream().filter(item -> item.added == Outcome.APPLIED).toList();
+    eventually("the queue is empty", () -> queue.size() == 0);
+    stop();
+
+    Map<String, Long> transactions = new HashMap<>();
+    store.kv().stream(KeyRange.prefix("/done/"))
+        .forEach(done -> transactions.put(done.key().utf8(), done.version()));
+    for (Item item : items.values()) {
+      long committed = transactions.getOrDefault("/done/" + item.name, 0L);
+      check(committed <= 1, item.name + " was completed by " + committed + " transactions");
+      check(
+          item.added != Outcome.REJECTED || !item.wasDelivered,
+          item.name + " was delivered although adding it was rejected");
+      check(
+          !acknowledged.contains(item)
+              || committed + item.completions + item.possibleCompletions > 0,
+          item.name + " is lost");
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.api.error.CompactedException;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.simulator.Fault;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application that runs in every member's process under faults, and records what it observes.
+ *
+ * <p>The records outlive the processes. They are plain fields and collections: the simulator runs
+ * one thread at a time and never switches inside them, whereas a lock could die with its process.
+ */
+abstract class RecipeWorkload {
+  private static final Duration FAULTS = Duration.ofSeconds(15);
+  private static final Duration POLL = Duration.ofMillis(250);
+
+  /** Short, so that many faults outlast it. */
+  static final Duration TTL = Duration.ofSeconds(3);
+
+  /** What is known about a write. */
+  enum Outcome {
+    UNKNOWN,
+    APPLIED,
+    REJECTED
+  }
+
+  final Simulation simulation;
+  final Random random;
+  private final boolean usesDefaultSession;
+  private final List<Thread> threads = new ArrayList<>();
+  private boolean isStopping;
+
+  RecipeWorkload(Simulation simulation) {
+    this.simulation = simulation;
+    random = simulation.random();
+    usesDefaultSession = oneIn(4);
+  }
+
+  /** Runs at each start of a process, and starts its threads with {@link #repeat}. */
+  abstract void start(ReplicatedStore store);
+
+  /** Runs after the faults, while the threads still run. Calls {@link #stop}. */
+  abstract void verify(SimulatedCluster cluster);
+
+  Set<Fault> faults() {
+    return EnumSet.allOf(Fault.class);
+  }
+
+  final void run() {
+    boolean sendsSnapshots = oneIn(2);
+    boolean compacts = oneIn(2);
+    SimulatedCluster cluster =
+        simulation.cluster(
+            o ->
+                o.config(config -> sendsSnapshots ? config.snapshotEntries(40) : config)
+                    .application(
+                        store -> {
+                          start(store);
+                          if (compacts) {
+                            repeat(8_000, () -> compact(store));
+                          }
+                        }));
+    cluster.injectFaults(FAULTS, faults().toArray(Fault[]::new));
+    simulation.note("the faults have ended");
+    verify(cluster);
+  }
+
+  private static void compact(ReplicatedStore store) {
+    try {
+      store.kv().compact(store.kv().get("?").revision());
+    } catch (CompactedException e) {
+      // Another member was faster.
+    }
+  }
+
+  /** Starts a thread that runs {@code step} after random pauses, until {@link #stop}. */
+  final void repeat(int pauseMillisMax, Runnable step) {
+    Thread thread =
+        new Thread(
+            () -> {
+              for (pause(pauseMillisMax); !isStopping; pause(pauseMillisMax)) {
+                attempt(step);
+              }
+            });
+    threads.add(thread);
+    thread.start();
+  }
+
+  /** Fails the seed on any exception that a fault does not explain. */
+  final Outcome attempt(Runnable step) {
+    try {
+      step.run();
+      return Outcome.APPLIED;
+    } catch (UnavailableException | StoreClosedException e) {
+      return Outcome.REJECTED;
+    } catch (IndeterminateException | StorageException e) {
+      return Outcome.UNKNOWN;
+    } catch (RuntimeException e) {
+      e.printStackTrace(System.out);
+      simulation.fail("unexpected " + e);
+      throw e;
+    }
+  }
+
+  final void stop() {
+    isStopping = true;
+    eventually("all calls return", () -> threads.stream().noneMatch(Thread::isAlive));
+  }
+
+  /** The recipes of one thread. Its own session is replaced after a loss. */
+  final Supplier<SessionRecipes> sessions(ReplicatedStore store) {
+    if (usesDefaultSession) {
+      return store::coordination;
+    }
+    return new Supplier<>() {
+      private @Nullable Session session;
+
+      @Override
+      public SessionRecipes get() {
+        if (session == null || !session.isAlive()) {
+          session = store.coordination().openSession(o -> o.ttl(TTL));
+        }
+        return session;
+      }
+    };
+  }
+
+  final void eventually(String goal, BooleanSupplier isReached) {
+    Duration deadline = simulation.elapsed().plus(SimulatedCluster.RECOVERY_TIME);
+    while (!isReached.getAsBoolean()) {
+      check(simulation.elapsed().compareTo(deadline) < 0, "timed out waiting until " + goal);
+      simulation.sleep(POLL);
+    }
+  }
+
+  final void check(boolean holds, String violation) {
+    if (!holds) {
+      simulation.fail(violation);
+    }
+  }
+
+  final boolean oneIn(int chances) {
+    return random.nextInt(chances) == 0;
+  }
+
+  final void pause(int millisMax) {
+    simulation.sleep(Duration.ofMillis(random.nextInt(millisMax)));
+  }
+
+  /** Holds a resource for a while, and sometimes for longer than the TTL. */
+  final void work() {
+    pause(oneIn(12) ? 5_000 : 300);
+  }
+}
