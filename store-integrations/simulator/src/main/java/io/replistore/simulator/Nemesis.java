@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /** Chooses and injects faults. */
@@ -34,12 +35,12 @@ final class Nemesis {
     kinds = shuffled.subList(0, Math.min(shuffled.size(), 2 + random.nextInt(6)));
   }
 
-  void run(Duration duration) {
+  void run(Duration duration, Executor injector) {
     Duration end = simulation.elapsed().plus(duration);
     int active = 0;
     while (simulation.elapsed().compareTo(end) < 0) {
       simulation.sleep(between(SHORTEST, Duration.ofSeconds(3)));
-      inject(pick(kinds), target());
+      injector.execute(() -> inject(pick(kinds), target()));
       // Most failovers take a second or two, and most bugs are near them.
       Duration length =
           random.nextInt(4) == 0
@@ -47,7 +48,7 @@ final class Nemesis {
               : between(SHORTEST, Duration.ofSeconds(6));
       simulation.sleep(Collections.min(List.of(length, end.minus(simulation.elapsed()))));
       if (++active == OVERLAPPING_MAX || random.nextInt(3) > 0) {
-        cluster.heal();
+        injector.execute(cluster::heal);
         active = 0;
       }
     }

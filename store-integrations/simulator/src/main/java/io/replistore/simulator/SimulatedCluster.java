@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 /**
@@ -139,8 +140,13 @@ public final class SimulatedCluster {
    * @param kinds the kinds to choose from; all if none is given
    */
   public void injectFaults(Duration duration, Fault... kinds) {
+    injectFaults(duration, Runnable::run, kinds);
+  }
+
+  /** Lets {@code injector} run each fault and each heal, so that it can time its load to them. */
+  void injectFaults(Duration duration, Executor injector, Fault... kinds) {
     new Nemesis(simulation, this, List.of(kinds.length == 0 ? Fault.values() : kinds))
-        .run(duration);
+        .run(duration, injector);
     heal();
     awaitHealthy();
   }

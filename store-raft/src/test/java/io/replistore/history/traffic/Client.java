@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Asks for one thing after the other, always waiting for the answer. */
@@ -23,6 +24,7 @@ abstract class Client implements Runnable {
   private final String workload;
   private final int number;
   private final Random random;
+  private final AtomicInteger burstSteps = new AtomicInteger();
   private int context;
   private int tags;
 
@@ -95,8 +97,15 @@ abstract class Client implements Runnable {
         traffic.recorder().surprise(name(), e);
         return;
       }
-      pause(traffic.options().pause());
+      if (burstSteps.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+        pause(traffic.options().pause());
+      }
     }
+  }
+
+  /** Omits the pause after the next {@code steps} steps. */
+  final void burst(int steps) {
+    burstSteps.set(steps);
   }
 
   /** Waits, for {@code average} on average. */

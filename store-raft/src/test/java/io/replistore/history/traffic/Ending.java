@@ -21,7 +21,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * every member and every watch comes to the newest revision.
  */
 public final class Ending {
-  private static final Duration POLL = Duration.ofMillis(10);
+  private static final Duration POLL = Duration.ofMillis(100);
 
   private final Members members;
   private final Recorder recorder;

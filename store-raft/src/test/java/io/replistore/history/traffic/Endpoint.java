@@ -33,6 +33,14 @@ public interface Endpoint {
     return Optional.empty();
   }
 
+  /**
+   * Runs a client as part of the member's process, which may pause or kill it. A killed client runs
+   * no catch or finally block, and this method then throws a {@code StoreException}.
+   */
+  default void host(Runnable client) {
+    client.run();
+  }
+
   /** Makes a backup of it. */
   Header backup(Path file);
 

@@ -48,6 +48,11 @@ public class ForwardingEndpoint implements Endpoint {
   }
 
   @Override
+  public void host(Runnable client) {
+    target.host(client);
+  }
+
+  @Override
   public Header backup(Path file) {
     return target.backup(file);
   }

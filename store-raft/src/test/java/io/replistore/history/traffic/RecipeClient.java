@@ -36,7 +36,7 @@ abstract class RecipeClient extends Client {
       pause(PAUSE_WITHOUT_RECIPES);
       return;
     }
-    use(endpoint.get().incarnation(), recipes.get());
+    endpoint.get().host(() -> use(endpoint.get().incarnation(), recipes.get()));
   }
 
   /** One round, with the recipes of that member. */

@@ -30,19 +30,26 @@ import io.replistore.history.WatchRecord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Notes down what happens, by one clock. For use by many threads. */
 public final class Recorder {
+  private static final Outcome KILLED =
+      new Outcome.Unknown(Optional.empty(), "the client was killed during the request");
+
   private final long began = System.nanoTime();
   private volatile Origin origin = Origin.EMPTY;
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong newestRevision = new AtomicLong(1);
   private final AtomicInteger responded = new AtomicInteger();
   private final Collection<Operation> operations = new ConcurrentLinkedQueue<>();
+  private final Queue<Function<Outcome, Operation>> unfinished = new ConcurrentLinkedQueue<>();
   private final Collection<OpenWatch> watches = new ConcurrentLinkedQueue<>();
   private final Collection<Disturbance> disturbances = new ConcurrentLinkedQueue<>();
   private final Collection<End> ends = new ConcurrentLinkedQueue<>();
@@ -135,18 +142,16 @@ public final class Recorder {
       Supplier<Result> action,
       Supplier<Request> request) {
     long call = now();
-    Outcome outcome = outcome(client, action, request);
-    long returned = outcome instanceof Outcome.Unknown ? Operation.NEVER : now();
-    Operation operation =
-        new Operation(
-            ids.incrementAndGet(),
-            client,
-            workload,
-            incarnation,
-            request.get(),
-            call,
-            returned,
-            outcome);
+    Function<Outcome, Operation> completion =
+        outcome -> {
+          long returned = outcome instanceof Outcome.Unknown ? Operation.NEVER : now();
+          long id = ids.incrementAndGet();
+          return new Operation(
+              id, client, workload, incarnation, request.get(), call, returned, outcome);
+        };
+    unfinished.add(completion);
+    Operation operation = completion.apply(outcome(client, action, request));
+    unfinished.remove(completion);
     operations.add(operation);
     if (operation.isOk()) {
       responded.incrementAndGet();
@@ -165,7 +170,7 @@ public final class Recorder {
       return new Outcome.Rejected(reason(e), e.toString());
     } catch (RuntimeException e) {
       surprise(client + " asked for " + request.get(), e);
-      return new Outcome.Unknown(java.util.Optional.empty(), e.toString());
+      return new Outcome.Unknown(Optional.empty(), e.toString());
     }
   }
 
@@ -241,8 +246,11 @@ public final class Recorder {
     return watches.stream().filter(OpenWatch::isRegistered).filter(w -> !w.isEnded()).toList();
   }
 
-  /** All that was noted down. */
+  /** All that was recorded, once clients have stopped. */
   public History history() {
+    while (!unfinished.isEmpty()) {
+      operations.add(unfinished.remove().apply(KILLED));
+    }
     return new History(
         origin,
         List.copyOf(operations),

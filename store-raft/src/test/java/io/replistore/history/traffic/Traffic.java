@@ -1,12 +1,12 @@
 package io.replistore.history.traffic;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** Clients at work, and what they share. */
 public final class Traffic {
@@ -14,7 +14,7 @@ public final class Traffic {
   private final Recorder recorder;
   private final TrafficOptions options;
   private final AtomicBoolean over = new AtomicBoolean();
-  private final List<Thread> threads = new ArrayList<>();
+  private final Map<Client, Thread> threads = new LinkedHashMap<>();
   private final Map<String, Object> shared = new ConcurrentHashMap<>();
   private final AtomicLong compacted = new AtomicLong();
   private final WholeWatches wholeWatches;
@@ -33,15 +33,24 @@ public final class Traffic {
     for (int i = 0; i < clients; i++) {
       Client client = workload.client(this, i);
       Thread thread = new Thread(client, client.name());
-      threads.add(thread);
+      threads.put(client, thread);
       thread.start();
     }
+  }
+
+  /** Wakes all clients, and lets each omit its next {@code steps} pauses. */
+  public void burst(int steps) {
+    threads.forEach(
+        (client, thread) -> {
+          client.burst(steps);
+          LockSupport.unpark(thread);
+        });
   }
 
   /** Lets every client finish what it is about, and waits for that. */
   public void stop() throws InterruptedException {
     over.set(true);
-    for (Thread thread : threads) {
+    for (Thread thread : threads.values()) {
       thread.join();
     }
   }

@@ -1,0 +1,96 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.Header;
+import io.replistore.api.KeyRange;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Result;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.watch.WatchListener;
+import io.replistore.api.watch.WatchOptions;
+import io.replistore.history.History.MemberEnd;
+import io.replistore.history.Request;
+import io.replistore.history.traffic.ForwardingEndpoint;
+import io.replistore.history.traffic.StoreEndpoint;
+import io.replistore.simulator.ProcessDownException;
+import io.replistore.simulator.SimulatedMember;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+
+/** One incarnation of a simulated member. Its callers are paused and killed with its process. */
+final class MemberEndpoint extends ForwardingEndpoint {
+  private final SimulatedMember member;
+  private final ReplicatedStore store;
+
+  MemberEndpoint(SimulatedMember member, StoreEndpoint target) {
+    super(target);
+    this.member = member;
+    this.store = target.store();
+  }
+
+  @Override
+  public Result execute(Request request, Duration timeout) {
+    try {
+      return member.call(inThisIncarnation(() -> super.execute(request, timeout)));
+    } catch (ProcessDownException e) {
+      throw new IndeterminateException(e.toString());
+    }
+  }
+
+  @Override
+  public long revision() {
+    return call(super::revision);
+  }
+
+  @Override
+  public Watching watch(KeyRange range, WatchOptions options, WatchListener listener) {
+    Watching watching = call(() -> super.watch(range, options, listener));
+    return new Watching() {
+      @Override
+      public void requestProgress() {
+        host(watching::requestProgress);
+      }
+
+      @Override
+      public void close() {
+        host(watching::close);
+      }
+    };
+  }
+
+  @Override
+  public void host(Runnable client) {
+    var unused = call(Executors.callable(client));
+  }
+
+  @Override
+  public Header backup(Path file) {
+    return call(() -> super.backup(file));
+  }
+
+  @Override
+  public MemberEnd end() {
+    return call(super::end);
+  }
+
+  private <T> T call(Callable<T> work) {
+    try {
+      return member.call(inThisIncarnation(work));
+    } catch (ProcessDownException e) {
+      throw new StoreClosedException();
+    }
+  }
+
+  /** A restarted process must not touch the store of its predecessor. */
+  @SuppressWarnings("ReferenceEquality")
+  private <T> Callable<T> inThisIncarnation(Callable<T> work) {
+    return () -> {
+      if (member.store() != store) {
+        throw new StoreClosedException();
+      }
+      return work.call();
+    };
+  }
+}
