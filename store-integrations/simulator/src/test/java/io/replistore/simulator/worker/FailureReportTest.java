@@ -9,8 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How failures are reported. */
-class CampaignTest {
+class FailureReportTest {
   @AfterEach
   void clear() {
     System.clearProperty("replistore.seed");
