@@ -66,9 +66,10 @@
          that works with it. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.13.8</nullaway.version>
-    <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply, not
-         its warnings. -Derrorprone.tests= turns it off for tests. -->
-    <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>
+    <!-- The profile `outside` also lints the tests and builds the Javadoc. The compiler checks the
+         comments in every build. -->
+    <errorprone.tests></errorprone.tests>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Tests only. -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -727,6 +728,10 @@
       <id>outside</id>
       <properties>
         <test.excluded>none</test.excluded>
+        <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply,
+             not its warnings. -->
+        <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
     </profile>
 
@@ -781,6 +786,7 @@
       <id>release</id>
       <properties>
         <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
       <build>
         <plugins>
