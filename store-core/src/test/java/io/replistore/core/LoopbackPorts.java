@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,9 @@ public final class LoopbackPorts {
 
   private static final Queue<DatagramSocket> SIGNS = new ConcurrentLinkedQueue<>();
 
+  /** A simulation has no sockets, and resets this counter for each seed. */
+  private static final AtomicInteger SIMULATED = new AtomicInteger();
+
   private LoopbackPorts() {}
 
   /** One. */
@@ -33,6 +37,9 @@ public final class LoopbackPorts {
 
   /** So many different ones. */
   public static List<Integer> free(int count) {
+    if (Simulations.IS_WORKER) {
+      return Stream.generate(() -> FIRST + SIMULATED.getAndIncrement()).limit(count).toList();
+    }
     Random random = new Random();
     return Stream.generate(() -> random.nextInt(FIRST, END))
         .filter(LoopbackPorts::take)

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class PatientAwaits implements BeforeAllCallback {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final Duration BETWEEN_CHECKS = Duration.ofMillis(10);
+
+  /** In a simulation, waiting is free and each check costs CPU time. */
+  private static final Duration BETWEEN_CHECKS = Duration.ofMillis(Simulations.IS_WORKER ? 50 : 10);
 
   @Override
   public void beforeAll(ExtensionContext context) {

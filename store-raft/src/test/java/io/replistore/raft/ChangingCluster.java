@@ -60,9 +60,7 @@ public final class ChangingCluster implements AutoCloseable {
       founders.keySet().forEach(this::start);
       open.get(names[0]).campaign(List.copyOf(open.values()));
       // If one is late, the others may found without it, and it votes only a while after it came.
-      await()
-          .pollInterval(Duration.ofMillis(5))
-          .until(() -> all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
+      await().until(() -> all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -218,7 +216,6 @@ public final class ChangingCluster implements AutoCloseable {
   /** The leader, once those that are open and serve agree on it. */
   public String leader() {
     await()
-        .pollInterval(Duration.ofMillis(5))
         .atMost(LONG)
         .until(
             () ->

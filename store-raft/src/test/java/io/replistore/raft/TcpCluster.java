@@ -47,9 +47,7 @@ final class TcpCluster implements AutoCloseable {
     try {
       cluster.startAll();
       // If one is late, the others may found without it, and it votes only a while after it came.
-      await()
-          .pollInterval(Duration.ofMillis(5))
-          .until(() -> cluster.all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
+      await().until(() -> cluster.all().stream().noneMatch(s -> s.status().role() == Role.LEARNER));
       return cluster;
     } catch (RuntimeException e) {
       cluster.close();
@@ -128,7 +126,6 @@ final class TcpCluster implements AutoCloseable {
   String leader() {
     all().forEach(TcpCluster::needLeader);
     await()
-        .pollInterval(Duration.ofMillis(5))
         .until(
             () ->
                 all().stream().map(s -> s.cluster().leader()).distinct().count() == 1

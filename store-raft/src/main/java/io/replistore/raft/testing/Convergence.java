@@ -22,7 +22,8 @@ final class Convergence {
   /** Stands for a quorum of the voters. */
   static final int MAJORITY = 0;
 
-  private static final long POLL_MILLIS = 1;
+  /** The pause between checks grows to this, because each check costs CPU time. */
+  private static final long POLL_MILLIS_MAX = 25;
 
   private final List<TestMember> members;
   private final Duration timeout;
@@ -123,19 +124,19 @@ final class Convergence {
   private <T> T await(String failure, Supplier<Optional<T>> check) {
     Deadline deadline = Deadline.inRealTime(timeout);
     Optional<T> found = check.get();
-    while (found.isEmpty()) {
+    for (long checks = 1; found.isEmpty(); checks++) {
       if (deadline.isOver()) {
         throw new AssertionError(failure + " within " + timeout + ": " + describe());
       }
-      pauseAWhile();
+      pause(Math.min(1 + checks / 4, POLL_MILLIS_MAX));
       found = check.get();
     }
     return found.get();
   }
 
-  private static void pauseAWhile() {
+  private static void pause(long millis) {
     try {
-      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(millis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted while waiting for the cluster", e);

@@ -14,6 +14,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.ReplicatorGroup;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
+import io.replistore.simulator.Simulated;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Raft implementation loses the task that would wake the sending to a member. */
+@Simulated(seeds = 1)
 @Tag("slow")
 class ReplicationStallTest {
   @TempDir Path root;

@@ -15,9 +15,9 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.TimingListener;
 import io.replistore.api.error.NoSpaceException;
-import io.replistore.raft.internal.tls.TestCertificates;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +29,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Simulated(seeds = 1)
 class HealthTest {
   @TempDir Path root;
 
@@ -153,22 +154,6 @@ class HealthTest {
       LocalHealth full = new LocalHealth("SERVING", true, false, "alarms [NO_SPACE]");
       await().until(store.cluster()::localHealth, full::equals);
       assertThat(store.cluster().health().isHealthy()).isFalse();
-    }
-  }
-
-  @Test
-  void health_expiredCertificateOfOneMember_isReportedByAll() {
-    try (TestCluster cluster = TestCluster.open()) {
-      TestMember member = cluster.followers().get(0);
-      ReplicatedStore other = cluster.followers().get(1).store();
-      TlsConfig expired = TestCertificates.config("expired", "issuer-of-expired");
-      member.store().monitoring().monitorCertificates("gateway", expired::sslContext);
-
-      ClusterHealth health =
-          awaitHealth(
-              other,
-              h -> of(h, member.name()).report().filter(r -> !r.alarms().isEmpty()).isPresent());
-      assertThat(health.isHealthy()).isFalse();
     }
   }
 

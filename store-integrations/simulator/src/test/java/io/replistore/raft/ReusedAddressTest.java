@@ -5,17 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
+import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances that get the address of a member which is gone, as pods and containers do. */
+@Simulated(seeds = 1)
 class ReusedAddressTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofSeconds(30);
 
   @TempDir Path root;
 
@@ -79,7 +80,6 @@ class ReusedAddressTest {
   }
 
   @Test
-  @Tag("slow")
   void join_whereAVoterWasThatStaysAway_getsItsVote() {
     open(Duration.ofSeconds(3));
     cluster.stop("c");
@@ -91,7 +91,6 @@ class ReusedAddressTest {
   }
 
   @Test
-  @Tag("slow")
   void join_whereASilentLearnerWas_isAdmitted() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");
@@ -107,7 +106,6 @@ class ReusedAddressTest {
 
   /** The cluster has given its address to the newcomer, which is away now. */
   @Test
-  @Tag("slow")
   void start_memberThatReturnsToItsAddress_getsItBack() {
     open(Duration.ofMinutes(15));
     cluster.stop("c");

@@ -1,104 +1,28 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Members that come back at other addresses, as pods and containers do. */
+@Simulated(seeds = 1)
 @Tag("slow")
-class MovedMembersTest {
-  private static final List<String> NAMES = List.of("a", "b", "c");
-  private static final Duration LONG = Duration.ofSeconds(60);
-
+class MovedMembersTest extends MovedMembersFixture {
   /** How many restarts there are; 100 with {@code -Dreplistore.full=true}. */
   private static final int ROUNDS = Boolean.getBoolean("replistore.full") ? 100 : 4;
-
-  @TempDir Path root;
-
-  private final List<ReplicatedStore> stores = new ArrayList<>();
-
-  @AfterEach
-  void close() {
-    stores.forEach(ReplicatedStore::close);
-  }
-
-  private static List<String> freeAddresses(int count) {
-    return TcpCluster.freePorts(count).stream().map(port -> "127.0.0.1:" + port).toList();
-  }
-
-  /** The member with this number; {@code known} are the addresses that it is told of. */
-  private ReplicatedStore open(int member, List<String> known) {
-    return RaftStore.open(config(member, known).build());
-  }
-
-  private RaftStoreConfig.Builder config(int member, List<String> known) {
-    String[] peers = new String[NAMES.size()];
-    for (int i = 0; i < peers.length; i++) {
-      peers[i] = NAMES.get(i) + "=" + known.get(i);
-    }
-    return RaftStoreConfig.builder()
-        .clusterName("moving")
-        .electionTimeout(Duration.ofSeconds(1))
-        .self(NAMES.get(member), known.get(member))
-        .peers(peers)
-        .dataDirectory(root.resolve(NAMES.get(member)));
-  }
-
-  private void openAll(List<String> addresses) {
-    for (int i = 0; i < NAMES.size(); i++) {
-      stores.add(open(i, addresses));
-    }
-  }
 
   private void closeAll() {
     stores.forEach(ReplicatedStore::close);
     stores.clear();
-  }
-
-  private void write(ReplicatedStore store, String value) {
-    store.kv().put("k", value, o -> o.timeout(LONG));
-  }
-
-  private void awaitTable(List<String> addresses) {
-    for (ReplicatedStore store : stores) {
-      await()
-          .atMost(LONG)
-          .untilAsserted(
-              () ->
-                  assertThat(store.cluster().members())
-                      .extracting(Member::address)
-                      .isEqualTo(addresses));
-    }
-  }
-
-  @Test
-  void open_oneMemberHasMoved_theOthersFindItWithoutBeingNotifiedAnew() {
-    List<String> all = freeAddresses(4);
-    List<String> before = all.subList(0, 3);
-    openAll(before);
-    write(stores.get(0), "1");
-
-    stores.remove(2).close();
-    List<String> after = List.of(all.get(0), all.get(1), all.get(3));
-    stores.add(open(2, after));
-
-    awaitTable(after);
-    write(stores.get(2), "2");
-    assertThat(stores.get(0).kv().get("k").utf8()).isEqualTo("2");
   }
 
   /** It does not know where the others believe it to be. */
@@ -215,22 +139,5 @@ class MovedMembersTest {
 
     awaitTable(all);
     assertThat(joining.kv().get("k", o -> o.timeout(LONG)).utf8()).isEqualTo("1");
-  }
-
-  /** A port forwarder stands for {@code docker run -p}. */
-  @Test
-  void open_portIsForwarded_othersReachItThere() throws IOException {
-    List<String> all = freeAddresses(4);
-    try (PortForwarder forwarder = new PortForwarder(all.get(2), all.get(3))) {
-      stores.add(open(0, all.subList(0, 3)));
-      stores.add(open(1, all.subList(0, 3)));
-      stores.add(
-          RaftStore.open(
-              config(2, all.subList(0, 3)).bindPort(Addresses.portOf(all.get(3))).build()));
-
-      write(stores.get(2), "1");
-      assertThat(stores.get(0).kv().get("k").utf8()).isEqualTo("1");
-      assertThat(forwarder.accepted()).isPositive();
-    }
   }
 }

@@ -10,20 +10,26 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members return under their names with empty disks, as containers without a volume do. */
+@Simulated(seeds = 1)
 class LostDiskTest {
-  private final TestCluster cluster =
-      TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(2))));
+  private TestCluster cluster;
+
+  @BeforeEach
+  void open() {
+    cluster = TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(2))));
+  }
 
   @AfterEach
   void close() {
@@ -47,7 +53,6 @@ class LostDiskTest {
   }
 
   @Test
-  @Tag("slow")
   void oneAfterTheOther_isTakenBackAndVotes_nothingIsLost() {
     List<TestMember> members = cluster.members();
     for (int round = 0; round < 6; round++) {

@@ -16,16 +16,17 @@ import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A value is changed on disk, with valid checksums, while its member is closed. */
+@Simulated(seeds = 1)
 class CorruptionCheckTest {
   @TempDir Path root;
   private Duration interval = Duration.ofMillis(100);
@@ -137,7 +138,6 @@ class CorruptionCheckTest {
   }
 
   @Test
-  @Tag("slow")
   void noMajority_alarmsAndBlocksBackups_untilTheThirdVoterDecides() throws IOException {
     cluster.close();
     changeLastDigit("b", '1');

@@ -5,89 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
-import java.nio.file.Path;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An instance that has run alone is restarted with {@code peers}. */
-class ConfiguredPeersTest {
-  private final List<Integer> ports = TcpCluster.freePorts(3);
-  private final List<ReplicatedStore> open = new ArrayList<>();
-
-  @TempDir Path root;
-
-  @AfterEach
-  void close() {
-    open.forEach(ReplicatedStore::close);
-  }
-
-  private String address(int number) {
-    return "127.0.0.1:" + ports.get(number);
-  }
-
-  private String peer(int number) {
-    return "n" + number + "=" + address(number);
-  }
-
-  private RaftStoreConfig.Builder withPeers(RaftStoreConfig.Builder config) {
-    return config.peers(peer(0), peer(1), peer(2));
-  }
-
-  private ReplicatedStore start(int number, UnaryOperator<RaftStoreConfig.Builder> options) {
-    RaftStoreConfig.Builder config =
-        RaftStoreConfig.builder()
-            .clusterName("growing")
-            .self("n" + number, address(number))
-            .dataDirectory(root.resolve("n" + number));
-    ReplicatedStore store = RaftStore.open(options.apply(config).build());
-    open.add(store);
-    return store;
-  }
-
-  private ReplicatedStore startAlone(int number) {
-    ReplicatedStore store = start(number, config -> config);
-    await().ignoreExceptions().until(() -> store.kv().put("by", "n" + number) != null);
-    await().ignoreExceptions().until(() -> store.cluster().membership().holdArranging() != null);
-    store.cluster().membership().resumeArranging();
-    return store;
-  }
-
-  private static long voters(ReplicatedStore store) {
-    return store.cluster().members().stream().filter(Member::voter).count();
-  }
-
-  private static void awaitData(ReplicatedStore store, String value) {
-    await()
-        .ignoreExceptions()
-        .untilAsserted(() -> assertThat(store.kv().get("by").utf8()).isEqualTo(value));
-  }
-
-  @Test
-  void peersAdded_emptyInstancesStart_growsToThreeVotersWithTheData() {
-    startAlone(0).close();
-    ReplicatedStore first = start(0, this::withPeers);
-    assertThat(first.status().alarms()).containsExactly(Alarm.PEERS_MISSING);
-    assertThat(first.cluster().localHealth().healthy()).isFalse();
-
-    awaitData(start(1, this::withPeers), "n0");
-    assertThat(voters(first)).as("two voters would be less available than one").isOne();
-    ReplicatedStore third = start(2, this::withPeers);
-
-    await().until(() -> voters(third) == 3 && first.cluster().health().isHealthy());
-    first.close();
-    awaitData(third, "n0");
-  }
-
+@Simulated(seeds = 1)
+class ConfiguredPeersTest extends ConfiguredPeersFixture {
   @Test
   void peersAdded_newInstancesStartBesideTheOldConfiguration_theyWaitAndAreAdded() {
     ReplicatedStore old = startAlone(0);
@@ -105,7 +34,6 @@ class ConfiguredPeersTest {
   }
 
   @Test
-  @Tag("slow")
   void peersAdded_originalStartsLongAfterTheOthers_growsWithTheData() {
     startAlone(0).close();
     ReplicatedStore second = start(1, this::withPeers);
@@ -119,19 +47,17 @@ class ConfiguredPeersTest {
   }
 
   @Test
-  @Tag("slow")
   void twoOfThreePeers_writeOnOneOfThem_bootstrapsForIt() {
     ReplicatedStore second = start(1, this::withPeers);
     ReplicatedStore third = start(2, this::withPeers);
 
-    // Shorter than the wait of a majority without requests, with slack for a loaded machine.
-    second.kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(14)));
+    // Shorter than the wait of a majority without requests.
+    second.kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(8)));
 
     awaitData(third, "n1");
   }
 
   @Test
-  @Tag("slow")
   void peersAdded_withAutopilot_growsToThreeVoters() {
     startAlone(0).close();
     List<ReplicatedStore> all = new ArrayList<>();
@@ -144,7 +70,6 @@ class ConfiguredPeersTest {
   }
 
   @Test
-  @Tag("slow")
   void peersAdded_instanceUsesJoin_isLeftToTheApplication() {
     startAlone(0).close();
     ReplicatedStore first = start(0, this::withPeers);

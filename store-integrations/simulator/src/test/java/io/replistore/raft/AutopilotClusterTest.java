@@ -12,6 +12,7 @@ import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.QuorumAtRiskException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,8 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters that keep the wished number of voters by themselves. */
+@Simulated(seeds = 1)
+@Tag("slow")
 class AutopilotClusterTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private static TestCluster open(int size, int voters) {
@@ -58,7 +61,6 @@ class AutopilotClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void join_oneMemberWantsThree_allThreeVote() {
     try (TestCluster cluster = open(1, 3)) {
       TestMember b = cluster.join("b");
@@ -94,7 +96,6 @@ class AutopilotClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void restart_voterThatWasForgotten_isAdmittedAgainWithItsData() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
@@ -125,7 +126,6 @@ class AutopilotClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void leave_voter_anotherGetsItsVote() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
@@ -223,7 +223,6 @@ class AutopilotClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void voters_moreThanWished_theLastBecomeLearnersAndServe() {
     try (TestCluster cluster = open(5, 3)) {
       awaitVoters(cluster, "a", "b", "c");
@@ -244,7 +243,7 @@ class AutopilotClusterTest {
 
   @Test
   void restart_oneAfterTheOther_changesNothing() {
-    try (TestCluster cluster = open(3, 3, LONG.dividedBy(2))) {
+    try (TestCluster cluster = open(3, 3, LONG)) {
       TestMember unused = cluster.join("d");
       awaitMembers(cluster, "a", "b", "c", "d");
       for (TestMember member : cluster.members()) {
@@ -258,7 +257,6 @@ class AutopilotClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void restart_forgottenFounderWithoutItsDisk_isAdmitted() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
@@ -275,7 +273,6 @@ class AutopilotClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void zone_allVotersInOne_oneOfAnotherGetsAVote() {
     try (TestCluster cluster = open(1, 3)) {
       for (String name : List.of("b", "c", "d")) {
@@ -287,7 +284,6 @@ class AutopilotClusterTest {
 
   /** As in a rolling update of containers without volumes, which goes on when a member is ready. */
   @Test
-  @Tag("slow")
   void loseDisk_oneAfterTheOther_allIsKept() {
     try (TestCluster cluster = open(3, 3)) {
       TestMember unused = cluster.join("d");
@@ -307,7 +303,6 @@ class AutopilotClusterTest {
 
   /** As a Deployment or an autoscaling group does it, with the default patience. */
   @Test
-  @Tag("slow")
   void stop_oldInstanceWheneverANewOneIsReady_keepsTheQuorum() {
     try (TestCluster cluster = open(3, 3, Duration.ofMinutes(15))) {
       cluster.leader().store().kv().put("/k", "v");

@@ -10,6 +10,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.view.LiveView;
 import io.replistore.raft.internal.disk.ClosedDirectory;
+import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only voter is rolled back to a disk snapshot and repeats its term; a learner is not. */
+@Simulated(seeds = 1)
 class RolledBackVolumesTest {
   @TempDir Path root;
 

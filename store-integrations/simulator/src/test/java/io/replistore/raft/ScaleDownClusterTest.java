@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,9 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five instances with three voters, of which the ordinals 3 and 4 hold the majority. */
+@Simulated(seeds = 1)
 @Tag("slow")
 class ScaleDownClusterTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofSeconds(30);
 
   @TempDir Path root;
 

@@ -13,9 +13,11 @@ import io.replistore.api.error.HoldLostException;
 import io.replistore.core.OwnThread;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,14 +25,18 @@ import org.junit.jupiter.api.Test;
  * A member goes whose consumer has an item in hand, and whose participant is in a barrier: another
  * one gets the item and leaves the barrier, and the one that comes back finds out that it is late.
  */
+@Simulated(seeds = 1)
 @Tag("slow")
 class RaftRecipeFaultTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration TTL = Duration.ofMillis(1_500);
-  private static final int ATTEMPTS_MAX = 10;
 
-  private final TestCluster cluster =
-      TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(30))));
+  private TestCluster cluster;
+
+  @BeforeEach
+  void open() {
+    cluster = TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(30))));
+  }
 
   @AfterEach
   void close() {
@@ -65,23 +71,9 @@ class RaftRecipeFaultTest {
     }
   }
 
-  /**
-   * A machine that is busy may take longer than the session lives: then there is nothing to lose.
-   */
-  private static Held hold(TestMember going, TestMember staying) {
-    for (int attempt = 1; ; attempt++) {
-      String name = "attempt-" + attempt;
-      try {
-        return Held.by(name, going.store().coordination(), staying.store().coordination());
-      } catch (HoldLostException e) {
-        assertThat(attempt).as("attempts").isLessThan(ATTEMPTS_MAX);
-      }
-    }
-  }
-
   /** Makes {@code fault} happen to {@code victim}, and sees that {@code other} goes on without. */
   private static Held lose(TestMember victim, TestMember other, Runnable fault) {
-    Held held = hold(victim, other);
+    Held held = Held.by("work", victim.store().coordination(), other.store().coordination());
 
     fault.run();
 

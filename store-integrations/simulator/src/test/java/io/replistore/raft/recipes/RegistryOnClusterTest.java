@@ -11,27 +11,37 @@ import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.registry.ServiceView;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Instances whose members die, stand still, or are cut off, as another member sees them. */
+@Simulated(seeds = 1)
 class RegistryOnClusterTest {
-  /** The shortest that there is; who is slow may lose such a lease at any time, and comes back. */
+  /** The minimum TTL. */
   private static final Duration SHORT = Duration.ofMillis(1_500);
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration LONG = Duration.ofMinutes(10);
   private static final ServiceInstance INSTANCE = ServiceInstance.of("orders", "here").id("1");
 
-  private final TestCluster cluster =
-      TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(30))));
-  private final TestMember leader = cluster.leader();
-  private final TestMember host = cluster.followers().get(0);
-  private final TestMember other = cluster.followers().get(1);
   private final List<String> seen = new CopyOnWriteArrayList<>();
+  private TestCluster cluster;
+  private TestMember leader;
+  private TestMember host;
+  private TestMember other;
+
+  @BeforeEach
+  void open() {
+    cluster = TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofSeconds(30))));
+    leader = cluster.leader();
+    host = cluster.followers().get(0);
+    other = cluster.followers().get(1);
+  }
 
   private static ServiceRegistry registry(TestMember member) {
     return member.store().coordination().registry("main");

@@ -1,5 +1,6 @@
 package io.replistore.raft.recipes;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -14,12 +15,13 @@ import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.registry.ServiceInstance;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,16 +29,17 @@ import org.junit.jupiter.api.Test;
  * request, which would be longer than a test may take; and that there is no leader, not that others
  * were faster.
  */
+@Simulated(seeds = 1)
 class WaitingWithoutLeaderTest {
   private static final Duration SHORT = Duration.ofMillis(50);
 
-  private static TestCluster cluster;
-  private static Coordination recipes;
-  private static Session session;
-  private static final List<AutoCloseable> open = new ArrayList<>();
+  private TestCluster cluster;
+  private Coordination recipes;
+  private Session session;
+  private final List<AutoCloseable> open = new ArrayList<>();
 
-  @BeforeAll
-  static void partitioned() {
+  @BeforeEach
+  void partitioned() {
     cluster = TestCluster.open(o -> o.config(c -> c.requestTimeout(Duration.ofHours(1))));
     TestMember lonely = cluster.followers().get(0);
     ReplicatedStore store = lonely.store();
@@ -47,7 +50,7 @@ class WaitingWithoutLeaderTest {
     await().until(() -> store.cluster().leader().isEmpty());
   }
 
-  private static void openAll() {
+  private void openAll() {
     Candidacy candidacy = recipes.election("e").join("me", new Silent());
     await().until(() -> candidacy.leadership().isPresent());
     open.add(candidacy);
@@ -66,19 +69,27 @@ class WaitingWithoutLeaderTest {
     public void onRevoked(LossReason reason) {}
   }
 
-  @AfterAll
-  static void close() {
+  @AfterEach
+  void close() {
     cluster.close();
   }
 
   private static void assertReportsIt(ThrowingCallable call) {
+    long begin = System.nanoTime();
     assertThatThrownBy(call).isInstanceOf(NoLeaderException.class);
+    assertEndedPromptly(begin);
+  }
+
+  private static void assertEndedPromptly(long begin) {
+    assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
   }
 
   @Test
   void closing_takesASecondOrTwo() throws Exception {
     for (AutoCloseable one : open) {
+      long begin = System.nanoTime();
       one.close();
+      assertEndedPromptly(begin);
     }
   }
 

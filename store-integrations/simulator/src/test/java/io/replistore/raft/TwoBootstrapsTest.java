@@ -11,6 +11,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
+import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,19 +19,28 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Members that return without their data may found a second cluster. It never mixes with the first.
  */
+@Simulated(seeds = 1)
 class TwoBootstrapsTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
 
-  private final TestCluster cluster = TestCluster.open();
-  private final TestMember a = cluster.member("a");
-  private final TestMember b = cluster.member("b");
-  private final TestMember c = cluster.member("c");
+  private TestCluster cluster;
+  private TestMember a;
+  private TestMember b;
+  private TestMember c;
+
+  @BeforeEach
+  void open() {
+    cluster = TestCluster.open();
+    a = cluster.member("a");
+    b = cluster.member("b");
+    c = cluster.member("c");
+  }
 
   @AfterEach
   void close() {
@@ -91,7 +101,6 @@ class TwoBootstrapsTest {
   }
 
   @Test
-  @Tag("slow")
   void majorityReturnsEmpty_oldMemberOpensLater_neverMixes_alsoAfterRestarts() {
     loseMajority();
     c.restart();

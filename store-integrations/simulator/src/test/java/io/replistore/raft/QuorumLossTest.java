@@ -1,29 +1,24 @@
 package io.replistore.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
-import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Remains;
 import io.replistore.api.cluster.Role;
-import io.replistore.api.error.MajorityAliveException;
+import io.replistore.simulator.Simulated;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Simulated(seeds = 1)
 class QuorumLossTest {
   @TempDir Path root;
   private TcpCluster cluster;
@@ -53,7 +48,6 @@ class QuorumLossTest {
   }
 
   @Test
-  @Tag("slow")
   void forceNewCluster_valueFromTheError_recoversOnceAndTheRunningMembersRejoin()
       throws IOException {
     for (String lost : List.of("a", "b")) {
@@ -103,27 +97,6 @@ class QuorumLossTest {
 
     assertThat(inspect("c").founding()).isEqualTo(before.founding());
     assertThat(inspect("a").founding()).isEqualTo(before.founding());
-  }
-
-  @Test
-  void foundAnew_memberDoesNotRespond_isRejectedUnlessAssumedLost() throws IOException {
-    cluster.close();
-    RaftStoreConfig config = cluster.config("c").build();
-    Path data = cluster.directory("c");
-    int port = Addresses.portOf(cluster.address("a"));
-    try (ServerSocket silent = new ServerSocket(port, 5, InetAddress.getByName("127.0.0.1"))) {
-      assertThatThrownBy(() -> RaftRecovery.foundAnew(config, data))
-          .isInstanceOf(MajorityAliveException.class)
-          .hasMessageContainingAll(
-              silent.getLocalPort() + " did not respond", "is not running", "--assume-lost");
-
-      List<String> findings =
-          RaftRecovery.foundAnew(config, data, Set.of(MemberId.of("a"))).findings();
-
-      assertThat(findings.toString())
-          .contains("voter a", "assumed lost", "voter b", "writes after revision 2");
-    }
-    assertThat(cluster.start("c").kv().get("kept").exists()).isTrue();
   }
 
   @Test

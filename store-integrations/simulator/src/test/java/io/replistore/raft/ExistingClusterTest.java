@@ -6,17 +6,18 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Member;
+import io.replistore.simulator.Simulated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Empty initial members do not bootstrap beside a cluster that none of them belongs to. */
+@Simulated(seeds = 1)
 class ExistingClusterTest {
   private final List<Integer> ports = TcpCluster.freePorts(3);
   private final List<ReplicatedStore> open = new ArrayList<>();
@@ -70,7 +71,6 @@ class ExistingClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void forgottenFounder_returnsEmptyAndKnowsNoOtherMember_isFoundAndJoins() {
     ReplicatedStore founder = start(1, config -> config.voters(1));
     awaitPut(founder);
@@ -94,7 +94,6 @@ class ExistingClusterTest {
   }
 
   @Test
-  @Tag("slow")
   void allVotersReturnEmpty_aLearnerHasTheData_theyDoNotBootstrap() {
     UnaryOperator<RaftStoreConfig.Builder> voter =
         config -> config.peers(peer(0), peer(1)).voters(3);

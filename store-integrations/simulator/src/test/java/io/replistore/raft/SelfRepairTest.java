@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
@@ -17,7 +16,6 @@ import io.replistore.api.codec.Codec;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
-import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.KeyValueStore;
@@ -28,104 +26,21 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.view.LiveView;
 import io.replistore.api.watch.WatchSignal;
-import io.replistore.core.codec.LatestCodec;
-import io.replistore.core.storage.DurableFiles;
-import io.replistore.core.storage.OrderedStorage;
-import io.replistore.core.storage.StorageBatch;
-import io.replistore.core.storage.Table;
-import io.replistore.core.storage.rocksdb.RocksDbOptions;
-import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.simulator.Simulated;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
-import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Member c has damaged data, and replaces it without an operator. */
-class SelfRepairTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Bytes LARGE = Bytes.utf8("/large");
-
-  @TempDir Path root;
-
-  private final List<ReplicatedStore> opened = new ArrayList<>();
-  private TcpCluster cluster;
-
-  /** Leaves c closed, with one value that fills most of its data file. */
-  private void open(UnaryOperator<RaftStoreConfig.Builder> options) {
-    cluster =
-        TcpCluster.open(root, 3, o -> options.apply(o.electionTimeout(Duration.ofMillis(400))));
-    byte[] value = new byte[100_000];
-    new Random(1).nextBytes(value);
-    cluster.get("c").kv().put("price", "1000");
-    cluster.get("c").kv().put(LARGE, Bytes.of(value));
-    cluster.stop("c");
-  }
-
-  private ReplicatedStore start(RaftStoreConfig.Builder config) {
-    ReplicatedStore store = RaftStore.open(config.build());
-    opened.add(store);
-    return store;
-  }
-
-  @AfterEach
-  void close() {
-    opened.forEach(ReplicatedStore::close);
-    cluster.close();
-  }
-
-  private Path largest(String pattern) throws IOException {
-    Path directory = cluster.directory("c");
-    try (Stream<Path> all = Files.walk(directory)) {
-      return all.filter(Files::isRegularFile)
-          .filter(file -> directory.relativize(file).toString().replace('\\', '/').matches(pattern))
-          .max(Comparator.comparing(file -> file.toFile().length()))
-          .orElseThrow(() -> new AssertionError("no file matches " + pattern));
-    }
-  }
-
-  private void flipBit(String pattern) throws IOException {
-    Path file = largest(pattern);
-    byte[] bytes = Files.readAllBytes(file);
-    bytes[bytes.length / 3] ^= 4;
-    Files.write(file, bytes);
-  }
-
-  private void awaitRepaired(ReplicatedStore store) {
-    await().atMost(TIMEOUT).until(() -> store.monitoring().repairs() == 1);
-    await()
-        .atMost(TIMEOUT)
-        .until(
-            () ->
-                store.cluster().localHealth().healthy()
-                    && store.cluster().members().stream().filter(Member::voter).count() == 3
-                    && store.cluster().health().isHealthy());
-  }
-
-  private void assertEqualHashes(ReplicatedStore repaired) {
-    Revision revision = repaired.kv().get("price").header().revision();
-    for (ReplicatedStore other : cluster.all()) {
-      other.kv().get("price");
-      assertThat(repaired.maintenance().hash(revision).hash())
-          .isEqualTo(other.maintenance().hash(revision).hash());
-    }
-  }
-
+@Simulated(seeds = 1)
+@Tag("slow")
+class SelfRepairTest extends SelfRepairFixture {
   @Test
   void leaderReadsDamagedData_repairsItselfBehindTheSameHandles() throws IOException {
     open(o -> o);
@@ -229,7 +144,6 @@ class SelfRepairTest {
   }
 
   @Test
-  @Tag("slow")
   void memberTableIsLost_andNoPeersAreConfigured_repairsOnceTheyAre() throws IOException {
     open(o -> o);
     flipBit("state/.*CURRENT");
@@ -246,22 +160,6 @@ class SelfRepairTest {
     ReplicatedStore store = start(cluster.config("c").selfRepair(true));
     awaitRepaired(store);
     assertEqualHashes(store);
-  }
-
-  @Test
-  void volumeIsRolledBackToAReplacedIncarnation_rejoins() throws IOException {
-    open(o -> o);
-    Path old = Files.move(cluster.directory("c"), root.resolve("old"));
-    ReplicatedStore newer = cluster.start("c");
-    await().atMost(TIMEOUT).until(() -> newer.status().role() == Role.FOLLOWER);
-    newer.kv().put("price", "2000");
-    cluster.stop("c");
-
-    ReplicatedStore store = start(cluster.config("c").dataDirectory(old));
-
-    awaitRepaired(store);
-    assertEqualHashes(store);
-    assertThat(old.resolve("damaged").resolve("IDENTITY")).exists();
   }
 
   @Test
@@ -303,34 +201,6 @@ class SelfRepairTest {
   }
 
   @Test
-  void hashDiffersFromTheMajority_repairsItselfAndCorrectsItsViews() {
-    open(o -> o.corruptionCheckInterval(Duration.ofMillis(500)));
-    Path state = cluster.directory("c").resolve("state");
-    try (OrderedStorage storage = RocksDbStorage.open(state, RocksDbOptions.DEFAULT);
-        StorageBatch batch = storage.newBatch()) {
-      byte[] key = LatestCodec.key(Bytes.utf8("price"));
-      byte[] entry = storage.get(Table.INDEX, key);
-      entry[entry.length - 1] = '1';
-      batch.put(Table.INDEX, key, entry);
-      storage.commit(batch);
-      storage.flush();
-    }
-
-    ReplicatedStore store = start(cluster.config("c"));
-    await()
-        .ignoreException(UnavailableException.class)
-        .until(() -> store.kv().get("price") != null);
-    LiveView view = store.watch().view(KeyRange.single("price"));
-
-    awaitRepaired(store);
-    await()
-        .ignoreExceptions()
-        .until(() -> view.get("price").orElseThrow().value().utf8().equals("1000"));
-    assertEqualHashes(store);
-  }
-
-  @Test
-  @Tag("slow")
   void clusterIsRestored_itsLearnerStartsOver() {
     cluster = TcpCluster.open(root, 1, o -> o.electionTimeout(Duration.ofMillis(400)).voters(1));
     cluster.any().kv().put("price", "1000");
@@ -354,64 +224,5 @@ class SelfRepairTest {
 
     await().atMost(TIMEOUT).until(() -> learner.monitoring().repairs() == 1);
     assertThat(learner.kv().get("price").utf8()).isEqualTo("2000");
-  }
-
-  @Test
-  @Tag("slow")
-  void eachKindOfFileIsDamagedUnderLoad_endsHealthyAndLosesNoWrite() throws IOException {
-    open(o -> o.snapshotEntries(100).corruptionCheckInterval(Duration.ofSeconds(1)));
-    AtomicBoolean isOver = new AtomicBoolean();
-    AtomicInteger acknowledged = new AtomicInteger();
-    CompletableFuture<Void> load =
-        CompletableFuture.runAsync(
-            () -> write(acknowledged, isOver), task -> new Thread(task).start());
-    ReplicatedStore store = start(cluster.config("c"));
-    List<Harm> harms =
-        List.of(
-            () -> flipBit("IDENTITY"),
-            () -> flipBit("meta/vote"),
-            () -> flipBit("log/MANIFEST.*"),
-            () -> DurableFiles.deleteTree(cluster.directory("c").resolve("log")),
-            () -> flipBit("state/.*sst"),
-            () -> flipBit("state/.*CURRENT"),
-            () -> flipBit("snapshot/snapshot_.*meta"));
-    try {
-      for (Harm harm : harms) {
-        ReplicatedStore running = store;
-        await().atMost(TIMEOUT).until(() -> hasSnapshot(running));
-        store.close();
-        harm.apply();
-        store = start(cluster.config("c"));
-        awaitRepaired(store);
-      }
-    } finally {
-      isOver.set(true);
-      load.join();
-    }
-
-    assertThat(store.kv().range(KeyRange.prefix("/load/")).count()).isEqualTo(acknowledged.get());
-    assertEqualHashes(store);
-  }
-
-  private interface Harm {
-    void apply() throws IOException;
-  }
-
-  private static boolean hasSnapshot(ReplicatedStore store) {
-    return store.metrics().snapshots().made() + store.metrics().snapshots().installed() > 0;
-  }
-
-  private void write(AtomicInteger acknowledged, AtomicBoolean isOver) {
-    boolean isSettled = true;
-    while (!isSettled || !isOver.get()) {
-      try {
-        cluster.get("a").kv().put("/load/" + acknowledged.get(), "v");
-        acknowledged.incrementAndGet();
-        isSettled = true;
-      } catch (UnavailableException | IndeterminateException e) {
-        isSettled = false;
-      }
-      LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
-    }
   }
 }
