@@ -26,7 +26,10 @@ public final class RocksHooks {
   public static void open(
       DBOptions options, String path, List<ColumnFamilyDescriptor> families, List<?> handles)
       throws RocksDBException {
-    options.setAllowFAllocate(false).setAvoidUnnecessaryBlockingIO(false);
+    options
+        .setAllowFAllocate(false)
+        .setAvoidUnnecessaryBlockingIO(false)
+        .setMaxFileOpeningThreads(1);
     families.forEach(family -> family.getOptions().setDisableAutoCompactions(true));
     beforeSync();
   }
