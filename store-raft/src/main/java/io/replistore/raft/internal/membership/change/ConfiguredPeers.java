@@ -139,10 +139,14 @@ public final class ConfiguredPeers {
     seen.addAll(table.removed());
     List<MemberId> missing =
         config.peers().keySet().stream().filter(id -> !seen.contains(id)).toList();
-    long voters = table.members().stream().filter(MemberEntry::voter).count();
-    boolean isSmall = voters < Math.min(TOLERANT, config.voters().orElse(TOLERANT));
+    List<MemberId> voters =
+        table.members().stream().filter(MemberEntry::voter).map(MemberEntry::id).toList();
+    boolean isSmall = voters.size() < Math.min(TOLERANT, config.voters().orElse(TOLERANT));
+    // Any other voter was added by hand, so the list predates that, as after a replacement.
+    boolean growsTowardsPeers =
+        config.voters().isEmpty() && config.peers().keySet().containsAll(voters);
     isGrowing =
-        (isSmall || (isGrowing && config.voters().isEmpty()))
+        (isSmall || (isGrowing && growsTowardsPeers))
             && !(missing.isEmpty() && learners(table).isEmpty());
     isAlarming = isGrowing && !missing.isEmpty();
     return missing;

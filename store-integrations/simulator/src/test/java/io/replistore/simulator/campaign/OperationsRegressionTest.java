@@ -1,0 +1,36 @@
+package io.replistore.simulator.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Scripted forms of the failures that the membership, backup and repair campaigns have found. */
+@Simulated(seeds = 1)
+class OperationsRegressionTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  @Test
+  void add_thirdVoterReplacesAForgottenPeer_endsTheAlarm(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember b = cluster.member("b");
+    b.store().cluster().membership().forget(MemberId.of("a"));
+    cluster.retire(cluster.member("a"));
+    assertThat(b.store().cluster().membership().list()).hasSize(2);
+    b.stop();
+    cluster.awaitHealthy();
+    assertThat(b.store().status().alarms()).containsExactly(Alarm.PEERS_MISSING);
+    SimulatedMember d = cluster.join("d", config -> config);
+
+    b.store().cluster().membership().add(MemberId.of("d"), d.address(), TIMEOUT);
+
+    simulation.sleep(Duration.ofSeconds(1));
+    assertThat(b.store().status().alarms()).isEmpty();
+  }
+}
