@@ -39,6 +39,12 @@ public final class Checksums {
     return text + "checksum=" + of(text.getBytes(UTF_8)) + "\n";
   }
 
+  /** Whether {@code text} is a result of {@link #seal}. */
+  static boolean isSealed(String text) {
+    int end = text.lastIndexOf("checksum=");
+    return end >= 0 && seal(text.substring(0, end)).equals(text);
+  }
+
   private static String text(CRC32C crc, long length) {
     return "crc32c:" + HexFormat.of().toHexDigits((int) crc.getValue()) + ":" + length;
   }

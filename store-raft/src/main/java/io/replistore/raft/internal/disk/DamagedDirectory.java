@@ -57,12 +57,14 @@ public final class DamagedDirectory {
 
   /**
    * Whether a directory that cannot be opened holds a member's files, as opposed to those of
-   * another program or of an unfinished restore.
+   * another program or of an unfinished restore. A member that waits to be admitted has only its
+   * state database.
    */
   public boolean isOfMember() {
     return !Files.exists(root.resolve(DataDirectory.FILLING))
         && (Files.exists(root.resolve("meta").resolve(VoteFile.NAME))
             || Files.exists(root.resolve("log").resolve("CURRENT"))
+            || Files.exists(root.resolve("state").resolve("db").resolve("CURRENT"))
             || isMoving());
   }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Records which member owns a data directory, and which term and log index it must have reached, so
@@ -95,7 +96,7 @@ record DirectoryIdentity(
   private static DirectoryIdentity parse(String text, Path root) {
     List<String> lines = text.lines().toList();
     int version = Integer.parseInt(match(FORMAT_LINE, lines, 0));
-    if (version > FORMAT) {
+    if (version > FORMAT && !hasDamagedFormatNumber(text)) {
       throw new UnsupportedFormatException(root, version, FORMAT);
     }
     int line = 5;
@@ -123,6 +124,13 @@ record DirectoryIdentity(
       throw new IllegalArgumentException("the checksum does not match");
     }
     return identity;
+  }
+
+  /** Whether the checksum proves that the text was written with a known format number. */
+  private static boolean hasDamagedFormatNumber(String text) {
+    return IntStream.rangeClosed(1, FORMAT)
+        .mapToObj(known -> FORMAT_LINE.matcher(text).replaceFirst("format=" + known))
+        .anyMatch(Checksums::isSealed);
   }
 
   private static ClusterId clusterId(String line) {

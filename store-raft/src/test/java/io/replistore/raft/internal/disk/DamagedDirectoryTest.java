@@ -116,6 +116,16 @@ class DamagedDirectoryTest {
   }
 
   @Test
+  void isOfMember_waitsToBeAdmittedAndHasNoLogYet_isTrue() throws IOException {
+    try (DirectoryDisk disk = DirectoryDisk.open(config("a"))) {
+      disk.openState().close();
+    }
+    Files.writeString(root.resolve("IDENTITY"), "garbage");
+
+    assertThat(new DamagedDirectory(config("a")).isOfMember()).isTrue();
+  }
+
+  @Test
   void isOfMember_anotherProgramsFilesOrAnUnfinishedRestore_isFalse() throws IOException {
     Files.createDirectory(root.resolve("log"));
     Files.writeString(root.resolve("log/syslog"), "text");

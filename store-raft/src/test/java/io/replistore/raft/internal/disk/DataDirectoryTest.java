@@ -253,6 +253,15 @@ class DataDirectoryTest {
   }
 
   @Test
+  void open_bitFlipRaisesTheFormatNumber_isDamageAndNotANewerRelease() throws IOException {
+    open().close();
+    Path identity = root().resolve("IDENTITY");
+    Files.writeString(identity, Files.readString(identity).replace("format=1", "format=5"));
+
+    assertThatThrownBy(this::open).isInstanceOf(CorruptionException.class);
+  }
+
+  @Test
   void open_ofANewerRelease_isRejected() throws IOException {
     Files.createDirectories(root());
     Files.writeString(root().resolve("IDENTITY"), "format=4\nsomething else\n");
