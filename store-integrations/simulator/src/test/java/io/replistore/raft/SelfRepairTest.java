@@ -154,7 +154,10 @@ class SelfRepairTest extends SelfRepairFixture {
             .peers("c=" + cluster.address("c"))
             .dataDirectory(cluster.directory("c"));
 
-    assertThatThrownBy(() -> start(alone)).isInstanceOf(CorruptionException.class);
+    assertThatThrownBy(() -> start(alone))
+        .isInstanceOf(CorruptionException.class)
+        .hasMessageContainingAll("all of them in peers", "Do not just empty its data directory")
+        .hasMessageNotContaining("with an empty one");
     assertThat(cluster.directory("c").resolve("damaged")).doesNotExist();
 
     ReplicatedStore store = start(cluster.config("c").selfRepair(true));

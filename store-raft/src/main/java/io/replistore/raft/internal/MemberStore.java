@@ -100,7 +100,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       repairer.start();
     } catch (CorruptionException e) {
       closer.run();
-      throw Repairer.withRemedy(e);
+      throw Repairer.withRemedy(e, config);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;

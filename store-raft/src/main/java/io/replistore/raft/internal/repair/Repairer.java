@@ -47,6 +47,13 @@ public final class Repairer implements AutoCloseable {
       "if a majority of the voters is healthy without this member, move its data directory aside"
           + " and restart it with an empty one; otherwise restore a backup or recover the cluster";
 
+  /** Initial members that are too few for a repair may be enough to bootstrap a cluster. */
+  private static final String REMEDY_WITH_FEW_PEERS =
+      "if the cluster has three or more voters, restart this member with all of them in peers and"
+          + " with selfRepair on, and it repairs itself; otherwise restore a backup or recover the"
+          + " cluster. Do not just empty its data directory: with these peers it could bootstrap a"
+          + " new cluster";
+
   private final RaftStoreConfig config;
   private final boolean isEnabled;
   private final LocalState state;
@@ -95,8 +102,10 @@ public final class Repairer implements AutoCloseable {
   }
 
   /** {@code damage}, with the remedy in its message. */
-  public static CorruptionException withRemedy(CorruptionException damage) {
-    return damage.withRemedy(REMEDY);
+  public static CorruptionException withRemedy(CorruptionException damage, RaftStoreConfig config) {
+    List<MemberId> peers = List.copyOf(config.peers().keySet());
+    boolean areTooFew = !peers.isEmpty() && !RepairPolicy.isPossible(config.self(), peers);
+    return damage.withRemedy(areTooFew ? REMEDY_WITH_FEW_PEERS : REMEDY);
   }
 
   /** The failure of a replaced incarnation; {@code removal} stops it if it cannot be repaired. */
@@ -118,7 +127,7 @@ public final class Repairer implements AutoCloseable {
     } else if (mayRepair()) {
       suspend(damage);
     } else {
-      state.stop(withRemedy(damage));
+      state.stop(withRemedy(damage, config));
     }
   }
 
@@ -132,7 +141,7 @@ public final class Repairer implements AutoCloseable {
   }
 
   private void suspend(CorruptionException damage) {
-    if (state.suspend(withRemedy(damage)) && isStarted) {
+    if (state.suspend(withRemedy(damage, config)) && isStarted) {
       boolean unused = Tasks.isTaken(thread, this::repair);
     }
   }
@@ -173,7 +182,8 @@ public final class Repairer implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       log.error("repair failed store={} member={}", config.clusterName(), config.self(), e);
       StoreException failure = StoreException.unexpected("the repair failed", e);
-      state.abort(failure instanceof CorruptionException damage ? withRemedy(damage) : failure);
+      state.abort(
+          failure instanceof CorruptionException damage ? withRemedy(damage, config) : failure);
     }
   }
 
