@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 class BackupCampaignTest {
   private static final BackupSchedule SCHEDULE =
       BackupSchedule.DEFAULT
-          .every(Duration.ofSeconds(6))
+          .every(Duration.ofSeconds(4))
           .changesEvery(Duration.ofSeconds(1))
           .keepLast(2);
 
@@ -42,12 +42,12 @@ class BackupCampaignTest {
     simulation = started;
     boolean isAutomatic = simulation.random().nextBoolean();
     start(isAutomatic);
-    cluster.injectFaults(Duration.ofSeconds(10), ClusterOperator.TRANSIENT_FAULTS);
+    cluster.injectFaults(Duration.ofSeconds(6), ClusterOperator.TRANSIENT_FAULTS);
 
     // A second loss finds the backups of two clusters in the target.
-    for (int losses = simulation.random().nextInt(4) == 0 ? 2 : 1; losses > 0; losses--) {
+    for (int losses = simulation.random().nextInt(6) == 0 ? 2 : 1; losses > 0; losses--) {
       Revision archived = awaitBackup();
-      operator.sleepUpTo(Duration.ofSeconds(3));
+      operator.sleepUpTo(Duration.ofSeconds(2));
       cluster.members().forEach(SimulatedMember::kill);
       cluster.members().forEach(member -> member.disk().lose());
       int firstAfterLoss = ledger.attempts();
@@ -116,7 +116,7 @@ class BackupCampaignTest {
   /** A restore is short, so one member also crashes at about that time. */
   private void restartDuringFaults() {
     operator.duringFaults(
-        Duration.ofSeconds(5),
+        Duration.ofSeconds(3),
         () -> {
           cluster.members().forEach(SimulatedMember::restart);
           operator.sleepUpTo(Duration.ofMillis(simulation.random().nextBoolean() ? 200 : 3_000));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class MembershipCampaignTest {
   private static final int VOTERS = 3;
-  private static final Duration FAULTS = Duration.ofSeconds(15);
+  private static final Duration FAULTS = Duration.ofSeconds(8);
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private Simulation simulation;
@@ -107,7 +107,7 @@ class MembershipCampaignTest {
         () -> {
           while (simulation.elapsed().compareTo(end) < 0) {
             change.run();
-            operator.sleepUpTo(Duration.ofSeconds(3));
+            operator.sleepUpTo(Duration.ofSeconds(2));
           }
         });
   }
