@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -16,13 +17,17 @@ final class Nemesis {
   /** Longer than the default TTL of a session. */
   private static final Duration LONGEST = Duration.ofSeconds(25);
 
+  private static final Duration GAP_MAX = Duration.ofSeconds(3);
   private static final int OVERLAPPING_MAX = 3;
+  private static final int RECOVERY_CRASHES_MAX = 8;
 
   private final Simulation simulation;
   private final SimulatedCluster cluster;
   private final SimulatedNetwork network;
   private final Random random;
   private final List<Fault> kinds;
+  private final SyncTrap trap;
+  private final boolean crashesRecovery;
 
   /** Each seed uses only some kinds, which finds bugs that need one fault several times. */
   Nemesis(Simulation simulation, SimulatedCluster cluster, List<Fault> allowed) {
@@ -33,14 +38,21 @@ final class Nemesis {
     List<Fault> shuffled = new ArrayList<>(allowed);
     Collections.shuffle(shuffled, random);
     kinds = shuffled.subList(0, Math.min(shuffled.size(), 2 + random.nextInt(6)));
+    trap = new SyncTrap(simulation);
+    crashesRecovery = allowed.contains(Fault.KILL) && random.nextInt(3) == 0;
   }
 
   void run(Duration duration, Executor injector) {
     Duration end = simulation.elapsed().plus(duration);
     int active = 0;
     while (simulation.elapsed().compareTo(end) < 0) {
-      simulation.sleep(between(SHORTEST, Duration.ofSeconds(3)));
-      injector.execute(() -> inject(pick(kinds), target()));
+      trap.observe(cluster.members());
+      if (random.nextInt(3) == 0) {
+        injector.execute(() -> inject(pick(kinds), awaitRareSync().orElseGet(this::target)));
+      } else {
+        simulation.sleep(between(SHORTEST, GAP_MAX));
+        injector.execute(() -> inject(pick(kinds), target()));
+      }
       // Most failovers take a second or two, and most bugs are near them.
       Duration length =
           random.nextInt(4) == 0
@@ -50,8 +62,28 @@ final class Nemesis {
       if (++active == OVERLAPPING_MAX || random.nextInt(3) > 0) {
         injector.execute(cluster::heal);
         active = 0;
+        if (crashesRecovery) {
+          crashDuringRecovery();
+        }
       }
     }
+  }
+
+  /** Kills members between the steps of what follows a fault: restarts, votes and snapshots. */
+  private void crashDuringRecovery() {
+    for (int left = random.nextInt(RECOVERY_CRASHES_MAX + 1); left > 0; left--) {
+      Optional<SimulatedMember> caught = awaitRareSync();
+      if (caught.isEmpty()) {
+        return;
+      }
+      caught.get().kill();
+      caught.get().restart();
+    }
+  }
+
+  private Optional<SimulatedMember> awaitRareSync() {
+    // The test may have retired the member meanwhile.
+    return trap.await(GAP_MAX).filter(member -> cluster.members().contains(member));
   }
 
   private SimulatedMember target() {

@@ -5,6 +5,7 @@ import io.replistore.api.error.StoreException;
 import io.replistore.simulator.device.World;
 import io.replistore.simulator.runtime.CodeHooks;
 import io.replistore.simulator.runtime.TaskGroup;
+import java.io.File;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,8 @@ public sealed class SimulatedProcess permits SimulatedMember {
   private void exit(TaskGroup own, StoreException cause) {
     if (threads == own && !isEnding) {
       exitCause = cause;
-      end("exits: " + cause, false);
+      // The directory differs between runs of the same seed.
+      end("exits: " + cause.toString().replace(world.directory() + File.separator, ""), false);
     }
   }
 

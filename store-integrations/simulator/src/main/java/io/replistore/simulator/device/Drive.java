@@ -60,6 +60,7 @@ public final class Drive implements TaskGroup.Disk {
   private long syncNanosMax = SYNC_NANOS_MAX;
   private @Nullable Failure failure;
   private int failedWrites;
+  private Runnable syncListener = () -> {};
 
   public Drive(Random random) {
     this.random = random;
@@ -71,6 +72,11 @@ public final class Drive implements TaskGroup.Disk {
 
   public void setFailure(@Nullable Failure failure) {
     this.failure = failure;
+  }
+
+  /** {@code listener} runs on the syncing thread, before the sync takes its time. */
+  public void setSyncListener(Runnable listener) {
+    syncListener = listener;
   }
 
   /** How many writes have failed since the process started. */
@@ -95,6 +101,7 @@ public final class Drive implements TaskGroup.Disk {
   private void awaitSync() {
     Task me = Task.active();
     if (me != null) {
+      syncListener.run();
       me.delay(random.nextLong(SYNC_NANOS_MIN, syncNanosMax));
     }
   }
