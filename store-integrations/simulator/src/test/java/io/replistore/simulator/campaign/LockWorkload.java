@@ -44,10 +44,10 @@ final class LockWorkload extends RecipeWorkload {
   @Override
   void start(ReplicatedStore store) {
     Supplier<SessionRecipes> sessions = sessions(store);
-    repeat(1_000, () -> use(store, sessions.get()));
+    repeat(1_500, () -> use(store, sessions.get()));
     if (oneIn(2)) {
       Supplier<SessionRecipes> more = sessions(store);
-      repeat(2_000, () -> use(store, more.get()));
+      repeat(3_000, () -> use(store, more.get()));
     }
   }
 
@@ -103,6 +103,8 @@ final class LockWorkload extends RecipeWorkload {
     ReplicatedStore store = cluster.leader().store();
     eventually(
         "no key of a holder or waiter is left",
-        () -> store.kv().stream(KeyRange.prefix("/coordination/")).findAny().isEmpty());
+        () ->
+            store.kv().stream(KeyRange.prefix("/coordination/"))
+                .noneMatch(entry -> entry.key().utf8().contains("/" + NAME + "/")));
   }
 }

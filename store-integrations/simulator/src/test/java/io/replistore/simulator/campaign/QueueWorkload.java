@@ -76,7 +76,7 @@ final class QueueWorkload extends RecipeWorkload {
   @Override
   void start(ReplicatedStore store) {
     ItemQueue queue = queue(store.coordination());
-    repeat(2_500, () -> produce(queue));
+    repeat(4_000, () -> produce(queue));
     Supplier<SessionRecipes> sessions = sessions(store);
     repeat(500, () -> consume(store, queue(sessions.get())));
   }
@@ -109,7 +109,7 @@ final class QueueWorkload extends RecipeWorkload {
       Optional<Claim> next;
       do {
         List<Item> completed = items.values().stream().filter(i -> i.completions > 0).toList();
-        next = oneIn(5) ? consumer.poll() : consumer.take(Duration.ofSeconds(2));
+        next = oneIn(6) ? consumer.poll() : consumer.take(Duration.ofSeconds(3));
         if (next.isPresent()) {
           try (Claim claim = next.get()) {
             Item item = Objects.requireNonNull(items.get(claim.utf8()), claim.utf8());

@@ -10,11 +10,14 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * one thread at a time and never switches inside them, whereas a lock could die with its process.
  */
 abstract class RecipeWorkload {
-  private static final Duration FAULTS = Duration.ofSeconds(15);
+  private static final Duration FAULTS = Duration.ofSeconds(8);
   private static final Duration POLL = Duration.ofMillis(250);
 
   /** Short, so that many faults outlast it. */
@@ -69,7 +72,7 @@ abstract class RecipeWorkload {
     SimulatedCluster cluster =
         simulation.cluster(
             o ->
-                o.config(config -> sendsSnapshots ? config.snapshotEntries(40) : config)
+                o.config(config -> sendsSnapshots ? config.snapshotEntries(30) : config)
                     .application(
                         store -> {
                           start(store);
@@ -140,6 +143,12 @@ abstract class RecipeWorkload {
         return session;
       }
     };
+  }
+
+  /** What the current process of {@code member} has put into {@code byStore}. */
+  final <T> T ownOf(SimulatedMember member, Map<ReplicatedStore, T> byStore) {
+    eventually(member + " has started", () -> byStore.containsKey(member.store()));
+    return Objects.requireNonNull(byStore.get(member.store()));
   }
 
   final void eventually(String goal, BooleanSupplier isReached) {

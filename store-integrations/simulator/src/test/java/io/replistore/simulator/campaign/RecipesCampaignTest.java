@@ -13,7 +13,17 @@ class RecipesCampaignTest {
   }
 
   @Test
-  void locks(Simulation simulation) {
-    new LockWorkload(simulation).run();
+  void locksAndElections(Simulation simulation) {
+    boolean elects = simulation.seed() % 3 == 0;
+    (elects ? new ElectionWorkload(simulation) : new LockWorkload(simulation)).run();
+  }
+
+  @Test
+  void numbersTopicsAndViews(Simulation simulation) {
+    switch (Math.floorMod(simulation.seed(), 3)) {
+      case 0 -> new NumberWorkload(simulation).run();
+      case 1 -> new TopicWorkload(simulation).run();
+      default -> new ViewWorkload(simulation).run();
+    }
   }
 }

@@ -1,0 +1,116 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Candidacy;
+import io.replistore.api.coordination.CandidateListener;
+import io.replistore.api.coordination.Election;
+import io.replistore.api.coordination.Leader;
+import io.replistore.api.coordination.LeaderListener;
+import io.replistore.api.coordination.Leadership;
+import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.SessionRecipes;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** An election has one leader at a time, and after the faults one that all observers report. */
+final class ElectionWorkload extends RecipeWorkload {
+  private static final String NAME = "leader";
+
+  private final Holders leaders = new Holders(simulation, "the election", 1);
+  private final Map<ReplicatedStore, Observer> observers = new IdentityHashMap<>();
+  private int writes;
+
+  ElectionWorkload(Simulation simulation) {
+    super(simulation);
+  }
+
+  private final class Observer implements LeaderListener {
+    Optional<Leader> leader = Optional.empty();
+    long token;
+
+    @Override
+    public void onLeader(Optional<Leader> reported) {
+      leader = reported;
+      long next = reported.map(one -> one.token().value()).orElse(token);
+      check(next >= token, "leader " + next + " was reported after " + token);
+      token = next;
+    }
+  }
+
+  private record Term(Leadership leadership, Holders.Holder holder) {}
+
+  private final class Candidate implements CandidateListener {
+    @Nullable SessionRecipes session;
+    @Nullable Candidacy candidacy;
+    @Nullable Term term;
+
+    @Override
+    public void onElected(Leadership leadership) {
+      check(term == null, "onElected was called twice in a row");
+      term = new Term(leadership, leaders.add(leadership, 1));
+    }
+
+    @Override
+    public void onRevoked(LossReason reason) {
+      check(term != null && !term.leadership.isHeld(), "onRevoked without a lost leadership");
+      term = null;
+    }
+
+    void act(ReplicatedStore store, SessionRecipes current) {
+      if (candidacy == null || !current.equals(session) || oneIn(25)) {
+        if (candidacy != null) {
+          candidacy.withdraw().join();
+          check(term == null, "withdraw completed before onRevoked");
+        }
+        candidacy = current.election(NAME).join(store.cluster().self().toString(), this);
+        session = current;
+      }
+      if (term != null) {
+        lead(store, term);
+      }
+    }
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    Observer observer = new Observer();
+    observers.put(store, observer);
+    var unused = store.coordination().election(NAME).observe(observer);
+    Candidate candidate = new Candidate();
+    Supplier<SessionRecipes> sessions = sessions(store);
+    repeat(500, () -> candidate.act(store, sessions.get()));
+  }
+
+  private void lead(ReplicatedStore store, Term term) {
+    term.holder.observe();
+    work();
+    term.holder.observe();
+    if (term.holder.write(store)) {
+      writes++;
+    }
+    if (oneIn(5)) {
+      term.leadership.resign();
+    } else if (oneIn(4)) {
+      term.leadership.proclaim("after write " + writes);
+    }
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    int before = writes;
+    eventually("a leader writes", () -> writes > before);
+    stop();
+    for (SimulatedMember member : cluster.members()) {
+      Election election = member.store().coordination().election(NAME);
+      eventually(
+          "the observer of " + member + " reports the leader",
+          () -> ownOf(member, observers).leader.equals(election.leader()));
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
+import io.replistore.api.config.ConfigValues;
+import io.replistore.api.config.ConfigVersion;
+import io.replistore.api.config.ConfigView;
+import io.replistore.api.registry.Registration;
+import io.replistore.api.registry.ServiceInstance;
+import io.replistore.api.registry.ServiceRegistry;
+import io.replistore.api.registry.ServiceView;
+import io.replistore.api.view.ViewChange;
+import io.replistore.api.view.ViewUpdate;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Live views, configuration views and the service registry converge on every member. */
+final class ViewWorkload extends RecipeWorkload {
+  private static final KeyRange DATA = KeyRange.prefix("/data/");
+  private static final String SERVICE = "orders";
+  private static final int TOTAL = 1_000;
+
+  private final Map<Revision, List<KeyValue>> snapshots = new HashMap<>();
+  private final Map<ReplicatedStore, Views> views = new IdentityHashMap<>();
+  private int instances;
+
+  ViewWorkload(Simulation simulation) {
+    super(simulation);
+  }
+
+  /** The reader accepts only two shares that add up. */
+  private static int readShare(ConfigValues values) {
+    int share = values.integer("share", 0);
+    if (share + values.integer("rest", TOTAL) != TOTAL) {
+      throw new IllegalArgumentException("the shares do not add up");
+    }
+    return share;
+  }
+
+  /** Those of one process. */
+  private final class Views {
+    final Map<Bytes, KeyValue> replica = new TreeMap<>();
+    final ConfigView<Integer> config;
+    final ServiceView services;
+    final Registration registration;
+    Revision dataRevision = Revision.ZERO;
+    Revision configRevision = Revision.ZERO;
+
+    Views(ReplicatedStore store) {
+      var unused = store.watch().view(DATA).addListener(this::onData);
+      config = store.coordination().config("/config/", ViewWorkload::readShare);
+      unused = config.addListener(this::onConfig);
+      ServiceRegistry registry = store.coordination().registry("main");
+      services = registry.follow(SERVICE);
+      ServiceInstance self = ServiceInstance.of(SERVICE, "instance-" + instances++);
+      registration = registry.register(self, o -> o.ttl(TTL).retrying());
+    }
+
+    private void onData(ViewUpdate update) {
+      Revision revision = update.after().revision();
+      check(
+          !revision.isBefore(dataRevision), "a view went from " + dataRevision + " to " + revision);
+      dataRevision = revision;
+      for (ViewChange change : update.changes()) {
+        if (change instanceof ViewChange.Added added) {
+          replica.put(change.key(), added.now());
+        } else if (change instanceof ViewChange.Changed changed) {
+          replica.put(change.key(), changed.now());
+        } else {
+          replica.remove(change.key());
+        }
+      }
+      List<KeyValue> content = update.after().stream().toList();
+      check(List.copyOf(replica.values()).equals(content), "changes are missing: " + update);
+      check(
+          snapshots.computeIfAbsent(revision, r -> content).equals(content),
+          "two views differ at revision " + revision);
+    }
+
+    private void onConfig(ConfigVersion<Integer> now) {
+      check(!now.revision().isBefore(configRevision), now + " follows " + configRevision);
+      configRevision = now.revision();
+    }
+  }
+
+  @Override
+  void start(ReplicatedStore store) {
+    Views own = new Views(store);
+    views.put(store, own);
+    repeat(1_500, () -> write(store));
+    repeat(4_000, () -> configure(store, own.config));
+    repeat(5_000, () -> own.registration.update(Map.of("load", "" + random.nextInt(100))));
+  }
+
+  private void write(ReplicatedStore store) {
+    String key = "/data/" + random.nextInt(6);
+    if (oneIn(3)) {
+      store.kv().delete(key);
+    } else {
+      store.kv().put(key, "" + random.nextInt(100));
+    }
+  }
+
+  private void configure(ReplicatedStore store, ConfigView<Integer> config) {
+    if (oneIn(3)) {
+      store.kv().put("/config/rest", "-1");
+    } else {
+      setShare(config, 1 + random.nextInt(TOTAL - 1));
+    }
+  }
+
+  private static void setShare(ConfigView<Integer> config, int share) {
+    config.change(edit -> edit.put("share", "" + share).put("rest", "" + (TOTAL - share)));
+  }
+
+  @Override
+  void verify(SimulatedCluster cluster) {
+    stop();
+    ReplicatedStore store = cluster.leader().store();
+    setShare(ownOf(cluster.leader(), views).config, TOTAL);
+    List<ServiceInstance> running =
+        cluster.members().stream()
+            .map(member -> ownOf(member, views).registration.instance())
+            .sorted(Comparator.comparing(ServiceInstance::id))
+            .toList();
+    eventually(
+        "exactly " + running + " are registered",
+        () -> store.coordination().registry("main").discover(SERVICE).equals(running));
+    for (SimulatedMember member : cluster.members()) {
+      Views own = ownOf(member, views);
+      eventually(
+          "the live view of " + member + " is current",
+          () -> List.copyOf(own.replica.values()).equals(store.kv().stream(DATA).toList()));
+      eventually(
+          "the configuration of " + member + " is current",
+          () -> own.config.rejected().isEmpty() && own.config.value() == TOTAL);
+      eventually(
+          "the service view of " + member + " is current",
+          () -> own.services.instances().equals(running));
+    }
+  }
+}
