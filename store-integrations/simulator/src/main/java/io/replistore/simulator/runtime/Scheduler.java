@@ -150,6 +150,9 @@ public final class Scheduler {
   void kill(Task task) {
     task.isKilled = true;
     task.hasPendingInterrupt = true;
+    if (task == Task.current()) {
+      task.deliverInterrupt(); // No thread switch will do that.
+    }
     wake(task);
   }
 

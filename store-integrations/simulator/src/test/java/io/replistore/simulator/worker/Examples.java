@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -110,6 +111,13 @@ final class Examples {
   @Simulated
   void uncaught(Simulation simulation) {
     simulation.process("p", self -> new Thread(() -> List.of().get(0), "worker").start());
+    simulation.sleep(Duration.ofSeconds(1));
+  }
+
+  /** The executor swallows what unwinds its task, and then waits for the next one. */
+  @Simulated
+  void failInExecutor(Simulation simulation) {
+    var unused = Executors.newScheduledThreadPool(1).submit(() -> simulation.fail("a violation"));
     simulation.sleep(Duration.ofSeconds(1));
   }
 

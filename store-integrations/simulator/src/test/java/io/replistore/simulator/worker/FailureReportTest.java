@@ -63,6 +63,11 @@ class FailureReportTest {
   }
 
   @Test
+  void run_failIsCalledInAnExecutor_reportsItsMessage() {
+    assertThat(failureOf("failInExecutor")).hasRootCauseMessage("a violation");
+  }
+
+  @Test
   void run_waitsForARealThread_namesIt() {
     assertThat(failureOf("realThread"))
         .hasStackTraceContaining("thread \"static\", which is not simulated, was given work here");
