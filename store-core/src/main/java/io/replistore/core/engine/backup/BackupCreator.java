@@ -83,18 +83,33 @@ public final class BackupCreator {
   }
 
   /**
-   * Writes one incremental backup with the changes after {@code after}, up to the size limit of a
-   * file.
+   * Writes one incremental backup with the changes after {@code previous}, up to the size limit of
+   * a file.
    *
+   * @param previous the header of the file that it builds on
    * @throws io.replistore.api.error.CompactedException if some of the changes were compacted
+   * @throws NewClusterIdException if {@code previous} is from before the cluster got its ID
    */
-  BackupSummary writeChanges(OutputStream out, Revision after, BackupOptions options)
+  BackupSummary writeChanges(OutputStream out, BackupHeader previous, BackupOptions options)
       throws IOException {
+    Revision after = previous.revision();
     awaitReady(options);
     try (StateCopy copy = state.store().copy()) {
       StoredChanges changes = StoredChanges.read(copy, after.value(), state.memory());
       BackupHeader header = BackupHeaders.endingAt(changes.revision(), header(copy, true));
+      if (!header.founding().equals(previous.founding())) {
+        throw new NewClusterIdException();
+      }
       return write(new FileHeader(header, Optional.of(after)), copy, changes, out, options);
+    }
+  }
+
+  /** A restore combines only files with the same cluster ID, so a full backup must come first. */
+  static final class NewClusterIdException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    NewClusterIdException() {
+      super("the cluster has got its ID since the last backup");
     }
   }
 

@@ -257,7 +257,7 @@ final class BackupJob implements ScheduledBackups {
         CheckedFiles.write(
             target, name.text(), out -> creator.write(out, schedule.options()).summary());
     progress = progress.succeeded(begun, name.time(), schedule.every());
-    changes.onBackup(made.revision());
+    changes.onBackup(made.header());
     log.info("backup completed name={} revision={}", name.text(), made.revision());
     deleteOld(name);
   }

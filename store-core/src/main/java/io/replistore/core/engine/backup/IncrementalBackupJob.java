@@ -1,6 +1,7 @@
 package io.replistore.core.engine.backup;
 
 import io.replistore.api.Revision;
+import io.replistore.api.backup.BackupHeader;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.CompactedException;
@@ -33,8 +34,8 @@ final class IncrementalBackupJob {
   private final BackupSchedule schedule;
   private final Supplier<BackupName> names;
 
-  /** The revision up to which everything is backed up; empty if the next backup must be full. */
-  private Optional<Revision> kept = Optional.empty();
+  /** The file up to which everything is backed up; empty if the next backup must be full. */
+  private Optional<BackupHeader> kept = Optional.empty();
 
   private int files;
   private long dueNanos;
@@ -59,7 +60,7 @@ final class IncrementalBackupJob {
 
   /** Resumes after {@code found}, sorted newest first, which another member may have written. */
   void resumeAfter(List<ArchiveFile> found) {
-    kept = found.stream().findFirst().map(ArchiveFile::revision);
+    kept = found.stream().findFirst().map(ArchiveFile::header);
     files = (int) found.stream().takeWhile(file -> !file.isFull()).count();
     dueNanos = ticker.nanos();
   }
@@ -68,11 +69,11 @@ final class IncrementalBackupJob {
     return schedule.changesEvery().isPresent();
   }
 
-  /** A full backup was taken at {@code revision}. */
-  void onBackup(Revision revision) {
+  /** A full backup was taken. */
+  void onBackup(BackupHeader made) {
     files = 0;
-    if (kept.isEmpty()) {
-      kept = Optional.of(revision);
+    if (kept.filter(last -> last.founding().equals(made.founding())).isEmpty()) {
+      kept = Optional.of(made);
       dueNanos = ticker.nanos() + schedule.changesEvery().orElse(Duration.ZERO).toNanos();
     }
   }
@@ -94,23 +95,25 @@ final class IncrementalBackupJob {
     dueNanos = ticker.nanos() + schedule.changesEvery().orElseThrow().toNanos();
     Revision newest = creator.revision();
     try {
-      while (kept.isPresent() && kept.get().isBefore(newest) && files < FILES_MAX) {
+      while (kept.isPresent() && kept.get().revision().isBefore(newest) && files < FILES_MAX) {
         kept = Optional.of(writeAfter(kept.get()));
         files++;
       }
     } catch (CompactedException e) {
       log.warn("changes were compacted before the incremental backup; taking a full backup", e);
       kept = Optional.empty();
-    } catch (StoredChanges.TooLargeException e) {
+    } catch (StoredChanges.TooLargeException | BackupCreator.NewClusterIdException e) {
       log.info("taking a full backup instead of an incremental one: {}", e.getMessage());
       kept = Optional.empty();
     }
     return kept.isEmpty() || files >= FILES_MAX;
   }
 
-  private Revision writeAfter(Revision after) throws IOException {
+  private BackupHeader writeAfter(BackupHeader previous) throws IOException {
     return CheckedFiles.write(
-            target, names.get().text(), out -> creator.writeChanges(out, after, schedule.options()))
-        .revision();
+            target,
+            names.get().text(),
+            out -> creator.writeChanges(out, previous, schedule.options()))
+        .header();
   }
 }
