@@ -1,7 +1,6 @@
 package io.replistore.simulator;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Lets campaigns in other packages time their load to the faults. */
@@ -11,10 +10,5 @@ public final class TimedFaults {
   /** As {@link SimulatedCluster#injectFaults}; {@code injector} runs each fault and each heal. */
   public static void inject(SimulatedCluster cluster, Duration duration, Executor injector) {
     cluster.injectFaults(duration, injector);
-  }
-
-  /** As {@link SimulatedCluster#leader}, without waiting. */
-  public static Optional<SimulatedMember> leaderOf(SimulatedCluster cluster) {
-    return cluster.findLeader();
   }
 }

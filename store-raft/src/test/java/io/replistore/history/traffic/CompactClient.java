@@ -24,7 +24,9 @@ final class CompactClient extends Client {
     } else if (chance(0.05)) {
       compact(traffic().recorder().newestRevision() + FUTURE);
     } else {
-      long revision = traffic().logged() - random().nextInt(KEPT_MAX);
+      // A short history must be compacted too.
+      long logged = traffic().logged();
+      long revision = logged - random().nextLong(Math.min(KEPT_MAX, 1 + logged / 4));
       if (revision > last) {
         compact(revision);
       }

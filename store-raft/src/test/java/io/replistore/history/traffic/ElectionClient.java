@@ -149,21 +149,21 @@ final class ElectionClient extends RecipeClient {
     for (int i = random().nextInt(3); i >= 0; i--) {
       long now = now();
       until = leadership.isHeld() ? now : until;
+      traffic()
+          .recorder()
+          .holding(
+              new Holding(
+                  name(),
+                  incarnation,
+                  ELECTION,
+                  key(leadership),
+                  leadership.token().value(),
+                  requested,
+                  elected.told(),
+                  until));
       proclaim(leadership);
       pause(traffic().options().pause());
     }
-    traffic()
-        .recorder()
-        .holding(
-            new Holding(
-                name(),
-                incarnation,
-                ELECTION,
-                key(leadership),
-                leadership.token().value(),
-                requested,
-                elected.told(),
-                until));
   }
 
   private static Bytes key(Leadership leadership) {

@@ -69,15 +69,15 @@ final class LockClient extends RecipeClient {
     for (int i = random().nextInt(WRITES_MAX); i >= 0; i--) {
       long now = traffic().recorder().now();
       until = held.isHeld() ? now : until;
+      traffic()
+          .recorder()
+          .holding(
+              new Holding(name(), incarnation, LOCK, key(held), token, requested, reported, until));
       // Also if it is not held any more: then it is refused.
       String value = Tags.value(tag(), String.valueOf(token));
       query(TxnRequest.when(held.guard()).then(Op.put(GUARDED_KEY, value)));
       pause(traffic().options().pause());
     }
-    traffic()
-        .recorder()
-        .holding(
-            new Holding(name(), incarnation, LOCK, key(held), token, requested, reported, until));
     if (chance(0.15)) {
       query(new Request.Revoke(session.lease()));
     }

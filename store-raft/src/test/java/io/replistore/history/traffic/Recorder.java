@@ -29,7 +29,10 @@ import io.replistore.history.Request;
 import io.replistore.history.WatchRecord;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -53,7 +56,7 @@ public final class Recorder {
   private final Collection<OpenWatch> watches = new ConcurrentLinkedQueue<>();
   private final Collection<Disturbance> disturbances = new ConcurrentLinkedQueue<>();
   private final Collection<End> ends = new ConcurrentLinkedQueue<>();
-  private final Collection<Holding> holdings = new ConcurrentLinkedQueue<>();
+  private final Map<String, Holding> holdings = Collections.synchronizedMap(new LinkedHashMap<>());
   private final Collection<Stay> stays = new ConcurrentLinkedQueue<>();
   private final Collection<Sighting> sightings = new ConcurrentLinkedQueue<>();
   private final Collection<Proclamation> proclamations = new ConcurrentLinkedQueue<>();
@@ -114,7 +117,7 @@ public final class Recorder {
     return responded.get();
   }
 
-  /** Whether a lock was held and given back. */
+  /** Whether a lock was held. */
   public boolean hasHoldings() {
     return !holdings.isEmpty();
   }
@@ -220,8 +223,9 @@ public final class Recorder {
     surprises.add(what + ": " + trace);
   }
 
+  /** Records or extends a holding. A client calls this as it goes, because it may be killed. */
   void holding(Holding holding) {
-    holdings.add(holding);
+    holdings.put(holding.client() + "@" + holding.from(), holding);
   }
 
   void stay(Stay stay) {
@@ -259,7 +263,7 @@ public final class Recorder {
         List.copyOf(ends),
         List.copyOf(surprises),
         new LockHistory(
-            List.copyOf(holdings),
+            List.copyOf(holdings.values()),
             List.copyOf(stays),
             List.copyOf(sightings),
             List.copyOf(proclamations)));

@@ -15,11 +15,18 @@ public final class WholeWatches {
   private static final Duration PROGRESS = Duration.ofMillis(100);
 
   private final Recorder recorder;
+  private final Duration progress;
   private final Map<String, OpenWatch> watches = new ConcurrentHashMap<>();
 
   /** Without a watch yet. */
   public WholeWatches(Recorder recorder) {
+    this(recorder, PROGRESS);
+  }
+
+  /** With another interval between progress notifications. */
+  public WholeWatches(Recorder recorder, Duration progress) {
     this.recorder = recorder;
+    this.progress = progress;
   }
 
   /** A member was opened. */
@@ -30,7 +37,7 @@ public final class WholeWatches {
   }
 
   private void open(Endpoint endpoint, Revision from) {
-    WatchOptions options = WatchOptions.DEFAULT.from(from).withPrevious().progressEvery(PROGRESS);
+    WatchOptions options = WatchOptions.DEFAULT.from(from).withPrevious().progressEvery(progress);
     watches.put(endpoint.incarnation().member(), recorder.watch(endpoint, KeyRange.all(), options));
   }
 

@@ -14,7 +14,7 @@ class HistoryCampaignTest {
     Report report = new HistoryRun(simulation, HistoryPlan.choose(simulation.random())).run();
 
     report.requireNoViolation();
-    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(50);
-    assertThat(report.checks(Check.K7)).as("acknowledged writes").isGreaterThan(10);
+    assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(30);
+    assertThat(report.checks(Check.K7)).as("acknowledged writes").isGreaterThan(5);
   }
 }

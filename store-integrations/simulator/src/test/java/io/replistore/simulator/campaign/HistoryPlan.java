@@ -14,8 +14,7 @@ import java.util.Set;
 /**
  * The cluster and the workloads of one seed.
  *
- * @param fillsLogMemory whether members have the smallest memory budget, and the leader gets large
- *     writes at each fault
+ * @param fillsLogMemory whether the faults begin with {@link LogFiller}
  */
 record HistoryPlan(
     int size,
@@ -24,8 +23,7 @@ record HistoryPlan(
     int snapshotEntries,
     boolean fillsLogMemory,
     Set<Workload> workloads) {
-  private static final long MEMORY_BYTES_MIN = 128L << 20;
-  private static final int OPTIONAL_WORKLOADS = 3;
+  private static final int OPTIONAL_WORKLOADS = 2;
 
   static HistoryPlan choose(Random random) {
     List<Workload> optional = new ArrayList<>(List.of(Workload.values()));
@@ -34,12 +32,13 @@ record HistoryPlan(
     // Registers find lost writes and stale reads, so every seed has them.
     Set<Workload> workloads = EnumSet.of(Workload.REGISTER);
     workloads.addAll(optional.subList(0, OPTIONAL_WORKLOADS));
+    // Five members and frequent heartbeats are rare, because they cost much more CPU time.
     return new HistoryPlan(
-        oneOf(random, 3, 3, 3, 3, 3, 3, 3, 5, 5, 1),
-        Duration.ofMillis(oneOf(random, 200, 400, 400, 1_000)),
+        oneOf(random, 1, 3, 3, 3, 3, 3, 3, 3, 3, 5),
+        Duration.ofMillis(oneOf(random, 250, 400, 400, 400, 1_000, 1_000, 1_000, 1_000)),
         random.nextInt(3) == 0,
-        oneOf(random, 10, 30, 100, 100_000),
-        random.nextInt(4) == 0,
+        oneOf(random, 15, 40, 40, 100_000),
+        random.nextInt(8) == 0,
         workloads);
   }
 
@@ -50,9 +49,8 @@ record HistoryPlan(
   /** Several where they compete. */
   static int clientsOf(Workload workload) {
     return switch (workload) {
-      case REGISTER -> 3;
-      case WATCH, COMPACT, BACKUP, READS, TXN -> 1;
-      default -> 2;
+      case REGISTER, LOCK, ELECTION -> 2;
+      default -> 1;
     };
   }
 
@@ -65,6 +63,6 @@ record HistoryPlan(
     if (leaderLeaseReads) {
       config.leaderLeaseReads();
     }
-    return fillsLogMemory ? config.memoryBytes(MEMORY_BYTES_MIN) : config;
+    return fillsLogMemory ? LogFiller.configure(config) : config;
   }
 }

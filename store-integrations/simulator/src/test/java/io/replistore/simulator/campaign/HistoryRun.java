@@ -10,11 +10,9 @@ import io.replistore.history.traffic.Traffic;
 import io.replistore.history.traffic.TrafficOptions;
 import io.replistore.history.traffic.WholeWatches;
 import io.replistore.simulator.SimulatedCluster;
-import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import io.replistore.simulator.TimedFaults;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Records what clients see under all kinds of faults, and checks that history. The load is light,
@@ -24,18 +22,18 @@ import java.util.Optional;
 final class HistoryRun {
   private static final Duration FAULTS = Duration.ofSeconds(15);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration CLIENT_PAUSE = Duration.ofMillis(600);
-  private static final Duration LEASE_TTL = Duration.ofSeconds(2);
+  private static final Duration CLIENT_PAUSE = Duration.ofMillis(1_500);
+  private static final Duration LEASE_TTL = Duration.ofSeconds(3);
   private static final Duration LEASE_SLACK = Duration.ofSeconds(5);
 
   /** A burst takes about this long, and the fault is injected at any moment of it. */
-  private static final Duration BURST = Duration.ofMillis(15);
+  private static final Duration BURST = Duration.ofMillis(10);
 
-  private static final int BURST_STEPS = 3;
-  private static final int RESPONSES_WITHOUT_FAULTS = 30;
+  private static final int BURST_STEPS = 2;
+  private static final int RESPONSES_WITHOUT_FAULTS = 20;
 
   private final Recorder recorder = new Recorder();
-  private final WholeWatches wholeWatches = new WholeWatches(recorder);
+  private final WholeWatches wholeWatches = new WholeWatches(recorder, CLIENT_PAUSE);
   private final RecordedCluster members = new RecordedCluster(recorder, wholeWatches);
   private final Simulation simulation;
   private final HistoryPlan plan;
@@ -55,23 +53,34 @@ final class HistoryRun {
     plan.workloads().forEach(workload -> traffic.start(workload, HistoryPlan.clientsOf(workload)));
     awaitResponses();
 
-    recorder.disturb(
-        "faults", () -> TimedFaults.inject(cluster, FAULTS, change -> inBurst(cluster, change)));
+    recorder.disturb("faults", () -> injectFaults(cluster));
     awaitResponses();
-    traffic.stop();
+    stopClients();
     new Ending(members, recorder, wholeWatches, SimulatedCluster.RECOVERY_TIME).conclude("healed");
 
     return new HistoryChecker(LEASE_SLACK).check(recorder.history());
   }
 
-  private void inBurst(SimulatedCluster cluster, Runnable change) {
-    Optional<SimulatedMember> leader = TimedFaults.leaderOf(cluster);
+  private void injectFaults(SimulatedCluster cluster) {
+    if (plan.fillsLogMemory()) {
+      LogFiller.fill(simulation, cluster);
+    }
+    TimedFaults.inject(cluster, FAULTS, this::inBurst);
+  }
+
+  private void inBurst(Runnable change) {
     traffic.burst(BURST_STEPS);
     simulation.sleep(Duration.ofNanos(simulation.random().nextLong(BURST.toNanos())));
     change.run();
-    if (plan.fillsLogMemory()) {
-      leader.ifPresent(LogFiller::start);
-    }
+  }
+
+  /** The checker excuses any wait that overlaps with a fault, so a lost wake-up shows only here. */
+  private void stopClients() throws InterruptedException {
+    Duration start = simulation.elapsed();
+    traffic.stop();
+    assertThat(simulation.elapsed().minus(start))
+        .as("time until all clients have finished")
+        .isLessThan(SimulatedCluster.RECOVERY_TIME);
   }
 
   private void awaitResponses() {
@@ -80,7 +89,7 @@ final class HistoryRun {
     while (recorder.responded() < enough) {
       assertThat(simulation.elapsed()).as("clients get responses").isLessThan(deadline);
       traffic.burst(BURST_STEPS);
-      simulation.sleep(Duration.ofMillis(100));
+      simulation.sleep(Duration.ofMillis(200));
     }
   }
 }

@@ -1,57 +1,61 @@
 package io.replistore.simulator.campaign;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.replistore.api.Bytes;
-import io.replistore.api.error.IndeterminateException;
-import io.replistore.api.error.StoreException;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
-import io.replistore.simulator.ProcessDownException;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
-import java.time.Duration;
+import io.replistore.simulator.Simulation;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Fills the log memory of a leader that cannot commit. The large values are in a branch that is
- * never taken, so they pass through the log and leave the data small.
+ * Fills the memory for log entries with a write that cannot commit. It must be a single write,
+ * because a leader in a fast network has only one entry in flight. Its value is in a branch that is
+ * never taken, so the data stays small.
  */
 final class LogFiller {
   private static final Bytes KEY = Bytes.utf8("never-written");
-  private static final Bytes VALUE = Bytes.of(new byte[1_000_000]);
+  private static final long MEMORY_BYTES_MIN = 128L << 20;
 
-  /** The smallest budget has 8 MiB for entries that are not applied yet. */
-  private static final int WRITES_MAX = 12;
+  /** What the smallest budget has for entries that are not applied yet. */
+  private static final int LOG_MEMORY_BYTES = 8 << 20;
 
-  /** All writes must be proposed before the leader steps down. */
-  private static final Duration TIMEOUT = Duration.ofMillis(15);
+  /** The largest request has the same size. With its header, its entry exceeds the limit. */
+  private static final int REQUEST_OVERHEAD_BYTES = 3 * KEY.length() + 1 + 2 * 16;
 
   private LogFiller() {}
 
-  /** Writes in the background for as long as writes time out. */
-  static void start(SimulatedMember leader) {
-    new Thread(() -> fill(leader), "log-filler").start();
+  static RaftStoreConfig.Builder configure(RaftStoreConfig.Builder config) {
+    StoreLimits limits =
+        StoreLimits.builder()
+            .valueBytesMax(LOG_MEMORY_BYTES)
+            .requestBytesMax(LOG_MEMORY_BYTES)
+            .build();
+    return config.memoryBytes(MEMORY_BYTES_MIN).limits(limits);
   }
 
-  private static void fill(SimulatedMember leader) {
-    try {
-      int writes = 0;
-      while (writes < WRITES_MAX && leader.call(() -> timesOut(leader))) {
-        writes++;
+  /** Leaves the leader partitioned, or unable to receive, so that the followers fill up too. */
+  static void fill(Simulation simulation, SimulatedCluster cluster) {
+    SimulatedMember leader = cluster.leader();
+    boolean isIsolated = simulation.random().nextInt(3) > 0;
+    for (SimulatedMember other : cluster.members()) {
+      if (!other.equals(leader)) {
+        simulation.network().cut(other, leader);
+        if (isIsolated) {
+          simulation.network().cut(leader, other);
+        }
       }
-    } catch (StoreException | ProcessDownException e) {
-      // It accepts no more.
     }
-  }
-
-  private static boolean timesOut(SimulatedMember leader) {
-    try {
-      leader
-          .store()
-          .txn()
-          .when(Compare.version(KEY).isEqualTo(1))
-          .then(Op.put(KEY, VALUE))
-          .commit(options -> options.timeout(TIMEOUT));
-      return false;
-    } catch (IndeterminateException e) {
-      return true;
-    }
+    simulation.note(leader + " gets a write that fills its log memory");
+    Bytes value = Bytes.of(new byte[LOG_MEMORY_BYTES - REQUEST_OVERHEAD_BYTES]);
+    TxnRequest txn = TxnRequest.when(Compare.version(KEY).isEqualTo(1)).then(Op.put(KEY, value));
+    CompletableFuture<TxnResult> write = leader.store().async().txn(txn);
+    assertThat(write).as("a write that the limits allow").isNotCompletedExceptionally();
   }
 }
