@@ -10,9 +10,12 @@ import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,11 +25,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Each acknowledged item is completed once, and has one consumer at a time. */
 final class QueueWorkload extends RecipeWorkload {
   private static final String NAME = "jobs";
+  private static final int RETRIES_MAX = 5;
 
   private enum Kind {
     FIFO,
@@ -50,6 +55,7 @@ final class QueueWorkload extends RecipeWorkload {
   private final long sizeMax = oneIn(3) ? 4 : QueueOptions.UNLIMITED;
   private final Map<String, Item> items = new LinkedHashMap<>();
   private boolean isDraining;
+  private Consumer<ReplicatedStore> beforeCompletion = store -> {};
 
   QueueWorkload(Simulation simulation) {
     super(simulation);
@@ -133,6 +139,7 @@ final class QueueWorkload extends RecipeWorkload {
     if (oneIn(6)) {
       return; // The item returns to the queue.
     }
+    beforeCompletion.accept(store);
     if (oneIn(2) ? complete(claim, item) : completeInTransaction(store, claim, item)) {
       check(++item.completions == 1, item.name + " was completed twice");
     }
@@ -141,10 +148,22 @@ final class QueueWorkload extends RecipeWorkload {
   private boolean complete(Claim claim, Item item) {
     item.possibleCompletions++;
     Outcome outcome = attempt(claim::complete);
+    for (int left = RETRIES_MAX; outcome == Outcome.UNKNOWN && left > 0; left--) {
+      pause(2_000);
+      outcome = attempt(() -> completeAgain(claim));
+    }
     if (outcome != Outcome.UNKNOWN) {
       item.possibleCompletions--;
     }
     return outcome == Outcome.APPLIED;
+  }
+
+  private static void completeAgain(Claim claim) {
+    try {
+      claim.complete();
+    } catch (StoreClosedException e) {
+      throw new IndeterminateException("the store was closed before the outcome was known", e);
+    }
   }
 
   private static boolean completeInTransaction(ReplicatedStore store, Claim claim, Item item) {
@@ -157,8 +176,30 @@ final class QueueWorkload extends RecipeWorkload {
         .succeeded();
   }
 
+  /**
+   * The next completion commits, but its member receives nothing for a while. The other faults
+   * rarely begin in the milliseconds that a write takes.
+   */
+  private void loseResponses(SimulatedCluster cluster) {
+    beforeCompletion =
+        store -> {
+          beforeCompletion = next -> {};
+          SimulatedMember member = cluster.member(store.cluster().self().name());
+          cluster.members().stream()
+              .filter(other -> !other.equals(member))
+              .forEach(other -> simulation.network().cut(other, member));
+        };
+    pause(20_000);
+    beforeCompletion = store -> {};
+    cluster.heal();
+    cluster.awaitHealthy();
+  }
+
   @Override
   void verify(SimulatedCluster cluster) {
+    if (oneIn(2)) {
+      loseResponses(cluster);
+    }
     isDraining = true;
     ReplicatedStore store = cluster.leader().store();
     ItemQueue queue = queue(store.coordination());
