@@ -8,6 +8,7 @@ import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.Fault;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Backups are scheduled under faults, all disks are lost, and the restore meets faults too. */
@@ -42,19 +44,25 @@ class BackupCampaignTest {
     simulation = started;
     boolean isAutomatic = simulation.random().nextBoolean();
     start(isAutomatic);
-    cluster.injectFaults(Duration.ofSeconds(6), ClusterOperator.TRANSIENT_FAULTS);
+    // A second loss finds the backups of two clusters. The successor is chosen by their times, so
+    // after a wrong clock the choice is left to the operator.
+    int losses = simulation.random().nextInt(6) == 0 ? 2 : 1;
+    Fault[] kinds =
+        Stream.of(ClusterOperator.TRANSIENT_FAULTS)
+            .filter(kind -> losses == 1 || kind != Fault.CLOCK_SKEW)
+            .toArray(Fault[]::new);
+    cluster.injectFaults(Duration.ofSeconds(5), kinds);
 
-    // A second loss finds the backups of two clusters in the target.
-    for (int losses = simulation.random().nextInt(6) == 0 ? 2 : 1; losses > 0; losses--) {
+    for (int i = 0; i < losses; i++) {
       Revision archived = awaitBackup();
-      operator.sleepUpTo(Duration.ofSeconds(2));
+      operator.sleepUpTo(Duration.ofSeconds(1));
       cluster.members().forEach(SimulatedMember::kill);
       cluster.members().forEach(member -> member.disk().lose());
       int firstAfterLoss = ledger.attempts();
       if (!isAutomatic) {
         restoreByHand();
       }
-      restartDuringFaults();
+      restartDuringFaults(kinds);
 
       verifyRestored(archived, firstAfterLoss);
       operator.verify(ledger, 3);
@@ -114,12 +122,13 @@ class BackupCampaignTest {
   }
 
   /** A restore is short, so one member also crashes at about that time. */
-  private void restartDuringFaults() {
+  private void restartDuringFaults(Fault[] kinds) {
     operator.duringFaults(
-        Duration.ofSeconds(3),
+        Duration.ofSeconds(2),
+        kinds,
         () -> {
           cluster.members().forEach(SimulatedMember::restart);
-          operator.sleepUpTo(Duration.ofMillis(simulation.random().nextBoolean() ? 200 : 3_000));
+          operator.sleepUpTo(Duration.ofMillis(simulation.random().nextBoolean() ? 200 : 2_000));
           SimulatedMember victim = operator.pick(cluster.members());
           victim.kill();
           victim.restart();

@@ -43,8 +43,12 @@ final class ClusterOperator {
 
   /** Runs {@code work} beside the faults. It must finish once they have ended. */
   void duringFaults(Duration duration, Runnable work) {
+    duringFaults(duration, TRANSIENT_FAULTS, work);
+  }
+
+  void duringFaults(Duration duration, Fault[] kinds, Runnable work) {
     FutureTask<?> running = start(work);
-    cluster.injectFaults(duration, TRANSIENT_FAULTS);
+    cluster.injectFaults(duration, kinds);
     finish(running);
   }
 
