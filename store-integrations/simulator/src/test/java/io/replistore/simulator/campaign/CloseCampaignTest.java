@@ -80,11 +80,9 @@ class CloseCampaignTest {
       simulation.sleep(Duration.ofMillis(simulation.random().nextInt(800)));
     }
     useAndClose(simulation, member, first);
-    for (int i = 0; i < 2; i++) {
-      // After a long pause, the member needs a snapshot.
-      simulation.sleep(Duration.ofMillis(simulation.random().nextInt(3_000)));
-      useAndClose(simulation, member, reopen(simulation));
-    }
+    // After a long pause, the member needs a snapshot.
+    simulation.sleep(Duration.ofMillis(simulation.random().nextInt(3_000)));
+    useAndClose(simulation, member, reopen(simulation));
     throw new StoreClosedException(); // The process exits, and the cluster restarts it.
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.CompactedException;
@@ -127,10 +128,11 @@ abstract class RecipeWorkload {
     eventually("all calls return", () -> threads.stream().noneMatch(Thread::isAlive));
   }
 
-  /** The recipes of one thread. Its own session is replaced after a loss. */
+  /** The recipes of one thread. They are the same object until their own session is lost. */
   final Supplier<SessionRecipes> sessions(ReplicatedStore store) {
     if (usesDefaultSession) {
-      return store::coordination;
+      Coordination coordination = store.coordination();
+      return () -> coordination;
     }
     return new Supplier<>() {
       private @Nullable Session session;
