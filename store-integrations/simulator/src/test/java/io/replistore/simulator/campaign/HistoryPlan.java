@@ -59,10 +59,11 @@ record HistoryPlan(
   }
 
   private RaftStoreConfig.Builder configure(RaftStoreConfig.Builder config) {
-    config.electionTimeout(electionTimeout).snapshotEntries(snapshotEntries);
+    config.electionTimeout(electionTimeout);
     if (leaderLeaseReads) {
       config.leaderLeaseReads();
     }
-    return fillsLogMemory ? LogFiller.configure(config) : config;
+    // Frequent snapshots would free a full log memory before the health check times out.
+    return fillsLogMemory ? LogFiller.configure(config) : config.snapshotEntries(snapshotEntries);
   }
 }

@@ -64,6 +64,10 @@ final class HistoryRun {
   private void injectFaults(SimulatedCluster cluster) {
     if (plan.fillsLogMemory()) {
       LogFiller.fill(simulation, cluster);
+      // A restart after another fault would free that memory.
+      simulation.sleep(Duration.ofMillis(simulation.random().nextInt(4_000)));
+      cluster.heal();
+      cluster.awaitHealthy();
     }
     TimedFaults.inject(cluster, FAULTS, this::inBurst);
   }
