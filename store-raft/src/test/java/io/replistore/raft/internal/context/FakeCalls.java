@@ -4,6 +4,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.core.command.Outcome;
 import io.replistore.raft.internal.wire.OutcomeCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,6 +36,9 @@ public final class FakeCalls implements LeaderCalls {
   public final List<Call> calls = new ArrayList<>();
   public final Set<MemberId> notRunning = new HashSet<>();
 
+  /** Calls to these fail at once, without being sent. */
+  public final Set<MemberId> refusing = new HashSet<>();
+
   @Override
   public boolean isNotRunning(MemberId member) {
     return notRunning.contains(member);
@@ -45,6 +49,9 @@ public final class FakeCalls implements LeaderCalls {
       MemberId target, RpcCodec.Kind kind, byte[] payload, Duration timeout) {
     Call call = new Call(target, kind, payload, timeout, new CompletableFuture<>());
     calls.add(call);
+    if (refusing.contains(target)) {
+      call.response().completeExceptionally(new NotSentException(new IOException("refused")));
+    }
     return call.response();
   }
 

@@ -255,19 +255,14 @@ class RaftProposerRetryTest {
   @Test
   void propose_neverSentInTime_isCertainlyNotApplied() {
     leadership.follow(OTHER, 3);
+    calls.refusing.add(OTHER);
     CompletableFuture<Outcome> future = fixture.propose();
-    for (int i = 0; i < 1_000 && !future.isDone(); i++) {
-      calls
-          .last()
-          .response()
-          .completeExceptionally(new LeaderCalls.NotSentException(new IOException("refused")));
-      ticker.advance(Duration.ofMillis(10));
-    }
+    ticker.advance(TIMEOUT.plus(MemberClock.GRACE));
 
     assertThat(Failure.of(future))
         .isInstanceOf(UnavailableException.class)
         .isNotInstanceOf(NoLeaderException.class);
-    assertThat(calls.calls.size()).as("pauses grow").isLessThan(50);
+    assertThat(calls.calls.size()).as("pauses grow").isBetween(5, 100);
   }
 
   @Test
