@@ -56,7 +56,7 @@ final class Nemesis {
       // Most failovers take a second or two, and most bugs are near them.
       Duration length =
           random.nextInt(4) == 0
-              ? Duration.ofMillis(random.nextLong(LONGEST.toMillis()))
+              ? Duration.ofMillis(random.nextLong(LONGEST.toMillis() / 3, LONGEST.toMillis()))
               : between(SHORTEST, Duration.ofSeconds(6));
       simulation.sleep(Collections.min(List.of(length, end.minus(simulation.elapsed()))));
       if (++active == OVERLAPPING_MAX || random.nextInt(3) > 0) {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>On a method it replaces {@code @Test}. On a class it applies to all test methods, including
  * parameterized ones. The seeds run in another JVM, each with a new instance of the class and all
- * its life cycle methods. A failure names its seed, which {@code -Dreplistore.seed} repeats.
+ * its life cycle methods. Field initializers also run in the build's JVM, so open resources in
+ * {@code @BeforeEach}. A failure names its seed, which {@code -Dreplistore.seed} repeats.
  */
 @Documented
 @Inherited

@@ -65,8 +65,8 @@ public final class Simulation {
   }
 
   /**
-   * Fails the seed immediately, from any thread. An executor or a listener would swallow an {@code
-   * AssertionError}.
+   * Fails the seed immediately, from any thread. An {@code AssertionError} does the same, unless a
+   * listener or the application catches it.
    */
   public void fail(String message) {
     world.scheduler().fail(new AssertionError(message));

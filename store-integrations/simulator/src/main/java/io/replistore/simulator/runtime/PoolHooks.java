@@ -44,6 +44,20 @@ public final class PoolHooks {
     }
   }
 
+  /** A future that is never read would swallow a failed assertion. */
+  @Hook(value = BEFORE, type = "java.util.concurrent.FutureTask")
+  public static void setException(Object future, Throwable failure) {
+    encodeThrowable(failure);
+  }
+
+  @Hook(value = BEFORE, type = FUTURE)
+  public static void encodeThrowable(Throwable failure) {
+    Task me = Task.active();
+    if (me != null && !me.isKilled && failure instanceof AssertionError) {
+      me.scheduler.fail(new AssertionError(me + " threw " + failure, failure));
+    }
+  }
+
   /** Whether {@code pool} was created outside of the present run. */
   public static boolean isStatic(Task me, Object pool) {
     return !me.scheduler.pools.containsKey(pool);

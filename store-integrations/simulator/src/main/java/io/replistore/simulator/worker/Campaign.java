@@ -56,6 +56,7 @@ public final class Campaign {
           "seeds = " + test.seeds + ", minutesMax = " + test.minutesMax,
           "must both be at least 1");
     }
+    Settings.rejectTypos();
     this.test = test;
     Optional<Long> seed = Settings.number("replistore.seed", 0);
     Optional<Long> count = Settings.number("replistore.seeds", 1);
@@ -156,7 +157,7 @@ public final class Campaign {
     if (failures.size() > 1) {
       lines.add("All failed seeds: " + failures.stream().map(Outcome::seed).toList());
     }
-    lines.add("Repeat it, with its output: " + command(outcome.seed()));
+    lines.add("Repeat it, with its output: " + RepeatCommand.of(test, outcome.seed()));
     List<String> timeline = outcome.timeline();
     int omitted = Math.max(0, timeline.size() - TIMELINE_LINES_MAX);
     if (!timeline.isEmpty()) {
@@ -164,23 +165,5 @@ public final class Campaign {
       lines.addAll(timeline.subList(omitted, timeline.size()));
     }
     return String.join("\n", lines);
-  }
-
-  private String command(long seed) {
-    String type = test.type.getName();
-    return System.getProperty("org.gradle.test.worker") != null
-        ? "REPLISTORE_SEED="
-            + seed
-            + " ./gradlew cleanTest test -i --tests '"
-            + type
-            + "."
-            + test.method
-            + "'"
-        : "mvn test -Dtest='"
-            + type.substring(type.lastIndexOf('.') + 1)
-            + "#"
-            + test.method
-            + "' -Dsurefire.failIfNoSpecifiedTests=false -Dreplistore.seed="
-            + seed;
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -84,6 +85,18 @@ final class Examples {
     other.join();
     simulation.note("both have ended");
     assertThat(counter).hasValue(2);
+  }
+
+  @Simulated
+  void assertionInATask(Simulation simulation) {
+    var unused = Executors.newCachedThreadPool().submit(() -> assertThat(1).isEqualTo(2));
+    simulation.sleep(Duration.ofSeconds(1));
+  }
+
+  @Simulated
+  void assertionInAFuture(Simulation simulation) {
+    var unused = CompletableFuture.runAsync(() -> assertThat(1).isEqualTo(2));
+    simulation.sleep(Duration.ofSeconds(1));
   }
 
   @Simulated

@@ -8,6 +8,8 @@ import io.replistore.api.error.InvalidConfigException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureReportTest {
   @AfterEach
@@ -28,10 +30,31 @@ class FailureReportTest {
 
     assertThat(report)
         .startsWith("seed " + seed + " failed at 0.")
-        .contains("mvn test -Dtest='Examples#lostUpdate'", "-Dreplistore.seed=" + seed)
+        .contains(
+            "./mvnw -pl 'store-integrations/simulator' -am test -Dtest='Examples#lostUpdate'",
+            "-Dreplistore.seed=" + seed)
         .containsPattern("Timeline:\n +0.\\d+ s  both have ended");
     System.setProperty("replistore.seed", seed);
     assertThat(failureOf("lostUpdate")).hasMessage(report);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"assertionInATask", "assertionInAFuture"})
+  void run_assertionInAFutureThatIsNeverRead_failsTheSeed(String method) {
+    assertThat(failureOf(method)).hasMessageContaining("expected: 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replistore.sead", "replistore.sed", "replistore.minute"})
+  void new_misspeltProperty_isRejected(String property) {
+    System.setProperty(property, "3");
+    try {
+      assertThatThrownBy(() -> failureOf("deadlock"))
+          .isInstanceOf(InvalidConfigException.class)
+          .hasMessageContainingAll(property, "did you mean");
+    } finally {
+      System.clearProperty(property);
+    }
   }
 
   @Test
