@@ -129,8 +129,8 @@
          api.phase.0.1.0 to none. -->
     <api.phase>none</api.phase>
     <api.phase.0.1.0>${api.phase}</api.phase.0.1.0>
-    <!-- The tag of tests that run only with the profile `outside`. -->
-    <test.excluded>slow</test.excluded>
+    <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
+    <test.excluded>slow,heavy</test.excluded>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
     <test.log.level>error</test.log.level>
     <!-- The transport logs an error for each connection that a stopped member refuses. -->
@@ -720,6 +720,19 @@
       </activation>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+
+    <!-- A test that is named with -Dtest runs whatever its tags. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded>none</test.excluded>
       </properties>
     </profile>
 

@@ -101,7 +101,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Most tests wait for timers and cluster members, not for a CPU. -->
-          <forkCount>6</forkCount>
+          <forkCount>5</forkCount>
         </configuration>
       </plugin>
       <plugin>

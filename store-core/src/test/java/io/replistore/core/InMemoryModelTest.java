@@ -4,8 +4,10 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.conformance.ModelTest;
 import io.replistore.core.time.ManualTicker;
+import org.junit.jupiter.api.Tag;
 
 /** The store in memory answers as the model. */
+@Tag("heavy")
 class InMemoryModelTest extends ModelTest {
   @Override
   protected ReplicatedStore open(StoreLimits limits) {

@@ -10,9 +10,11 @@ import io.replistore.core.time.ManualTicker;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine on RocksDB answers as etcd does. */
+@Tag("heavy")
 class RocksDbConformanceTest extends ConformanceSuite {
   @TempDir Path directory;
 

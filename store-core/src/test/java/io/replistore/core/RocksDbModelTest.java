@@ -9,9 +9,11 @@ import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine over RocksDB answers as the model, also after it was closed and opened again. */
+@Tag("heavy")
 class RocksDbModelTest extends ModelTest {
   @TempDir private Path directory;
   private Path last = Path.of("");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dreplistore.simulation.seeds=1000} runs as many, from {@code -Dreplistore.simulation.first=1}
  * on.
  */
+@Tag("heavy")
 class SimulationTest {
   private static final int SEEDS_DEFAULT = 100;
   private static final Coverage COVERAGE = new Coverage();

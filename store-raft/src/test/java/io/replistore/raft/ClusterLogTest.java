@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an application logs whose developer has set nothing. */
+@Tag("heavy")
 class ClusterLogTest {
   @Test
   void log_clusterStartsLosesItsLeaderAndEnds_isOneLineForEachThingThatMatters()

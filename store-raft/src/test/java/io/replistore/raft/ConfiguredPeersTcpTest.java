@@ -5,9 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code ConfiguredPeersTest} in store-simulator has the other cases. */
+@Tag("heavy")
 class ConfiguredPeersTcpTest extends ConfiguredPeersFixture {
   @Test
   void peersAdded_emptyInstancesStart_growsToThreeVotersWithTheData() {

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JVM ends with {@code System.exit} while its stores are written to. */
+@Tag("heavy")
 class ExitTest {
   private static final int EXIT_CODE = 7;
   private static final String ABANDONED = "abandoned";

@@ -6,9 +6,11 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.OwnThread;
 import io.replistore.raft.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A thread of the application has no stack left for what it asks the store. */
+@Tag("heavy")
 class FullStackTest {
   /**
    * Makes {@code request} at each depth of the stack, from its end on, until there is room for it.

@@ -24,10 +24,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a store takes from the process, and gives back. */
+@Tag("heavy")
 class RaftStoreLifecycleTest {
   /**
    * Threads that the Raft implementation keeps for the whole JVM, all daemons: pools of a bounded

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A member of three that does not know any more what it has confirmed to the others. All of them
  * were closed twice; what was there at the first time is the older copy.
  */
+@Tag("heavy")
 class RaftStoreLostDataTest {
   private static final String MEMBER = "a";
 

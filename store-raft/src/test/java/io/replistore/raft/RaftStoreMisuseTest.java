@@ -27,10 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an application may do wrong is told to it, and does no harm to the store. */
+@Tag("heavy")
 class RaftStoreMisuseTest {
   /** How long a close takes at least that waits for itself. */
   private static final Duration WAIT_FOR_ITSELF = Duration.ofSeconds(5);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("heavy")
 class RaftStoreSnapshotTest {
   private static final int SNAPSHOT_ENTRIES = 100;
   private static final long SLOW_BYTES_PER_SECOND = 1 << 20;

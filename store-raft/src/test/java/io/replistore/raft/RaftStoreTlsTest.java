@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that show each other certificates. */
+@Tag("heavy")
 class RaftStoreTlsTest {
   private static final TlsConfig MEMBER = TestCertificates.config("member", "ca");
 

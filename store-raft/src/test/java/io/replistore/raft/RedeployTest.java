@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application that is deployed in a server, and stopped while the server goes on. */
+@Tag("heavy")
 class RedeployTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

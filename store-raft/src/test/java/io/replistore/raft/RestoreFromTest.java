@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("heavy")
 class RestoreFromTest {
   private final List<Integer> ports = TcpCluster.freePorts(3);
   private final List<ReplicatedStore> open = new ArrayList<>();

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Over real TCP. {@code SelfRepairTest} in store-simulator has the other cases. */
+@Tag("heavy")
 class SelfRepairTcpTest extends SelfRepairFixture {
   @Test
   void volumeIsRolledBackToAReplacedIncarnation_rejoins() throws IOException {

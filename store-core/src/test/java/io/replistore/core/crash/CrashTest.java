@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What a process that was killed at a point leaves behind: everything that it had said to be
  * durable, and with the rest of the log the same as if it had never died.
  */
+@Tag("heavy")
 class CrashTest {
   @TempDir private Path directory;
 

@@ -7,12 +7,14 @@ import io.replistore.api.lease.LeaseId;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** S8_9, D8: what is left of leases is written down, and never to their disadvantage. */
+@Tag("heavy")
 class LessorCheckpointTest {
   private static final Duration INTERVAL = LessorHarness.D.checkpointIntervalMax();
 

@@ -16,11 +16,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The count of a range that is read in pages: always right, and not counted for each page. */
+@Tag("heavy")
 class RangeCountsTest {
   private static final int KEYS = 6_000;
   private static final int LIMIT = 100;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("heavy")
 class ExamplesTest {
   @Test
   void backupExample_main_readsWhatItHasEncrypted() {

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * How an application is tested on a cluster: its parts run on several members, some of which fail.
  */
+@Tag("heavy")
 class HitCounterTest {
   private static final String KEY = "/hits";
 

@@ -10,7 +10,9 @@ import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 
+@Tag("heavy")
 class InvoicingTest {
   private final Set<Long> sent = ConcurrentHashMap.newKeySet(); // Outlives the processes.
 

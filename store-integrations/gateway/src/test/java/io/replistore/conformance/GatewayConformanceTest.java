@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.TestFactory;
  * that is counted. One recording of each kind is replayed, and all with {@code
  * -Dtest.recordings=all}.
  */
+@Tag("heavy")
 class GatewayConformanceTest {
   /** Of the 2,300 steps in the first recording of each kind. */
   private static final Map<WireOutcome, Long> OF_SOME =

@@ -21,9 +21,11 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users hold at the gateways of all members. */
+@Tag("heavy")
 class AuthClusterTest {
   private static EtcdGateway gateway(TestMember member) {
     return EtcdGateway.open(

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What users may do besides reading and writing single keys. */
+@Tag("heavy")
 class AuthRulesTest {
   private static final String DENIED =
       "rpc error: code = PermissionDenied desc = etcdserver: permission denied";

@@ -22,9 +22,11 @@ import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that are added by their address, before they run. */
+@Tag("heavy")
 class MemberAddTest {
   private static MemberAddRequest at(String address) {
     return MemberAddRequest.newBuilder().addPeerURLs("http://" + address).build();

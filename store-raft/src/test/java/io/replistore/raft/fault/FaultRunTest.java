@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dreplistore.seed=42} runs just that one: the same requests and faults, though not at the same
  * moments.
  */
+@Tag("heavy")
 class FaultRunTest {
   private static final boolean FULL = Boolean.getBoolean("replistore.full");
   private static final FaultRun.Plan PLAN =

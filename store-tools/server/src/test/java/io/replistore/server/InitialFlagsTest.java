@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is called initial founds a cluster, and counts no more when there is one. */
+@Tag("heavy")
 class InitialFlagsTest {
   @TempDir Path directory;
 

@@ -15,6 +15,7 @@ import io.replistore.core.time.ManualTicker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Views beside random changes and compactions, with delivery held up at random: each snapshot is
  * what the store says of its revision, and what listeners were told adds up to it.
  */
+@Tag("heavy")
 class LiveViewModelTest {
   private static final List<KeyRange> RANGES =
       List.of(

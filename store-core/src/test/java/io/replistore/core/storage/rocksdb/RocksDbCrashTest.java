@@ -17,12 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What is there after a process was killed. A copy of the files of an open storage stands for it.
  */
+@Tag("heavy")
 class RocksDbCrashTest {
   @TempDir Path temp;
   private Path data;

@@ -21,11 +21,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 
 /**
  * {@code close()} at any moment. Under faults, a process closes its store at random instants and
  * reopens the directory itself, so that no exit hides a leak.
  */
+@Tag("heavy")
 class CloseCampaignTest {
   private static final Duration FAULTS = Duration.ofSeconds(8);
 

@@ -2,10 +2,12 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.Simulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of the recipes, under all kinds of faults. */
 @Simulated(seeds = 3)
+@Tag("heavy")
 class RecipesCampaignTest {
   @Test
   void queues(Simulation simulation) {

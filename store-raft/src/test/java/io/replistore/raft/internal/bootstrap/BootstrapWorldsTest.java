@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * requests, and have backup targets that may differ or fail. An instance with data may be running
  * elsewhere. {@link ClusterIdModelTest} covers crashes and elections.
  */
+@Tag("heavy")
 class BootstrapWorldsTest {
   private static final int WORLDS = Integer.getInteger("replistore.worlds", 400);
   private static final int TICKS = 100;

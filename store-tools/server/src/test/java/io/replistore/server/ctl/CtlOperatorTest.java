@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands with which somebody looks at a store and after its members. */
+@Tag("heavy")
 class CtlOperatorTest {
   private static EtcdGateway gateway(ReplicatedStore store) {
     GatewayLimits limits = GatewayLimits.DEFAULT.withRequestTimeout(Duration.ofMinutes(1));
