@@ -37,6 +37,9 @@ enum Depth {
   private static final List<String> REGISTRIES =
       List.of(JRAFT + "util/ThreadPoolsFactory", JRAFT + "util/StorageOptionsFactory");
 
+  /** Its finally block must run in a killed thread too, or a static map keeps the whole run. */
+  private static final String CLEANS_UP = JRAFT + "util/RpcFactoryHelper";
+
   static Depth ofJdk(String name) {
     return startsWithAny(name, JDK_PARTS) && !startsWithAny(name, JDK_EXCEPTIONS) ? JDK : ADVICE;
   }
@@ -46,7 +49,7 @@ enum Depth {
    * directories and snapshot jars. Other libraries keep caches that make runs depend on each other.
    */
   static Depth of(String name, String location) {
-    if (name.startsWith("org/rocksdb/")) {
+    if (name.startsWith("org/rocksdb/") || name.equals(CLEANS_UP)) {
       return ADVICE;
     }
     boolean isTested =

@@ -44,6 +44,7 @@ public final class Worker {
   private static final int STUCK_SECONDS = Integer.getInteger("replistore.simulator.stuck", 60);
 
   private static final int RUN_SECONDS_MAX = 600;
+  private static final double HEAP_SHARE_MAX = 0.5;
 
   private final Path directory = Path.of(System.getProperty("java.io.tmpdir"));
   private final RunOutput output = new RunOutput();
@@ -104,7 +105,20 @@ public final class Worker {
         failure,
         world.timeline().lines(),
         output.text(),
-        stuck != null);
+        stuck != null || isLeaking());
+  }
+
+  /** Killed threads never clean up, so static fields may keep what earlier runs have left. */
+  private static boolean isLeaking() {
+    if (usedShare() > HEAP_SHARE_MAX) {
+      System.gc();
+    }
+    return usedShare() > HEAP_SHARE_MAX;
+  }
+
+  private static double usedShare() {
+    Runtime jvm = Runtime.getRuntime();
+    return (double) (jvm.totalMemory() - jvm.freeMemory()) / jvm.maxMemory();
   }
 
   private static long cpuNanos() {

@@ -15,6 +15,7 @@ import java.nio.channels.Pipe;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Simulated tests that other tests run. Most of them fail on purpose. */
 final class Examples {
+  private static final List<byte[]> LEAKED = new ArrayList<>();
   private static final Random STATIC_RANDOM = new Random();
   private static final AtomicInteger STATIC_COUNTER = new AtomicInteger();
 
@@ -97,6 +99,11 @@ final class Examples {
   void assertionInAFuture(Simulation simulation) {
     var unused = CompletableFuture.runAsync(() -> assertThat(1).isEqualTo(2));
     simulation.sleep(Duration.ofSeconds(1));
+  }
+
+  @Simulated
+  void leak(Simulation simulation) {
+    LEAKED.add(new byte[150 << 20]);
   }
 
   @Simulated

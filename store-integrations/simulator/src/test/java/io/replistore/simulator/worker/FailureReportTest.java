@@ -1,6 +1,7 @@
 package io.replistore.simulator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -55,6 +56,14 @@ class FailureReportTest {
     } finally {
       System.clearProperty(property);
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void run_eachSeedLeaksIntoAStaticField_replacesTheWorkerInTime() {
+    Campaign.Test test = new Campaign.Test(Examples.id("leak"), Examples.class, "leak", 8, 2);
+
+    assertThatCode(new Campaign(test)::run).doesNotThrowAnyException();
   }
 
   @Test
