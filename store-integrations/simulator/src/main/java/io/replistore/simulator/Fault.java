@@ -1,5 +1,8 @@
 package io.replistore.simulator;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** The kinds of faults that {@link SimulatedCluster#injectFaults} chooses from. */
 public enum Fault {
   /** One process crashes. */
@@ -41,9 +44,20 @@ public enum Fault {
   /** Writes to one disk fail with an I/O error. */
   FAILING_DISK,
 
+  /** One sync fails, at once or after it has hung for up to 10 s. Not a default. */
+  FAILING_SYNC,
+
+  /** Reads take up to 3 s on one disk. Not a default. */
+  SLOW_READS,
+
   /** One process restarts with an empty disk. Only in a healthy cluster of three voters or more. */
   LOST_DISK,
 
   /** One process restarts from an old volume snapshot. Under the same condition. */
-  ROLLED_BACK_DISK
+  ROLLED_BACK_DISK;
+
+  /** The kinds that are injected unless a test names others. */
+  public static Set<Fault> defaults() {
+    return EnumSet.complementOf(EnumSet.of(FAILING_SYNC, SLOW_READS));
+  }
 }

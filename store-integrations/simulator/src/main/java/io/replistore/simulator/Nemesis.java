@@ -115,9 +115,21 @@ final class Nemesis {
       case SLOW_DISK -> target.disk().slowDown(between(SHORTEST, Duration.ofSeconds(3)));
       case FULL_DISK -> target.disk().fill();
       case FAILING_DISK -> target.disk().fail();
+      case FAILING_SYNC -> failOneSync(target);
+      case SLOW_READS ->
+          target.disk().slowDownReads(between(Duration.ofMillis(300), Duration.ofSeconds(3)));
       case LOST_DISK -> destroyData(target, target.disk()::lose);
       case ROLLED_BACK_DISK -> rollBack(target);
     }
+  }
+
+  /** Waits for the failure, because few faults last long enough for requests to be sent again. */
+  private void failOneSync(SimulatedMember target) {
+    Duration stall =
+        Duration.ofMillis(
+            random.nextInt(3) == 0 ? random.nextInt(200) : random.nextInt(5_000, 10_000));
+    target.disk().failOneSync(stall);
+    simulation.sleep(stall);
   }
 
   private void partition(SimulatedMember target) {

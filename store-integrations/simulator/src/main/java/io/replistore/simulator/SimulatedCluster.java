@@ -137,7 +137,7 @@ public final class SimulatedCluster {
    * Injects faults for about {@code duration}, and then calls {@link #heal} and {@link
    * #awaitHealthy}. The seed chooses their kinds, targets, lengths and overlaps.
    *
-   * @param kinds the kinds to choose from; all if none is given
+   * @param kinds the kinds to choose from; {@link Fault#defaults} if none is given
    */
   public void injectFaults(Duration duration, Fault... kinds) {
     injectFaults(duration, Runnable::run, kinds);
@@ -145,7 +145,8 @@ public final class SimulatedCluster {
 
   /** Lets {@code injector} run each fault and each heal, so that it can time its load to them. */
   void injectFaults(Duration duration, Executor injector, Fault... kinds) {
-    new Nemesis(simulation, this, List.of(kinds.length == 0 ? Fault.values() : kinds))
+    new Nemesis(
+            simulation, this, kinds.length == 0 ? List.copyOf(Fault.defaults()) : List.of(kinds))
         .run(duration, injector);
     heal();
     awaitHealthy();

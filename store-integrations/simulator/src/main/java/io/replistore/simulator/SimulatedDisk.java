@@ -57,6 +57,18 @@ public final class SimulatedDisk {
     onFault("fails");
   }
 
+  /** Makes each lookup in RocksDB take a random time of up to {@code max}. */
+  public void slowDownReads(Duration max) {
+    drive.setReadNanosMax(max.toNanos());
+    onFault("takes up to " + max.toMillis() + " ms per read");
+  }
+
+  /** Makes one sync, the current or the next one, hang for {@code stall} and then fail. */
+  public void failOneSync(Duration stall) {
+    drive.failOneSync(stall.toNanos());
+    onFault("fails one sync after " + stall.toMillis() + " ms");
+  }
+
   private void onFault(String event) {
     isFaulty = true;
     note(event);
@@ -68,6 +80,8 @@ public final class SimulatedDisk {
       isFaulty = false;
       drive.setSyncNanosMax(Drive.SYNC_NANOS_MAX);
       drive.setFailure(null);
+      drive.setReadNanosMax(0);
+      drive.failOneSync(Drive.NEVER);
       note("works again");
     }
   }
@@ -79,6 +93,7 @@ public final class SimulatedDisk {
    */
   public void lose() {
     replace(directory(), world.directory().resolve(".nothing"));
+    world.onDataDestroyed();
     note("is lost");
   }
 
@@ -102,6 +117,7 @@ public final class SimulatedDisk {
           "the disk of " + process + " has no snapshot; call takeSnapshot first");
     }
     replace(directory(), snapshot());
+    world.onDataDestroyed();
     note("is rolled back");
   }
 

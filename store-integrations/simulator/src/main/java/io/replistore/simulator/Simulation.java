@@ -59,6 +59,14 @@ public final class Simulation {
     world.scheduler().caller().delay(Math.max(0, duration.toNanos()));
   }
 
+  /**
+   * Makes the calling thread stall for {@code duration} in the middle of what it does next: after
+   * {@code steps} accesses to locks, volatile fields or concurrent collections.
+   */
+  public void stallAfter(int steps, Duration duration) {
+    world.scheduler().caller().stallAfter(steps, duration.toNanos());
+  }
+
   /** Adds a line to the timeline that a failure prints. */
   public void note(String event) {
     world.timeline().add(event);
@@ -71,6 +79,15 @@ public final class Simulation {
   public void fail(String message) {
     world.scheduler().fail(new AssertionError(message));
     sleep(Duration.ZERO);
+  }
+
+  /**
+   * From now on, fails the seed if a member acknowledges an entry that it has not synced, starts in
+   * an older term than that of its log, stops without a failed write, or reports damage. The last
+   * two are allowed once a disk was lost or rolled back. Each process may run only one member.
+   */
+  public void checkInvariants() {
+    world.checkInvariants();
   }
 
   /**

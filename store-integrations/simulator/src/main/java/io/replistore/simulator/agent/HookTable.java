@@ -30,6 +30,7 @@ final class HookTable {
           "runtime/RandomHooks",
           "runtime/SystemHooks",
           "runtime/ThreadHooks",
+          "device/InvariantHooks",
           "device/RocksHooks",
           "device/StoreHooks");
 

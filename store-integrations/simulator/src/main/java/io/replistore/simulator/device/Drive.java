@@ -27,6 +27,11 @@ public final class Drive implements TaskGroup.Disk {
   /** The usual upper limit of a sync. */
   public static final long SYNC_NANOS_MAX = 2_000_000;
 
+  /** For {@link #failOneSync}: no sync fails. */
+  public static final long NEVER = -1;
+
+  private static final long HANG_POLL_NANOS = 50_000_000;
+
   /** Why writes fail. */
   public enum Failure {
     FULL("No space left on device", Status.SubCode.NoSpace),
@@ -59,6 +64,9 @@ public final class Drive implements TaskGroup.Disk {
   private final List<Database> databases = new ArrayList<>();
   private long syncNanosMax = SYNC_NANOS_MAX;
   private @Nullable Failure failure;
+  private long readNanosMax;
+  private long hangNanos = NEVER;
+  private @Nullable Task hanging;
   private int failedWrites;
   private Runnable syncListener = () -> {};
 
@@ -74,6 +82,16 @@ public final class Drive implements TaskGroup.Disk {
     this.failure = failure;
   }
 
+  public void setReadNanosMax(long nanos) {
+    readNanosMax = nanos;
+  }
+
+  /** The next sync to end hangs for {@code nanos} and fails, unless this is called again first. */
+  public void failOneSync(long nanos) {
+    hangNanos = nanos;
+    hanging = null;
+  }
+
   /** {@code listener} runs on the syncing thread, before the sync takes its time. */
   public void setSyncListener(Runnable listener) {
     syncListener = listener;
@@ -86,23 +104,49 @@ public final class Drive implements TaskGroup.Disk {
 
   @Override
   public void write() throws IOException {
-    if (failure != null) {
+    check(failure);
+  }
+
+  private void check(@Nullable Failure cause) throws IOException {
+    if (cause != null) {
       failedWrites++;
-      throw new IOException(failure.text);
+      throw new IOException(cause.text);
     }
   }
 
   @Override
   public void sync() throws IOException {
-    awaitSync();
-    write();
+    check(awaitSync());
   }
 
-  private void awaitSync() {
+  /** Returns why the sync fails, if it does. */
+  private @Nullable Failure awaitSync() {
     Task me = Task.active();
     if (me != null) {
       syncListener.run();
       me.delay(random.nextLong(SYNC_NANOS_MIN, syncNanosMax));
+      if (hangNanos != NEVER && hanging == null && hang(me)) {
+        return Failure.BROKEN;
+      }
+    }
+    return failure;
+  }
+
+  /** Returns false if the fault has ended meanwhile. */
+  private boolean hang(Task me) {
+    hanging = me;
+    long left = hangNanos;
+    hangNanos = NEVER;
+    for (; left > 0 && me.equals(hanging); left -= HANG_POLL_NANOS) {
+      me.delay(Math.min(left, HANG_POLL_NANOS));
+    }
+    return me.equals(hanging);
+  }
+
+  void awaitRead() {
+    Task me = Task.active();
+    if (me != null && readNanosMax > 0) {
+      me.delay(random.nextLong(readNanosMax));
     }
   }
 
@@ -125,17 +169,20 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   void checkNativeWrite() throws RocksDBException {
-    if (failure != null) {
+    checkNative(failure);
+  }
+
+  private void checkNative(@Nullable Failure cause) throws RocksDBException {
+    if (cause != null) {
       failedWrites++;
       throw new RocksDBException(
-          "IO error: " + failure.text, new Status(Status.Code.IOError, failure.code, failure.text));
+          "IO error: " + cause.text, new Status(Status.Code.IOError, cause.code, cause.text));
     }
   }
 
   /** Precedes a native call that syncs by itself. */
   void beginNativeSync() throws RocksDBException {
-    awaitSync();
-    checkNativeWrite();
+    checkNative(awaitSync());
     databases.forEach(database -> database.syncedBytes = database.writtenBytes);
   }
 
@@ -146,8 +193,7 @@ public final class Drive implements TaskGroup.Disk {
         database.writtenBytes += bytes;
         long end = database.writtenBytes;
         if (syncs) {
-          awaitSync();
-          checkNativeWrite();
+          checkNative(awaitSync());
           database.syncedBytes = Math.max(database.syncedBytes, end);
         }
       }

@@ -49,6 +49,13 @@ public final class RocksHooks {
     return iterator;
   }
 
+  @Hook(value = BEFORE, type = DB, anyArguments = true)
+  public static void get() {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.awaitRead();
+    }
+  }
+
   private static void track(AutoCloseable resource) {
     if (SystemHooks.disk() instanceof Drive drive) {
       drive.opened(resource);

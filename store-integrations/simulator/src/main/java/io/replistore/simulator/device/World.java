@@ -20,6 +20,8 @@ public final class World {
   private final Timeline timeline;
   private final Fabric fabric;
   private final List<Drive> drives = new ArrayList<>();
+  private boolean checksInvariants;
+  private boolean isDataDestroyed;
 
   private World(long seed, Scheduler scheduler, Path directory) {
     this.seed = seed;
@@ -71,6 +73,24 @@ public final class World {
     Drive drive = new Drive(newRandom());
     drives.add(drive);
     return drive;
+  }
+
+  /** Turns on the {@link InvariantHooks}. */
+  public void checkInvariants() {
+    checksInvariants = true;
+  }
+
+  boolean checksInvariants() {
+    return checksInvariants;
+  }
+
+  /** From now on, members have a reason to report damage. */
+  public void onDataDestroyed() {
+    isDataDestroyed = true;
+  }
+
+  boolean isDataDestroyed() {
+    return isDataDestroyed;
   }
 
   /** Releases native resources, once all threads have ended. */

@@ -219,7 +219,10 @@ public final class Scheduler {
       }
       return;
     }
-    long stall = perturbation.at(place, me.group.stallNanosMax);
+    long stall =
+        me.pointsUntilStall-- == 0
+            ? me.plannedStallNanos
+            : perturbation.at(place, me.group.stallNanosMax);
     if (stall != Perturbation.NONE) {
       block(me, stall == Perturbation.PREEMPT ? State.RUNNABLE : State.STALLED, stall);
       me.checkAlive();

@@ -51,6 +51,11 @@ public final class Task implements Comparable<Task> {
   /** How many of its monitors it entered before it joined its present group. */
   int outerMonitors;
 
+  /** A planned stall begins at the point where this is 0. */
+  long pointsUntilStall = -1;
+
+  long plannedStallNanos;
+
   Task(Scheduler scheduler, Thread thread, int id, TaskGroup group, long seed) {
     this.scheduler = scheduler;
     this.thread = thread;
@@ -69,6 +74,12 @@ public final class Task implements Comparable<Task> {
   public static @Nullable Task active() {
     Task task = current();
     return task != null && task.quiet == 0 ? task : null;
+  }
+
+  /** Plans one stall, after the thread has passed {@code points} points. */
+  public void stallAfter(int points, long nanos) {
+    pointsUntilStall = points;
+    plannedStallNanos = nanos;
   }
 
   static @Nullable Task running() {

@@ -27,7 +27,9 @@ import java.util.function.Predicate;
 final class ClusterOperator {
   /** The faults that leave every disk's data intact. */
   static final Fault[] TRANSIENT_FAULTS =
-      EnumSet.complementOf(EnumSet.of(Fault.LOST_DISK, Fault.ROLLED_BACK_DISK))
+      EnumSet.complementOf(
+              EnumSet.of(
+                  Fault.LOST_DISK, Fault.ROLLED_BACK_DISK, Fault.FAILING_SYNC, Fault.SLOW_READS))
           .toArray(Fault[]::new);
 
   private static final Duration POLL = Duration.ofMillis(300);

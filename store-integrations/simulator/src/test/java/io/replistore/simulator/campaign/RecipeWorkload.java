@@ -15,7 +15,6 @@ import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,7 +63,7 @@ abstract class RecipeWorkload {
   abstract void verify(SimulatedCluster cluster);
 
   Set<Fault> faults() {
-    return EnumSet.allOf(Fault.class);
+    return Fault.defaults();
   }
 
   final void run() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.error.StoreException;
+import io.replistore.simulator.Fault;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -22,24 +23,35 @@ import org.junit.jupiter.api.Test;
 class RecoveryCampaignTest {
   private static final Duration BUSY = Duration.ofSeconds(12);
   private static final Duration IDLE = Duration.ofSeconds(4);
-  private static final int PAUSE_MILLIS_MAX = 1_000;
+  private static final int BURST = 20;
 
   private boolean isIdle;
+  private int pauseMillisMax;
 
   @Test
   void severalVoters(Simulation simulation) {
-    run(simulation, simulation.random().nextInt(4) == 0 ? 5 : 3, 0);
+    run(simulation, simulation.random().nextInt(4) == 0 ? 5 : 3, 0, Fault.values());
   }
 
   @Test
   void oneVoterAndALearner(Simulation simulation) {
-    run(simulation, 1, 1);
+    run(simulation, 1, 1, Fault.values());
   }
 
-  private void run(Simulation simulation, int voters, int learners) {
+  /** Few kinds, so that appends, votes and snapshots often meet a disk fault. */
+  @Test
+  void diskFaults(Simulation simulation) {
+    Fault[] others = {Fault.SLOW_READS, Fault.PARTITION, Fault.STALL, Fault.LOSS};
+    run(simulation, 3, 0, Fault.FAILING_SYNC, others[simulation.random().nextInt(others.length)]);
+  }
+
+  private void run(Simulation simulation, int voters, int learners, Fault... kinds) {
+    simulation.checkInvariants();
+    // Under a sparse load, a request that is sent again often has nothing new in it.
+    pauseMillisMax = simulation.random().nextBoolean() ? 1_000 : 5_000;
     WriteLedger ledger = new WriteLedger(simulation);
     int entries =
-        simulation.random().nextInt(4) == 0 ? 100_000 : 2 + simulation.random().nextInt(8);
+        simulation.random().nextInt(3) == 0 ? 100_000 : 2 + simulation.random().nextInt(8);
     SimulatedCluster cluster =
         simulation.cluster(
             o ->
@@ -51,11 +63,11 @@ class RecoveryCampaignTest {
     }
     cluster.awaitHealthy();
 
-    cluster.injectFaults(BUSY);
+    cluster.injectFaults(BUSY, kinds);
     // The next write often repairs a member that is stuck, and so would hide that.
     isIdle = true;
     simulation.note("the load ends");
-    cluster.injectFaults(IDLE);
+    cluster.injectFaults(IDLE, kinds);
 
     for (SimulatedMember member : cluster.members()) {
       ledger.verify(member.store());
@@ -65,6 +77,9 @@ class RecoveryCampaignTest {
   private void work(Simulation simulation, WriteLedger ledger, ReplicatedStore store) {
     while (!isIdle) {
       try {
+        if (simulation.random().nextInt(6) == 0) {
+          burst(store);
+        }
         if (simulation.random().nextInt(3) == 0) {
           read(ledger, store);
         } else {
@@ -73,7 +88,14 @@ class RecoveryCampaignTest {
       } catch (StoreException e) {
         // A fault explains it.
       }
-      simulation.sleep(Duration.ofMillis(simulation.random().nextInt(PAUSE_MILLIS_MAX)));
+      simulation.sleep(Duration.ofMillis(simulation.random().nextInt(pauseMillisMax)));
+    }
+  }
+
+  /** Fills pipelines, and leaves a partitioned leader with a long tail that is never committed. */
+  private static void burst(ReplicatedStore store) {
+    for (int i = 0; i < BURST; i++) {
+      var unused = store.async().kv().put("burst", "");
     }
   }
 

@@ -41,6 +41,9 @@ final class StoreUser {
 
   private static final Duration FOREVER = Duration.ofHours(1);
 
+  private static final int STRAGGLER_STEPS_MAX = 50;
+  private static final Duration STRAGGLER_STALL = Duration.ofMillis(2_500);
+
   /** Where {@code close()} is called first. */
   private enum Caller {
     THREAD,
@@ -180,6 +183,7 @@ final class StoreUser {
 
   /** Returns when the store is closed and nothing is pending. */
   void closeStore() {
+    startStragglers();
     isDue = true;
     switch (caller) {
       case THREAD -> {}
@@ -208,6 +212,21 @@ final class StoreUser {
             .filter(name -> name.startsWith("replistore-" + member + "-"))
             .toList();
     check(threads.isEmpty(), "still running after close: " + threads);
+  }
+
+  /** Calls that stall somewhere inside the store, often until it is closed. */
+  private void startStragglers() {
+    // The latest stall comes first, because an earlier one may hold up the calls that follow it.
+    for (int next = STRAGGLER_STEPS_MAX; next > 0; next -= 1 + random.nextInt(8)) {
+      int steps = next;
+      start(
+          "a stalled put",
+          () -> {
+            simulation.stallAfter(steps, STRAGGLER_STALL);
+            var unused = store.kv().put("straggler", "");
+          });
+      pause(30);
+    }
   }
 
   private void close() {

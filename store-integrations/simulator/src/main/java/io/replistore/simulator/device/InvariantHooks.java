@@ -1,0 +1,156 @@
+package io.replistore.simulator.device;
+
+import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
+import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
+
+import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StoreException;
+import io.replistore.raft.internal.jraft.GuardedNode;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import io.replistore.simulator.runtime.Hook;
+import io.replistore.simulator.runtime.SystemHooks;
+import io.replistore.simulator.runtime.Task;
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks rules inside each member. A caller notices a violation only after several more faults, so
+ * a check of results alone would need far more seeds.
+ */
+public final class InvariantHooks {
+  private static final String JRAFT = "io.replistore.raft.shaded.alipay.sofa.jraft.";
+  private static final String NODE = JRAFT + "core.NodeImpl";
+  private static final String LOG = JRAFT + "storage.impl.RocksDBLogStorage";
+
+  /** What is known about the member of one process. */
+  private static final class Member {
+    /** The last index of each append that awaits its response, by the closure for that. */
+    private final IdentityHashMap<Object, Long> appends = new IdentityHashMap<>();
+
+    private @Nullable GuardedNode node;
+    private long firstUnsyncedIndex = Long.MAX_VALUE;
+    private int unsyncedEntries;
+    private boolean hasFailed;
+  }
+
+  private InvariantHooks() {}
+
+  @Hook(value = BEFORE, type = NODE, methods = "init")
+  public static void starting(Object node, Object options) {
+    Member member = member();
+    if (member != null) {
+      member.node = (GuardedNode) node;
+      member.firstUnsyncedIndex = Long.MAX_VALUE;
+    }
+  }
+
+  /** In an older term, a member would let a former leader replace committed entries. */
+  @Hook(value = AFTER, type = NODE, methods = "init")
+  public static boolean started(boolean isStarted) {
+    Member member = member();
+    if (isStarted && member != null && member.node != null) {
+      long logTerm = member.node.logManager().getLastLogId(false).getTerm();
+      long term = member.node.currentTerm();
+      if (term < logTerm) {
+        fail("starts in term " + term + ", but its log ends in term " + logTerm);
+      }
+    }
+    return isStarted;
+  }
+
+  @Hook(value = BEFORE, type = LOG)
+  public static void appendEntries(Object log, List<LogEntry> entries) {
+    Member member = member();
+    if (member != null && !entries.isEmpty()) {
+      long first = entries.get(0).getId().getIndex();
+      member.firstUnsyncedIndex = Math.min(member.firstUnsyncedIndex, first);
+      member.unsyncedEntries = entries.size();
+    }
+  }
+
+  @Hook(value = AFTER, type = LOG, methods = "appendEntries")
+  public static int appended(int count) {
+    Member member = member();
+    if (member != null && count > 0 && count == member.unsyncedEntries) {
+      member.firstUnsyncedIndex = Long.MAX_VALUE;
+    }
+    return count;
+  }
+
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.jraft.GuardedNode")
+  public static void handleAppendEntriesRequest(
+      Object node, AppendEntriesRequest request, Object closure) {
+    Member member = member();
+    if (member != null && request.getEntriesCount() > 0) {
+      member.appends.put(closure, request.getPrevLogIndex() + request.getEntriesCount());
+    }
+  }
+
+  /** The leader counts an acknowledged entry as durable. */
+  @Hook(value = BEFORE, type = JRAFT + "rpc.RpcRequestClosure")
+  public static void sendResponse(Object closure, Object response) {
+    Member member = member();
+    if (member != null) {
+      Long index = member.appends.remove(closure);
+      if (index != null
+          && index >= member.firstUnsyncedIndex
+          && response instanceof AppendEntriesResponse append
+          && append.getSuccess()) {
+        fail("acknowledges entry " + index + ", which it has not synced");
+      }
+    }
+  }
+
+  @Hook(
+      value = BEFORE,
+      type = JRAFT + "rpc.impl.core.AppendEntriesRequestProcessor$SequenceRpcRequestClosure",
+      methods = "sendResponse")
+  public static void sendResponseInOrder(Object closure, Object response) {
+    sendResponse(closure, response);
+  }
+
+  /** Self-repair would hide that a crash or a race has damaged the data, or seemed to. */
+  @Hook(
+      value = AFTER,
+      type = "io.replistore.api.error.DataLostException",
+      methods = "<init>",
+      anyArguments = true)
+  public static void damageReported(Object report) {
+    if (member() != null && !World.current().isDataDestroyed()) {
+      fail("reports damage, but no fault has destroyed data: " + report);
+    }
+  }
+
+  /** Only the first failure counts; the member ignores those that follow from it. */
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Repairer")
+  public static void onFailure(Object repairer, StoreException cause) {
+    Member member = member();
+    if (member == null || member.hasFailed) {
+      return;
+    }
+    member.hasFailed = true;
+    if (cause instanceof CorruptionException) {
+      damageReported(cause);
+    } else if (!World.current().isDataDestroyed()
+        && SystemHooks.disk() instanceof Drive drive
+        && drive.failedWrites() == 0) {
+      fail("stops, but no write has failed: " + cause);
+    }
+  }
+
+  /** Null unless invariants are checked. */
+  private static @Nullable Member member() {
+    Task me = Task.active();
+    return me == null || !World.current().checksInvariants()
+        ? null
+        : me.group().local(Member.class, Member.class, Member::new);
+  }
+
+  private static void fail(String violation) {
+    Task me = World.current().scheduler().caller();
+    World.current().scheduler().fail(new AssertionError(me.group().name() + " " + violation));
+  }
+}
