@@ -129,7 +129,11 @@ final class Nemesis {
         Duration.ofMillis(
             random.nextInt(3) == 0 ? random.nextInt(200) : random.nextInt(5_000, 10_000));
     target.disk().failOneSync(stall);
+    Duration latest = simulation.elapsed().plus(stall).plus(GAP_MAX);
     simulation.sleep(stall);
+    while (target.disk().drive().isHanging() && simulation.elapsed().compareTo(latest) < 0) {
+      simulation.sleep(Duration.ofMillis(100));
+    }
   }
 
   private void partition(SimulatedMember target) {

@@ -140,7 +140,15 @@ public final class Drive implements TaskGroup.Disk {
     for (; left > 0 && me.equals(hanging); left -= HANG_POLL_NANOS) {
       me.delay(Math.min(left, HANG_POLL_NANOS));
     }
-    return me.equals(hanging);
+    boolean fails = me.equals(hanging);
+    if (fails) {
+      hanging = null;
+    }
+    return fails;
+  }
+
+  public boolean isHanging() {
+    return hanging != null;
   }
 
   void awaitRead() {
