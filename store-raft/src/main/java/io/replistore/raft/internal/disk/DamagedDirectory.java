@@ -12,6 +12,7 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -40,6 +41,8 @@ public final class DamagedDirectory {
 
   private static final List<String> PARTS = List.of("log", "meta", "snapshot", "state");
 
+  private static final String FIRST_FILES = "IDENTITY(\\.tmp)?|LOCK(\\.jvm)?|state/db.*";
+
   /** The free space that the new copy needs, as a multiple of the old one. */
   private static final int HEADROOM = 2;
 
@@ -65,7 +68,20 @@ public final class DamagedDirectory {
         && (Files.exists(root.resolve("meta").resolve(VoteFile.NAME))
             || Files.exists(root.resolve("log").resolve("CURRENT"))
             || Files.exists(root.resolve("state").resolve("db").resolve("CURRENT"))
-            || isMoving());
+            || isMoving()
+            || hasOnlyItsFirstFiles());
+  }
+
+  /** A member that has crashed before its database was complete has nothing to lose. */
+  private boolean hasOnlyItsFirstFiles() {
+    try (Stream<Path> paths = Files.walk(root)) {
+      return paths
+          .filter(path -> !Files.isDirectory(path) && !path.startsWith(aside))
+          .map(path -> root.relativize(path).toString().replace('\\', '/'))
+          .allMatch(name -> name.matches(FIRST_FILES));
+    } catch (IOException | UncheckedIOException e) {
+      return false;
+    }
   }
 
   /**

@@ -126,6 +126,17 @@ class DamagedDirectoryTest {
   }
 
   @Test
+  void isOfMember_crashedBeforeItHadADatabase_isTrue() throws IOException {
+    DirectoryDisk.open(config("a")).close();
+    Files.writeString(root.resolve("IDENTITY"), "garbage");
+    DamagedDirectory directory = new DamagedDirectory(config("a"));
+    assertThat(directory.isOfMember()).isTrue();
+
+    Files.writeString(root.resolve("notes.txt"), "another program's");
+    assertThat(directory.isOfMember()).isFalse();
+  }
+
+  @Test
   void isOfMember_anotherProgramsFilesOrAnUnfinishedRestore_isFalse() throws IOException {
     Files.createDirectory(root.resolve("log"));
     Files.writeString(root.resolve("log/syslog"), "text");
