@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /** The faults, leaders and lock holders of a run, for the report of a failure. */
 public final class Timeline {
@@ -19,8 +20,17 @@ public final class Timeline {
     this.clock = clock;
   }
 
+  /** Two events that alternate, as in a crash loop, would push everything else out of a report. */
   public void add(String text) {
     events.add(new Event(clock.getAsLong(), text, false));
+    int size = events.size();
+    if (size >= 6 && IntStream.range(size - 4, size).allMatch(this::repeatsTheSecondLast)) {
+      events.subList(size - 4, size - 2).clear();
+    }
+  }
+
+  private boolean repeatsTheSecondLast(int index) {
+    return events.get(index).text.equals(events.get(index - 2).text);
   }
 
   void addHolder(String text) {
