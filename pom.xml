@@ -66,8 +66,9 @@
          that works with it. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.13.8</nullaway.version>
-    <!-- The profile `outside` also lints the tests and builds the Javadoc. The compiler checks the
-         comments in every build. -->
+    <!-- Every build checks nullness and comments. The profile `outside` adds the rest of Error
+         Prone, on tests too, and builds the Javadoc. -->
+    <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
     <errorprone.tests></errorprone.tests>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Tests only. -->
@@ -378,7 +379,7 @@
                        method has a comment is checked by a test of store-api instead. -->
                   <arg>-Xdoclint:all/protected,-missing</arg>
                   <!-- One line: each -Xplugin argument is a single string to javac. -->
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.replistore -XepOpt:NullAway:UnannotatedSubPackages=io.replistore.raft.shaded,io.replistore.gateway.shaded</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.replistore -XepOpt:NullAway:UnannotatedSubPackages=io.replistore.raft.shaded,io.replistore.gateway.shaded</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -741,6 +742,7 @@
       <id>outside</id>
       <properties>
         <test.excluded>none</test.excluded>
+        <errorprone.checks></errorprone.checks>
         <!-- Tests pass null and discard results on purpose, so only Error Prone's errors apply,
              not its warnings. -->
         <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF</errorprone.tests>

@@ -13,6 +13,7 @@
 
   <properties>
     <api.phase>package</api.phase>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
@@ -100,8 +101,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most tests wait for timers and cluster members, not for a CPU. -->
-          <forkCount>5</forkCount>
+          <forkCount>${test.forks}</forkCount>
         </configuration>
       </plugin>
       <plugin>
@@ -134,4 +134,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>outside</id>
+      <properties>
+        <!-- Most slow tests wait for timers and cluster members, not for a CPU. -->
+        <test.forks>5</test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

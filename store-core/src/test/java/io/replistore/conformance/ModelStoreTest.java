@@ -3,12 +3,14 @@ package io.replistore.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The model answers as etcd did: this checks the model by the recordings, and the replayer by it.
  */
+@Tag("heavy")
 class ModelStoreTest {
   // All steps there are, without those that the types of the API cannot express (609) and those
   // after a transaction that etcd accepts and a store refuses (1721, all in the profile quirk).

@@ -10,9 +10,11 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.raft.testing.TestCluster;
 import io.replistore.raft.testing.TestMember;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a member tells the others of itself. */
+@Tag("heavy")
 class MemberAttributesTest {
   @Test
   void attribute_set_readByOthers_alsoAfterTheMemberIsGone() {

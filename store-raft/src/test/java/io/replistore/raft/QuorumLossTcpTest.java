@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over real TCP. {@code QuorumLossTest} in store-simulator has the other cases. */
+@Tag("heavy")
 class QuorumLossTcpTest {
   @TempDir Path root;
   private TcpCluster cluster;

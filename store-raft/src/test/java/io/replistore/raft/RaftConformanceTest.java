@@ -4,9 +4,11 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store of one member, replicated and on disk, answers as etcd does. */
+@Tag("heavy")
 class RaftConformanceTest extends ShortConformanceSuite {
   @TempDir Path directory;
 

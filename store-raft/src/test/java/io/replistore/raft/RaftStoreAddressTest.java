@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The addresses that members listen on and are reached at. */
+@Tag("heavy")
 class RaftStoreAddressTest {
   @TempDir Path root;
 

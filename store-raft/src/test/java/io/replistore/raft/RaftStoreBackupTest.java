@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a cluster. */
+@Tag("heavy")
 class RaftStoreBackupTest {
   private static final int SNAPSHOT_ENTRIES = 100;
   private static final Duration EVERY = Duration.ofMillis(200);

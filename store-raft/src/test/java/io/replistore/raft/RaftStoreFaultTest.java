@@ -21,9 +21,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members come and go under load; what was promised must hold. */
+@Tag("heavy")
 class RaftStoreFaultTest {
   private static final int WRITERS = 6;
   private static final int ROUNDS = 4;

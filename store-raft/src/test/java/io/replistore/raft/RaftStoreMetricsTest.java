@@ -18,9 +18,11 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("heavy")
 class RaftStoreMetricsTest {
   private static final int ENTRIES = 200;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * entry, applied in different batches by members that now and then fall back to what was on disk
  * and apply the rest again.
  */
+@Tag("heavy")
 class CopiesInTheLogTest {
   private static final int OUTCOMES_MAX = 40;
   private static final int COMMANDS = 400;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random commits, registrations, closings, compactions, snapshots and time on one thread, with each
  * watcher checked at each signal. The seed says it all.
  */
+@Tag("heavy")
 final class WatchHubSimulationTest {
   private static final int STEPS = 2_000;
   private static final String[] KEYS = {"a", "a1", "b", "b1", "b2", "c", "d"};

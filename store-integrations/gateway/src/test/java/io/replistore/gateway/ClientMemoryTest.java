@@ -30,12 +30,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a client leaks or leaves incomplete takes a bounded share of the memory. */
+@Tag("heavy")
 class ClientMemoryTest {
   private static final int MEGABYTE = 1_000_000;
   private static final String REJECTED = "etcdserver: too many requests";

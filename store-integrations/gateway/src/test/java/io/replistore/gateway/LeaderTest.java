@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What clients see when the leader is away, or is to be another one. */
+@Tag("heavy")
 class LeaderTest {
   private static final String NO_LEADER = "UNAVAILABLE: etcdserver: no leader";
   private static final RangeRequest LOCAL =

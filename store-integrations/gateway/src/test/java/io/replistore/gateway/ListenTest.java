@@ -19,9 +19,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Addresses where not the same may be done as at the others. */
+@Tag("heavy")
 class ListenTest {
   private static final String RANGE = "/v3/kv/range";
 

@@ -14,11 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances that all open their store with the same few lines found one cluster, and only one. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class BootstrapClusterTest {
   private final List<Integer> ports = TcpCluster.freePorts(4);
   private final Discovery discovery =

@@ -12,10 +12,12 @@ import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An instance that has run alone is restarted with {@code peers}. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class ConfiguredPeersTest extends ConfiguredPeersFixture {
   @Test
   void peersAdded_newInstancesStartBesideTheOldConfiguration_theyWaitAndAreAdded() {

@@ -22,11 +22,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A value is changed on disk, with valid checksums, while its member is closed. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class CorruptionCheckTest {
   @TempDir Path root;
   private Duration interval = Duration.ofMillis(100);

@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Empty initial members do not bootstrap beside a cluster that none of them belongs to. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class ExistingClusterTest {
   private final List<Integer> ports = TcpCluster.freePorts(3);
   private final List<ReplicatedStore> open = new ArrayList<>();

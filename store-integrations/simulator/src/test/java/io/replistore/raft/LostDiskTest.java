@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members return under their names with empty disks, as containers without a volume do. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class LostDiskTest {
   private TestCluster cluster;
 

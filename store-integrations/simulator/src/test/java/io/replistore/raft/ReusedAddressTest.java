@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Instances that get the address of a member which is gone, as pods and containers do. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class ReusedAddressTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only voter is rolled back to a disk snapshot and repeats its term; a learner is not. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class RolledBackVolumesTest {
   @TempDir Path root;
 

@@ -20,12 +20,14 @@ import java.util.function.Predicate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Members that return without their data may found a second cluster. It never mixes with the first.
  */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class TwoBootstrapsTest {
   private static final Duration SHORT = Duration.ofSeconds(1);
 

@@ -11,11 +11,13 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.mock.env.MockEnvironment;
 
+@Tag("heavy")
 class GatewayPropertiesTest {
   private static final ApplicationContextRunner LISTENING =
       MEMORY.withPropertyValues("replistore.gateway.listen=127.0.0.1:0");

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Like {@link FaultRunTest}, with its seeds, but over real TCP and on the production code path. */
+@Tag("heavy")
 class TcpFaultTest {
   private static final String SEEDS = "io.replistore.raft.fault.FaultRunTest#seeds";
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The commands that work on data directories; {@link DocumentedCommandsTest} runs them on a
  * cluster.
  */
+@Tag("heavy")
 class DirectoryCommandsTest {
   /** Never contacted. */
   private static final String PEERS = "a=127.0.0.1:1";

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * only while that place holds; and when all is well again everybody gets his turn and nothing is
  * left.
  */
+@Tag("heavy")
 class QueueModelTest {
   private static final int SEEDS = 8;
   private static final int STEPS = 400;

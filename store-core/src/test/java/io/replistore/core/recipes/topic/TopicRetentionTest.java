@@ -11,9 +11,11 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A topic that is large. */
+@Tag("heavy")
 class TopicRetentionTest {
   private static final int KEPT = 50_000;
 

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Instances whose members die, stand still, or are cut off, as another member sees them. */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class RegistryOnClusterTest {
   /** The minimum TTL. */
   private static final Duration SHORT = Duration.ofMillis(1_500);

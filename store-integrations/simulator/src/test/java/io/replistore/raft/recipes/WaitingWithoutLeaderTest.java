@@ -22,6 +22,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * were faster.
  */
 @Simulated(seeds = 1)
+@Tag("heavy")
 class WaitingWithoutLeaderTest {
   private static final Duration SHORT = Duration.ofMillis(50);
 

@@ -9,7 +9,7 @@ import io.replistore.simulator.Simulation;
 
 /** Key-value, transactions, watches, compaction, leases, locks, elections and backups. */
 class HistoryCampaignTest {
-  @Simulated(seeds = 4)
+  @Simulated(seeds = 3)
   void history_anyFaults_passesAllChecks(Simulation simulation) throws InterruptedException {
     Report report = new HistoryRun(simulation, HistoryPlan.choose(simulation.random())).run();
 

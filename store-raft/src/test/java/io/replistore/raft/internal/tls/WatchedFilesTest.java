@@ -20,12 +20,14 @@ import java.security.interfaces.ECPrivateKey;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates in files: which are taken, and what happens when they change. */
+@Tag("heavy")
 class WatchedFilesTest {
   @TempDir Path directory;
 
