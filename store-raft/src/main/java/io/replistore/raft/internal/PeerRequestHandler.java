@@ -66,6 +66,11 @@ final class PeerRequestHandler implements LeaderService.Handlers, ClusterView.No
   }
 
   @Override
+  public boolean isLeader(MemberId id) {
+    return id.equals(leadership.view().leader());
+  }
+
+  @Override
   public List<CompletableFuture<Outcome>> propose(List<byte[]> commands, Duration timeout) {
     // These come from a follower, which responds to its callers once it has applied the entry too.
     return requests.proposer().proposeAsLeader(commands, timeout).stream()

@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.simulator.Simulated;
@@ -15,6 +16,26 @@ import org.junit.jupiter.api.Test;
 @Simulated(seeds = 1)
 class OperationsRegressionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  @Test
+  void snapshot_leaderWasAddedWhileTheFollowerWasDown_catchesUp(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.size(4).config(c -> c.snapshotEntries(10)));
+    cluster.member("d").stop();
+    ReplicatedStore store = cluster.leader().store();
+    SimulatedMember added = cluster.join("e", config -> config);
+    store.cluster().membership().add(MemberId.of("e"), added.address(), TIMEOUT);
+    store.cluster().transferLeadership(MemberId.of("e"));
+    for (int i = 0; i < 50; i++) {
+      store.kv().put("k", "" + i);
+      simulation.sleep(Duration.ofMillis(50));
+    }
+
+    cluster.awaitHealthy();
+
+    assertThat(cluster.leader()).isSameAs(added);
+    assertThat(cluster.member("d").store().kv().get("k").utf8()).isEqualTo("49");
+  }
 
   @Test
   void add_thirdVoterReplacesAForgottenPeer_endsTheAlarm(Simulation simulation) {

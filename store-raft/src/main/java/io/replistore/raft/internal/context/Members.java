@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of the cluster with their names and addresses, as far as this member knows. They are
@@ -31,6 +32,7 @@ public final class Members {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile boolean isRemoved;
   private volatile boolean joins;
+  private volatile @Nullable MemberId unlistedLeader;
 
   /** This member's incarnation number; 0 until the bootstrap decision is made. */
   private volatile int incarnation;
@@ -93,6 +95,7 @@ public final class Members {
         replicated.addListener(
             table -> {
               addresses.onTable();
+              unlistedLeader = null;
               listeners.forEach(Runnable::run);
             });
     return () -> {
@@ -236,7 +239,12 @@ public final class Members {
    * only some of the others, and perhaps not the leader.
    */
   public boolean mayContain(MemberId id) {
-    return contains(id) || (joins && table().isEmpty());
+    return contains(id) || (joins && table().isEmpty()) || id.equals(unlistedLeader);
+  }
+
+  /** Allows calls to {@code leader}, also if it was added after this member's copy of the table. */
+  public void trustLeader(MemberId leader) {
+    unlistedLeader = contains(leader) ? null : leader;
   }
 
   /** This member's address in the table, if it differs from the configured one. */

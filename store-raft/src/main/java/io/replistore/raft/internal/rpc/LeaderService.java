@@ -100,6 +100,11 @@ public final class LeaderService {
 
     CompletableFuture<Arrangement> arrangement();
 
+    /** Whether this member follows {@code id}. Need not be the leader. */
+    default boolean isLeader(MemberId id) {
+      return false;
+    }
+
     /** This member's attributes. Need not be the leader. */
     Map<String, String> attributes();
 
@@ -208,6 +213,9 @@ public final class LeaderService {
       case RELEASE -> encoded(handlers.release(RpcCodec.decodeTerm(payload)));
       case MOVED -> {
         Map.Entry<MemberId, String> there = RpcCodec.decodeAddress(payload);
+        if (handlers.isLeader(there.getKey())) {
+          members.trustLeader(there.getKey());
+        }
         if (members.mayContain(there.getKey()) && !there.getKey().equals(members.self())) {
           members.addresses().onAnnounced(there.getKey(), there.getValue());
         }

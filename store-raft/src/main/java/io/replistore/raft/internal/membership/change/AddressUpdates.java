@@ -27,6 +27,7 @@ public final class AddressUpdates {
   private final MembershipLeader leader;
   private final MemberReports reports;
   private final AtomicBoolean isWriting = new AtomicBoolean();
+  private volatile long committedBefore;
 
   public AddressUpdates(MemberContext context, MembershipLeader leader, MemberReports reports) {
     this.context = context;
@@ -44,7 +45,7 @@ public final class AddressUpdates {
     }
     listeners().forEach(to -> news.forEach((id, address) -> report(to, id, address)));
     if (context.leadership().view().isLeading()) {
-      newcomers().forEach(to -> report(to, members.self(), members.selfAddress()));
+      lagging().forEach(to -> report(to, members.self(), members.selfAddress()));
       if (members.table().version().supports(Feature.ADDRESS_CHANGES)) {
         write();
       }
@@ -61,17 +62,20 @@ public final class AddressUpdates {
   }
 
   /**
-   * The learners without data. They must fetch any snapshot from this member, and may only know the
-   * addresses of others.
+   * The members that have not applied what was committed at the previous check. They may need a
+   * snapshot, which they fetch from this member, and their table may not list it yet.
    */
-  private List<MemberId> newcomers() {
-    return members.learners().stream()
+  private List<MemberId> lagging() {
+    long expected = Math.max(1, committedBefore);
+    committedBefore = reports.ownCommittedIndex();
+    return members.others().stream()
         .filter(
             id ->
                 reports
                     .lastReport(id)
+                    .filter(last -> last.error() == null)
                     .flatMap(MemberReports.LastReport::report)
-                    .filter(report -> report.appliedIndex() == 0)
+                    .filter(report -> report.appliedIndex() < expected)
                     .isPresent())
         .toList();
   }
