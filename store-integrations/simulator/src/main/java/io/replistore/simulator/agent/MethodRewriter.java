@@ -65,8 +65,7 @@ final class MethodRewriter {
     }
     if (depth != Depth.JDK) {
       rewriteSynchronized();
-      // Whether toString() is called depends on the log level.
-      if (isInitializer || (points > 0 && method.name.equals("toString"))) {
+      if (isInitializer) {
         surround(listOf(hook("beginQuiet")), "endQuiet");
       }
     }

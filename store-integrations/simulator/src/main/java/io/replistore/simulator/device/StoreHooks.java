@@ -23,6 +23,15 @@ public final class StoreHooks {
     return Task.current() == null ? null : World.current().fabric();
   }
 
+  /** jraft does extra work for its guarded messages, so a run would depend on the log level. */
+  @Hook(
+      value = AFTER,
+      type = "io.replistore.raft.shaded.log.DetailLogger",
+      methods = {"isDebugEnabled", "isInfoEnabled", "isWarnEnabled"})
+  public static boolean isLogged(boolean isEnabled) {
+    return false;
+  }
+
   /** jraft's pools are static, and each process needs its own. */
   @Hook(value = BEFORE, type = "io.replistore.raft.shaded.lang.NonRejectingPool")
   public static boolean execute(NonRejectingPool pool, Runnable work) {

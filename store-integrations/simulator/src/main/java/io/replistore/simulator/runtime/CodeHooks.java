@@ -1,5 +1,7 @@
 package io.replistore.simulator.runtime;
 
+import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
+import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
 
 import java.util.Objects;
@@ -7,6 +9,7 @@ import java.util.Objects;
 /** The hooks for instructions, which the agent inserts by name, and those for monitors. */
 public final class CodeHooks {
   private static final String OBJECT = "java.lang.Object";
+  private static final String LOG_FORMATTER = "org.slf4j.helpers.MessageFormatter";
 
   private CodeHooks() {}
 
@@ -26,7 +29,10 @@ public final class CodeHooks {
     }
   }
 
-  /** Begins code that must not affect the run. */
+  /**
+   * Begins code that must not affect the run, such as a toString() that the log level decides on.
+   */
+  @Hook(value = BEFORE, type = LOG_FORMATTER, methods = "safeObjectAppend", anyArguments = true)
   public static void beginQuiet() {
     Task me = Task.current();
     if (me != null) {
@@ -34,6 +40,7 @@ public final class CodeHooks {
     }
   }
 
+  @Hook(value = AFTER, type = LOG_FORMATTER, methods = "safeObjectAppend", anyArguments = true)
   public static void endQuiet() {
     Task me = Task.current();
     if (me != null) {

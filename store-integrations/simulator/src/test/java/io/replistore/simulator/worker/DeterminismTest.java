@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class DeterminismTest {
   private record Run(long seed, long trace, long switches, List<String> timeline) {}
 
-  private static List<Run> inNewJvm(long... seeds) {
+  private static List<Run> runAndClose(WorkerProcess worker, long... seeds) {
     List<Run> runs = new ArrayList<>();
-    try (WorkerProcess worker = new WorkerProcess()) {
+    try (worker) {
       for (String test : List.of("clusterWithFaults", "randomValues")) {
         for (long seed : seeds) {
           Outcome outcome = worker.run(Examples.id(test), seed, 30);
@@ -24,11 +25,24 @@ class DeterminismTest {
     return runs;
   }
 
-  /** In opposite orders, because a failed seed is repeated without those that preceded it. */
+  private static WorkerProcess workerWithDebugLog() {
+    Properties usual = (Properties) System.getProperties().clone();
+    System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "debug");
+    System.setProperty("org.slf4j.simpleLogger.log.io.replistore.raft.shaded", "debug");
+    try {
+      return new WorkerProcess();
+    } finally {
+      System.setProperties(usual);
+    }
+  }
+
+  /** A failed seed is repeated without those that preceded it, and with more logging. */
   @Test
   void run_sameSeedsInTwoJvms_haveTheSameTraces() {
-    CompletableFuture<List<Run>> other = CompletableFuture.supplyAsync(() -> inNewJvm(2, 1));
-    List<Run> runs = inNewJvm(1, 2);
+    WorkerProcess logging = workerWithDebugLog();
+    CompletableFuture<List<Run>> other =
+        CompletableFuture.supplyAsync(() -> runAndClose(logging, 2, 1));
+    List<Run> runs = runAndClose(new WorkerProcess(), 1, 2);
 
     assertThat(runs).containsExactlyInAnyOrderElementsOf(other.join());
     assertThat(runs).extracting(Run::timeline).doesNotHaveDuplicates();
