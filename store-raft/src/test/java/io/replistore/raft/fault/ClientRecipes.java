@@ -10,8 +10,10 @@ import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.SystemTicker;
+import io.replistore.core.time.Ticker;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -39,11 +41,22 @@ final class ClientRecipes {
               thread.setDaemon(true);
               return thread;
             });
-    SystemTicker ticker = new SystemTicker("recipes");
-    RevisionAges ages = new RevisionAges(ticker, () -> {});
-    this.context =
-        new RecipeContext(
-            listeners, listeners, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap());
+    this.context = context(listeners, new SystemTicker("recipes"));
+  }
+
+  /** {@link RollingUpgradeTest} also runs this class on 0.2.0, which has another constructor. */
+  private static RecipeContext context(Executor listeners, Ticker ticker) {
+    try {
+      return RecipeContext.class
+          .getConstructor(Executor.class, Ticker.class)
+          .newInstance(listeners, ticker);
+    } catch (NoSuchMethodException e) {
+      RevisionAges ages = new RevisionAges(ticker, () -> {});
+      return new RecipeContext(
+          listeners, listeners, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** What the keys of the recipes of that name begin with. */
