@@ -67,6 +67,13 @@
           <sourceFileIncludes>
             <include>io/replistore/simulator/*.java</include>
           </sourceFileIncludes>
+          <!-- Javadoc treats the sources as a module with the same requirements as its jars. -->
+          <additionalOptions>
+            <additionalOption>--add-modules</additionalOption>
+            <additionalOption>java.instrument,java.management</additionalOption>
+            <additionalOption>--add-reads</additionalOption>
+            <additionalOption>io.replistore.simulator=java.instrument,java.management</additionalOption>
+          </additionalOptions>
         </configuration>
       </plugin>
       <plugin>
