@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps calls, futures and listeners pending on a store, and checks that closing ends them all. */
@@ -43,6 +44,8 @@ final class StoreUser {
 
   private static final int STRAGGLER_STEPS_MAX = 50;
   private static final Duration STRAGGLER_STALL = Duration.ofMillis(2_500);
+
+  private final List<Thread> stragglers = new CopyOnWriteArrayList<>();
 
   /** Where {@code close()} is called first. */
   private enum Caller {
@@ -203,6 +206,10 @@ final class StoreUser {
     isClosed = true;
     Duration deadline = simulation.elapsed().plus(SETTLING_TIME);
     while (!pending.isEmpty()) {
+      // Injected stalls add up if they fall inside the same lock.
+      if (stragglers.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE)) {
+        deadline = simulation.elapsed().plus(SETTLING_TIME);
+      }
       check(simulation.elapsed().compareTo(deadline) < 0, "still pending after close: " + pending);
       pause(200);
     }
@@ -222,6 +229,7 @@ final class StoreUser {
       start(
           "a stalled put",
           () -> {
+            stragglers.add(Thread.currentThread());
             simulation.stallAfter(steps, STRAGGLER_STALL);
             var unused = store.kv().put("straggler", "");
           });
