@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.rpc;
 
+import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests;
 import io.replistore.raft.shaded.protobuf.InvalidProtocolBufferException;
 import io.replistore.raft.shaded.protobuf.Message;
@@ -82,12 +83,24 @@ final class MessageType {
   /** Parses a response whose frame has the type {@code responseType}. */
   Message parseResponse(int responseType, byte[] body) throws InvalidProtocolBufferException {
     if (responseType == ERROR) {
-      return RpcRequests.ErrorResponse.parseFrom(body);
+      RpcRequests.ErrorResponse error = RpcRequests.ErrorResponse.parseFrom(body);
+      return isPastTheSnapshot(error)
+          ? RpcRequests.InstallSnapshotResponse.newBuilder().setTerm(0).setSuccess(true).build()
+          : error;
     }
     if (responseType != code) {
       throw new InvalidProtocolBufferException("unexpected response type");
     }
     return response.getParserForType().parseFrom(body);
+  }
+
+  /**
+   * Whether the follower has applied more than the offered snapshot holds, which happens when its
+   * acknowledgements were lost. As a failure, this would make the leader offer it again forever.
+   */
+  private boolean isPastTheSnapshot(RpcRequests.ErrorResponse error) {
+    return response instanceof RpcRequests.InstallSnapshotResponse
+        && error.getErrorCode() == RaftError.ESTALE.getNumber();
   }
 
   /** The frame type for {@code message}, a response to a request of this type. */
