@@ -27,7 +27,7 @@ public final class PoolHooks {
     }
   }
 
-  /** A pool's threads belong to the process that created it, whoever submits the first task. */
+  /** A pool's threads belong to the process that created it, not to the submitting one. */
   @Hook(value = BEFORE, type = POOL, anyArguments = true)
   public static void addWorker(Object pool) {
     Task me = Task.active();
