@@ -345,7 +345,7 @@ final class MemberAssembly implements AutoCloseable {
     // The node waits for a snapshot that is being saved or loaded.
     snapshotReads.close();
     started.close();
-    snapshots.record(started.parts().durableIndex());
+    snapshots.record(started.durableIndexAtClose());
   }
 
   RequestServices requests() {

@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.simulator.Simulated;
@@ -35,6 +36,40 @@ class OperationsRegressionTest {
 
     assertThat(cluster.leader()).isSameAs(added);
     assertThat(cluster.member("d").store().kv().get("k").utf8()).isEqualTo("49");
+  }
+
+  @Test
+  void reopen_truncationOfAConflictingEntryFailed_reportsNoLostData(Simulation simulation) {
+    simulation.checkInvariants();
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember deposed = cluster.leader();
+    ReplicatedStore store = deposed.store();
+    Term term = store.status().term();
+    simulation.network().isolate(deposed);
+    var unused = store.async().kv().put("k", "never committed");
+    simulation.sleep(Duration.ofSeconds(10));
+    simulation.network().heal();
+    Duration delay = Duration.ofMillis(50);
+    cluster.members().forEach(other -> simulation.network().delay(deposed, other, delay, delay));
+    // The first sync is that of the new term, and the next one that of the truncation.
+    while (store.status().term().equals(term)) {
+      simulation.sleep(Duration.ofMillis(10));
+    }
+    simulation.sleep(Duration.ofMillis(20));
+    deposed.disk().failOneSync(Duration.ofSeconds(3));
+    simulation.sleep(Duration.ofMillis(300));
+    // A new leader's probe matches the entries in memory, and so advances the commit index.
+    SimulatedMember leader = cluster.leader();
+    SimulatedMember third =
+        cluster.members().stream().filter(m -> m != deposed && m != leader).findAny().orElseThrow();
+    leader.store().cluster().transferLeadership(MemberId.of(third.name()));
+    simulation.sleep(Duration.ofSeconds(3));
+    deposed.stop();
+
+    cluster.heal();
+
+    cluster.awaitHealthy();
+    assertThat(deposed.store().status().alarms()).isEmpty();
   }
 
   @Test

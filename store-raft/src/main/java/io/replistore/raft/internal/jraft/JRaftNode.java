@@ -53,6 +53,9 @@ public final class JRaftNode implements AutoCloseable {
   private final RaftTimers timers;
   private volatile @Nullable NodeProgress parts;
 
+  /** Whether the shutdown has worked off all queued writes and truncations of the log. */
+  private volatile boolean isDrained;
+
   /**
    * A node's dependencies.
    *
@@ -293,6 +296,14 @@ public final class JRaftNode implements AutoCloseable {
     boolean unused = appendExecutors.shutdownGracefully();
   }
 
+  /**
+   * The durable index of this closed node, or 0 if it is unknown. After a write that failed or did
+   * not finish, jraft's disk index can name a conflicting entry that is already truncated.
+   */
+  public long durableIndexAtClose() {
+    return isDrained && !parts().hasLogFailed() ? parts().durableIndex() : 0;
+  }
+
   private void shutDown() {
     // The node shuts these threads down but does not wait for them.
     ExecutorService callbacks =
@@ -308,7 +319,8 @@ public final class JRaftNode implements AutoCloseable {
       // uses.
       try {
         isOver = true;
-        if (!ended.await(deadline.leftNanos(), TimeUnit.NANOSECONDS)
+        isDrained = ended.await(deadline.leftNanos(), TimeUnit.NANOSECONDS);
+        if (!isDrained
             || (callbacks != null
                 && !callbacks.awaitTermination(deadline.leftNanos(), TimeUnit.NANOSECONDS))) {
           log.error("the Raft node did not shut down in time node={}", node.getNodeId());

@@ -137,6 +137,10 @@ public record NodeProgress(
         : 0;
   }
 
+  boolean hasLogFailed() {
+    return log instanceof LogManagerImpl manager && manager.hasError();
+  }
+
   /**
    * The view of the log that the cluster ID check needs.
    *
