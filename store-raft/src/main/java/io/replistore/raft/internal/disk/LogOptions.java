@@ -77,7 +77,7 @@ final class LogOptions {
    * acknowledged. Everything else was acknowledged, so the log cannot be opened if any of it is
    * missing or unreadable.
    */
-  static DBOptions recovering() {
+  private static DBOptions recovering() {
     // By default RocksDB tolerates a truncated tail in every file. This tracks the older files'
     // sizes.
     Properties options = new Properties();

@@ -13,9 +13,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorag
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.DBOptions;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -50,7 +47,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   public boolean init(LogStorageOptions options) {
     RecordFiles.check(directory);
     if (!super.init(options)) {
-      throw whyNotOpened();
+      return false;
     }
     try {
       database().verifyChecksum();
@@ -119,16 +116,9 @@ class ReportingLogStorage extends RocksDBLogStorage {
     return last != null && last.getId().getIndex() == index ? last : super.getEntry(index);
   }
 
-  private StoreException whyNotOpened() {
-    try (DBOptions recovering = LogOptions.recovering();
-        ColumnFamilyOptions tables = new ColumnFamilyOptions();
-        Options options = new Options(recovering, tables);
-        RocksDB opened = RocksDB.openReadOnly(options, directory.toString())) {
-      return new StorageException(
-          "the Raft log is readable but not writable: " + opened.getName(), null);
-    } catch (RocksDBException e) {
-      return RocksDbFailures.opening(directory, e);
-    }
+  @Override
+  protected void onOpenFailure(RocksDBException cause) {
+    throw RocksDbFailures.opening(directory, cause);
   }
 
   @Override

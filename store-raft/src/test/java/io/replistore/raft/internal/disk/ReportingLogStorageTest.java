@@ -166,6 +166,27 @@ class ReportingLogStorageTest {
     assertThatThrownBy(() -> open(crashed)).isInstanceOf(CorruptionException.class);
   }
 
+  @Test
+  void init_tableOfConfigurationsIsDamaged_reportsCorruption() throws IOException {
+    Path live = root.resolve("live");
+    ReportingLogStorage storage = open(live);
+    storage.appendEntry(configuration(1));
+    storage.shutdown();
+    open(live).shutdown(); // moves the entry into tables
+    List<Path> tables = filesOf(live, ".sst");
+    assertThat(tables).hasSize(2);
+
+    for (Path table : tables) {
+      Path damaged = root.resolve("with-" + table.getFileName());
+      copy(live, damaged);
+      byte[] bytes = Files.readAllBytes(table);
+      bytes[bytes.length / 2] ^= 1; // in the properties, which are read on opening
+      Files.write(damaged.resolve(table.getFileName()), bytes);
+
+      assertThatThrownBy(() -> open(damaged)).isInstanceOf(CorruptionException.class);
+    }
+  }
+
   /** Raft asks for its term with each linearizable read, and never mind how large it is. */
   @Test
   void getEntry_theNewest_isNotReadFromDisk() {
