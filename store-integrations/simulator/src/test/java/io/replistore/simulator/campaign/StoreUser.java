@@ -45,7 +45,12 @@ final class StoreUser {
   private static final int STRAGGLER_STEPS_MAX = 50;
   private static final Duration STRAGGLER_STALL = Duration.ofMillis(2_500);
 
+  private static final Duration STALL_SAMPLE = Duration.ofMillis(100);
+
   private final List<Thread> stragglers = new CopyOnWriteArrayList<>();
+
+  /** How long some straggler was stalled, possibly while it held a lock of the store. */
+  private Duration stalled = Duration.ZERO;
 
   /** Where {@code close()} is called first. */
   private enum Caller {
@@ -204,13 +209,9 @@ final class StoreUser {
     }
     close();
     isClosed = true;
-    Duration deadline = simulation.elapsed().plus(SETTLING_TIME);
+    Duration deadline = unstalledTime().plus(SETTLING_TIME);
     while (!pending.isEmpty()) {
-      // Injected stalls add up if they fall inside the same lock.
-      if (stragglers.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE)) {
-        deadline = simulation.elapsed().plus(SETTLING_TIME);
-      }
-      check(simulation.elapsed().compareTo(deadline) < 0, "still pending after close: " + pending);
+      check(unstalledTime().compareTo(deadline) < 0, "still pending after close: " + pending);
       pause(200);
     }
     List<String> threads =
@@ -235,6 +236,22 @@ final class StoreUser {
           });
       pause(30);
     }
+    start("the measurement of stalls", this::measureStalls);
+  }
+
+  private void measureStalls() {
+    while (stragglers.stream().anyMatch(Thread::isAlive)) {
+      // Only one thread runs at a time, so any other runnable one is stalled.
+      if (stragglers.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE)) {
+        stalled = stalled.plus(STALL_SAMPLE);
+      }
+      simulation.sleep(STALL_SAMPLE);
+    }
+  }
+
+  /** The clock for time limits. Injected stalls add up if they fall inside the same lock. */
+  private Duration unstalledTime() {
+    return simulation.elapsed().minus(stalled);
   }
 
   private void close() {
@@ -246,13 +263,13 @@ final class StoreUser {
   }
 
   private void within(Duration limit, String call, Runnable close) {
-    Duration begin = simulation.elapsed();
+    Duration begin = unstalledTime();
     try {
       close.run();
     } catch (RuntimeException e) {
       fail(call, e);
     }
-    Duration time = simulation.elapsed().minus(begin);
+    Duration time = unstalledTime().minus(begin);
     check(time.compareTo(limit) <= 0, call + " took " + time);
   }
 
