@@ -92,19 +92,22 @@ public interface ConfigView<T> extends AutoCloseable {
   /**
    * Changes any number of values atomically. {@code edit} is given the current content, from a
    * linearizable read, and records the edits. The result is validated by the reader, and is then
-   * written only if the configuration has not changed in the meantime; otherwise {@code edit} is
-   * retried with the new content, up to 20 attempts in total. Blocks, and backs off between
-   * attempts as {@link io.replistore.api.stm.Stm} does.
+   * written only if no value that was read or edited has changed in the meantime. If one that
+   * {@code edit} has read or edited has changed, {@code edit} is called again with the new content,
+   * up to 20 times in total. If only values that the reader uses have changed, the same edits are
+   * validated again, in up to 100 attempts. Blocks, and backs off between attempts as {@link
+   * io.replistore.api.stm.Stm} does.
    *
-   * <p>Each change also puts the key that equals the prefix, which is how concurrent changes detect
-   * each other. A concurrent direct delete of a key is not detected, and the reader may reject what
-   * is left, so delete values with this method too.
+   * <p>A call of {@link ConfigValues#names}, or the use of more names than a transaction can have
+   * conditions, counts as reading all values. A concurrent direct delete of a key is then not
+   * detected, and the reader may reject what is left, so delete values with this method too. Each
+   * change also puts the key that equals the prefix, which is how such changes detect its deletes.
    *
    * @return the new configuration, which {@link #current} returns shortly afterwards
    * @throws ConfigRejectedException if the reader rejects the result; nothing has changed
    * @throws GuardFailedException if a condition of the edit does not hold; nothing has changed
-   * @throws ConflictException if another client changed the configuration during every attempt;
-   *     this call has changed nothing
+   * @throws ConflictException if another client changed a value in use during every attempt; this
+   *     call has changed nothing
    * @throws LimitExceededException if there are {@link io.replistore.api.StoreLimits#txnOpsMax()}
    *     or more edits; nothing has changed
    * @throws NotPermittedException if the store is read-only

@@ -19,7 +19,10 @@ public interface ServiceView extends AutoCloseable {
   /** The name of the service. */
   String service();
 
-  /** The registered instances in the order of their ids; empty before the view is ready. */
+  /**
+   * The registered instances in the order of their ids; empty before the view is ready. The list is
+   * immutable. A call decodes only the instances that have changed since the previous one.
+   */
   List<ServiceInstance> instances();
 
   /** The instance with that id; empty if it is not registered. */

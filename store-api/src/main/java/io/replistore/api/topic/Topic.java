@@ -21,17 +21,18 @@ import java.util.List;
  * member, so it needs no leader.
  *
  * <p><b>Retention.</b> Old messages are removed when new ones are published. Each publisher checks
- * for them at least once every 32 of its messages, or, if the topic retains more than 3,200, once
- * every {@link TopicOptions#messagesMax} / 100. It removes at most 400 at a time, or twice as many
- * as it publishes between checks, if that is more. So a topic may retain somewhat more messages
- * than its options specify. Ages are measured as for {@link
- * io.replistore.api.maintenance.AutoCompaction#keepFor}: they survive restarts and do not depend on
- * wall clocks, so no message is removed early. Nothing is removed while there is no attempt to
- * publish. An attempt that a full store rejects still removes expired messages.
+ * for them at least once every 32 of its messages. While the topic has messages from a version
+ * before 0.3.0, a check may have to read all keys, and the next one then follows after {@link
+ * TopicOptions#messagesMax} / 100 messages, if that is more. A check removes at most 400, or {@code
+ * messagesMax} / 50 if that is more. So a topic may retain somewhat more messages than its options
+ * specify. Ages are measured as for {@link io.replistore.api.maintenance.AutoCompaction#keepFor}:
+ * they survive restarts and do not depend on wall clocks, so no message is removed early. Nothing
+ * is removed while there is no attempt to publish. An attempt that a full store rejects still
+ * removes expired messages.
  *
- * <p><b>Keys.</b> Each message is a key {@code /coordination/topic/NAME/m/PUBLISHER-NUMBER}; the
- * create revisions of the keys define the order of the messages. {@code
- * /coordination/topic/NAME/trimmed} contains the revision of the last message that was removed.
+ * <p><b>Keys.</b> Each message is a key {@code /coordination/topic/NAME/m/ID}; the create revisions
+ * of the keys define the order of the messages. {@code /coordination/topic/NAME/trimmed} contains
+ * the revision of the last message that was removed.
  *
  * <p>Thread-safe. A topic object costs nothing to create or to keep.
  *

@@ -44,8 +44,13 @@ record ConfigContent(NavigableMap<Bytes, Bytes> values) implements ConfigValues 
    * @throws RuntimeException if it is not valid
    */
   <T> T readBy(ConfigReader<T> reader) {
+    return read(this, reader);
+  }
+
+  /** Like {@link #readBy}, for any values. */
+  static <T> T read(ConfigValues values, ConfigReader<T> reader) {
     try {
-      return Objects.requireNonNull(reader.read(this), "the reader returned null");
+      return Objects.requireNonNull(reader.read(values), "the reader returned null");
     } catch (Error e) {
       throw new IllegalStateException(e.toString(), e);
     }

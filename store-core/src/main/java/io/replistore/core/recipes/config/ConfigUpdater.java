@@ -4,6 +4,7 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigEdit;
 import io.replistore.api.config.ConfigReader;
@@ -15,9 +16,9 @@ import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.GuardFailedException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
-import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.api.view.LiveView;
 import io.replistore.core.recipes.request.ConflictRetry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,52 +26,90 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Writes validated changes. A change is only committed if nothing below the prefix has changed
- * since the configuration was read and validated. This is a condition on the modRevision of all
- * keys below the prefix. It does not detect deleted keys, so every change also puts the key that
- * equals the prefix.
+ * Writes validated changes. A change is only committed if the values that the edit or the reader
+ * has used are unchanged. The reader depends only on what it reads, so it would then accept the
+ * content at the time of the commit, with the same result.
+ *
+ * <p>If they have listed the names, or used too many for one transaction, the condition is on the
+ * modRevision of all keys below the prefix, as it always is before version 0.3.0. That does not
+ * detect deleted keys, so every change also puts the key that equals the prefix.
  */
-record ConfigUpdater<T>(ReplicatedStore store, Bytes prefix, ConfigReader<T> reader) {
-  private static final int ATTEMPTS_MAX = 20;
+record ConfigUpdater<T>(
+    ReplicatedStore store,
+    Bytes prefix,
+    ConfigReader<T> reader,
+    LiveView view,
+    StoreLimits limits) {
+  /** How often the edit may run. Attempts that only repeat the validation do not count. */
+  private static final int EDITS_MAX = 20;
 
   ConfigVersion<T> make(Consumer<ConfigEdit> change) {
     ConflictRetry retry = ConflictRetry.ofTransactions(LockSupport::parkNanos);
-    for (int attempt = 1; ; attempt++) {
-      RangeResult before = store.kv().range(KeyRange.prefix(prefix));
-      Edit edit = new Edit(ConfigContent.of(prefix, before.keyValues()));
-      change.accept(edit);
-      T value = checked(edit.content.with(edit.edits));
-      Optional<Revision> made = commit(edit, before.revision());
+    Edit edit = null;
+    int edits = 0;
+    for (int attempt = 1; attempt <= ConflictRetry.ATTEMPTS_MAX; attempt++) {
+      if (attempt > 1) {
+        retry.pause();
+      }
+      StoredValues stored = StoredValues.read(store, prefix, view);
+      if (edit == null || isOutdated(edit, stored)) {
+        if (edits++ == EDITS_MAX) {
+          throw new ConflictException(attempt - 1);
+        }
+        edit = new Edit(stored, new ReadSet(limits.txnOpsMax()));
+        change.accept(edit);
+      }
+      ReadSet used = new ReadSet(limits.txnOpsMax());
+      used.addAll(edit.used);
+      T value = checked(used.recording(stored.content(), new TreeMap<>(edit.edits)));
+      Optional<Revision> made = commit(edit, unchanged(used, stored, edit.guards.size()));
       if (made.isPresent()) {
         return new ConfigVersion<>(value, made.get());
       }
-      if (attempt == ATTEMPTS_MAX) {
-        throw new ConflictException(attempt);
-      }
-      retry.pause();
     }
+    throw new ConflictException(ConflictRetry.ATTEMPTS_MAX);
   }
 
-  private T checked(ConfigContent content) {
+  /** Whether a value that {@code edit} has read or written is different in {@code now}. */
+  private boolean isOutdated(Edit edit, StoredValues now) {
+    return edit.used.isAll()
+        || edit.used.names().stream()
+            .map(prefix::concat)
+            .anyMatch(key -> !now.modRevision(key).equals(edit.stored.modRevision(key)));
+  }
+
+  private T checked(ConfigValues values) {
     try {
-      return content.readBy(reader);
+      return ConfigContent.read(values, reader);
     } catch (RuntimeException e) {
       throw new ConfigRejectedException(e);
     }
   }
 
-  /**
-   * Commits a change, and returns its revision; empty if the configuration was changed since {@code
-   * read}.
-   */
-  private Optional<Revision> commit(Edit edit, Revision read) {
+  /** The conditions that the values in {@code used} are still as in {@code stored}. */
+  private List<Compare> unchanged(ReadSet used, StoredValues stored, int guards) {
+    List<Bytes> keys = used.names().stream().map(prefix::concat).toList();
+    if (used.isAll()
+        || keys.size() + 2 * guards > limits.txnOpsMax() // the guards are evaluated twice
+        || keys.stream().anyMatch(key -> key.length() > limits.keyBytesMax())) {
+      return List.of(
+          Compare.modRevision(KeyRange.prefix(prefix)).isLessThan(stored.revision().next()));
+    }
+    return keys.stream()
+        .map(key -> Compare.modRevision(key).isEqualTo(stored.modRevision(key)))
+        .toList();
+  }
+
+  /** Commits a change, and returns its revision; empty if {@code unchanged} does not hold. */
+  private Optional<Revision> commit(Edit edit, List<Compare> unchanged) {
     Compare[] guards = edit.guards.toArray(Compare[]::new);
     List<Compare> conditions = new ArrayList<>(edit.guards);
-    conditions.add(Compare.modRevision(KeyRange.prefix(prefix)).isLessThan(read.next()));
+    conditions.addAll(unchanged);
     TxnResult result =
         store
             .txn()
@@ -89,37 +128,39 @@ record ConfigUpdater<T>(ReplicatedStore store, Bytes prefix, ConfigReader<T> rea
 
   /** Collects the edits of one change. Not thread-safe. */
   private static final class Edit implements ConfigEdit {
-    private final ConfigContent content;
+    private final StoredValues stored;
+    private final ReadSet used;
     private final Map<Bytes, Optional<Bytes>> edits = new LinkedHashMap<>();
     private final List<Compare> guards = new ArrayList<>();
 
-    Edit(ConfigContent content) {
-      this.content = content;
+    Edit(StoredValues stored, ReadSet used) {
+      this.stored = stored;
+      this.used = used;
     }
 
     @Override
     public ConfigValues values() {
-      return content;
+      return used.recording(stored.content(), Map.of());
     }
 
     @Override
     public ConfigEdit put(String name, Bytes value) {
-      edits.put(encoded(name), Optional.of(value));
-      return this;
+      return set(name, Optional.of(value));
     }
 
     @Override
     public ConfigEdit delete(String name) {
-      edits.put(encoded(name), Optional.empty());
-      return this;
+      return set(name, Optional.empty());
     }
 
-    private static Bytes encoded(String name) {
+    private ConfigEdit set(String name, Optional<Bytes> value) {
       Bytes encoded = Codec.utf8().encode(name);
       if (encoded.isEmpty()) {
         throw new EmptyKeyException();
       }
-      return encoded;
+      used.add(encoded);
+      edits.put(encoded, value);
+      return this;
     }
 
     @Override

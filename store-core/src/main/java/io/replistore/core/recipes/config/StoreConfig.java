@@ -78,7 +78,6 @@ public final class StoreConfig<T> implements ConfigView<T> {
     }
     this.prefix = prefix;
     this.reader = Objects.requireNonNull(reader, "reader");
-    this.updater = new ConfigUpdater<>(store, prefix, reader);
     this.fallbacks = new Fallbacks(store, prefix, context.ticker());
     this.lastValid = new LastValid<>(store.kv(), prefix, reader, fallbacks);
     this.monitored = monitored;
@@ -89,6 +88,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
     this.view = store.watch().view(range, o -> o.entriesMax(ENTRIES_MAX).bytesMax(BYTES_MAX));
+    this.updater = new ConfigUpdater<>(store, prefix, reader, view, context.limits());
     monitored.add(this);
     view.addListener(new Following());
   }

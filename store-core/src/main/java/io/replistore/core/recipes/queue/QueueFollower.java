@@ -9,6 +9,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.api.watch.WatchHandler;
 import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watcher;
+import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.recipes.queue.QueueWaiter.ConsumerStep;
 import io.replistore.core.recipes.request.BlockingWaits;
 import io.replistore.core.recipes.request.RequestTimeouts;
@@ -17,6 +18,7 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -27,11 +29,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link QueueMonitor} of a queue up to date for all consumers in this process. The first
- * thread that needs the queue lists it, and one watcher follows from there. If the queue is larger
- * than the index, it is listed again when the known items are used up. The follower ends when all
- * consumers are closed and all their claims are completed or released.
+ * thread that needs the queue lists its head, and one watcher follows from there. When the known
+ * items are used up, it is listed again, further each time. The follower ends when all consumers
+ * are closed and all their claims are completed or released.
  */
 final class QueueFollower {
+  /** How many items the first listing looks for, which may be for a single one. */
+  private static final int FIRST_LISTING_ITEMS = 64;
+
+  /** Each listing also reads all claims and starts a watcher, so a busy consumer needs few. */
+  private static final int LISTING_GROWTH = 4;
+
   private final QueueStorage storage;
   private final ReplicatedStore store;
   private final Consumer<QueueFollower> onEnd;
@@ -229,7 +237,7 @@ final class QueueFollower {
     QueueScan begun = unfinished;
     unfinished = null; // start over after a failure
     try {
-      QueueScan current = begun == null ? new QueueScan(storage, newest(timing)) : begun;
+      QueueScan current = begun == null ? newScan(newest(timing)) : begun;
       if (current.resume(
           timing.next().map(time -> BlockingWaits.deadline(time, storage.ticker())))) {
         follow(current.index(), current.revision());
@@ -243,6 +251,13 @@ final class QueueFollower {
       }
       throw new UnavailableException("the queue was compacted while it was read", e);
     }
+  }
+
+  private QueueScan newScan(Revision revision) {
+    // The cast saturates, and the capacity of the index is the upper limit.
+    int wanted = (int) (FIRST_LISTING_ITEMS * Math.pow(LISTING_GROWTH, (double) reads));
+    Optional<Item> lastTaken = monitor.get(monitor.index()::lastTaken);
+    return new QueueScan(storage, revision, wanted, lastTaken.orElse(null));
   }
 
   private Revision newest(RequestTimeouts timing) {

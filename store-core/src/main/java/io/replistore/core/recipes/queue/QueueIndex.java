@@ -4,9 +4,11 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.watch.Event;
+import io.replistore.core.recipes.request.RevisionStamps;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -33,8 +35,11 @@ final class QueueIndex {
   /** The items that can be claimed, in their order. */
   private TreeSet<Item> free;
 
-  /** The first item that exceeded the capacity; null if all fit. */
+  /** The position from which items are unknown; null if all are known. */
   private @Nullable Item firstLeftOut;
+
+  /** The last in order of all items that this process has ever reserved. */
+  private @Nullable Item lastTaken;
 
   /** The items reserved by a consumer of this process that is about to claim them. */
   private final Set<String> inHand = new HashSet<>();
@@ -107,15 +112,37 @@ final class QueueIndex {
   }
 
   /**
-   * Whether the item of {@code key}, and every item with a higher key, exceeds the capacity. Never
-   * true if only revisions determine the order, which is then not key order.
+   * The later of {@code other} and the last claimable item; null if fewer than {@code count} are
+   * claimable and there is space for more.
    */
-  boolean isBeyondSpace(Bytes key) {
-    if (firstLeftOut == null || keys.part(key) != QueueKeys.Part.ITEM) {
+  @Nullable Item lastOnceThereAre(int count, @Nullable Item other) {
+    return free.size() < Math.min(count, freeMax) ? null : later(free.last(), other);
+  }
+
+  /**
+   * Ends a listing before {@code entry}, if neither it nor any higher key can be an item that is
+   * wanted: one that fits the capacity and does not come after {@code lastWanted}.
+   */
+  boolean endBefore(KeyValue entry, @Nullable Item lastWanted) {
+    if (lastWanted == null || keys.part(entry.key()) != QueueKeys.Part.ITEM) {
       return false;
     }
-    String mark = keys.mark(key);
-    return order.fits(mark) && order.prefix(mark).compareTo(order.prefix(firstLeftOut.mark())) > 0;
+    String mark = keys.mark(entry.key());
+    if (!order.fits(mark)) {
+      return false;
+    }
+    String prefix = order.prefix(mark);
+    Revision after = RevisionStamps.createdAfter(entry, mark.substring(prefix.length()));
+    Item earliestUnread = new Item(prefix, after.next(), ItemOrder.ALWAYS_DUE, 0);
+    if (firstLeftOut != null && inOrder.compare(earliestUnread, firstLeftOut) > 0) {
+      return true;
+    }
+    if (inOrder.compare(earliestUnread, lastWanted) <= 0) {
+      return false;
+    }
+    firstLeftOut = earliestUnread;
+    List.copyOf(free.tailSet(earliestUnread)).forEach(item -> forget(item.mark()));
+    return true;
   }
 
   void apply(Event event, long nanos) {
@@ -221,8 +248,20 @@ final class QueueIndex {
 
   /** Reserves an item, hiding it from this process's other consumers until it is given back. */
   void take(String mark) {
+    Item item = items.get(mark);
+    if (item != null) {
+      lastTaken = later(item, lastTaken);
+    }
     inHand.add(mark);
     update(mark);
+  }
+
+  Optional<Item> lastTaken() {
+    return Optional.ofNullable(lastTaken);
+  }
+
+  private Item later(Item item, @Nullable Item other) {
+    return other == null || inOrder.compare(item, other) > 0 ? item : other;
   }
 
   boolean isAnyInHand() {

@@ -19,6 +19,8 @@ import java.util.List;
  *   .../value/MARK       the payload of the item
  * </pre>
  *
+ * <p>A mark is the prefix of its {@link ItemOrder}, a revision stamp and a nonce.
+ *
  * <p>Consumers watch the claims, the items and the line, which are adjacent, but not the values.
  */
 record QueueKeys(RecipeKeys keys) {

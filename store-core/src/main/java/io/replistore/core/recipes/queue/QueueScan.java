@@ -3,13 +3,15 @@ package io.replistore.core.recipes.queue;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
+import io.replistore.core.recipes.queue.QueueIndex.Item;
 import io.replistore.core.time.Deadline;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A listing of a queue at one revision. With millions of items it can outlast a call's timeout; the
+ * A listing of the head of a queue at one revision. A long one can outlast a call's timeout; the
  * next call then resumes it. Not thread-safe.
  */
 final class QueueScan {
@@ -18,9 +20,21 @@ final class QueueScan {
   private final QueueIndex index;
   private final long nanos;
   private final Iterator<KeyValue> entries;
+  private final int wanted;
+  private final @Nullable Item lastTaken;
 
-  /** Does not read yet. */
-  QueueScan(QueueStorage storage, Revision revision) {
+  /** The listing continues until it has all items up to this one; null until there are enough. */
+  private @Nullable Item lastWanted;
+
+  /**
+   * Does not read yet.
+   *
+   * @param wanted how many claimable items are enough
+   * @param lastTaken listed in any case, so that a lost claim can be told from a completed one
+   */
+  QueueScan(QueueStorage storage, Revision revision, int wanted, @Nullable Item lastTaken) {
+    this.wanted = wanted;
+    this.lastTaken = lastTaken;
     this.storage = storage;
     this.revision = revision;
     this.index = storage.newIndex();
@@ -28,9 +42,16 @@ final class QueueScan {
     QueueKeys keys = storage.keys();
     this.entries =
         Stream.concat(
-                stream(keys.claimsAndItems()).takeWhile(entry -> !index.isBeyondSpace(entry.key())),
+                stream(keys.claimsAndItems()).takeWhile(entry -> !isEnd(entry)),
                 stream(keys.line()))
             .iterator();
+  }
+
+  private boolean isEnd(KeyValue next) {
+    if (lastWanted == null) {
+      lastWanted = index.lastOnceThereAre(wanted, lastTaken);
+    }
+    return index.endBefore(next, lastWanted);
   }
 
   private Stream<KeyValue> stream(KeyRange range) {

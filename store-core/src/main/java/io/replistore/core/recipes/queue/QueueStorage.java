@@ -20,6 +20,7 @@ import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.request.EventWait;
 import io.replistore.core.recipes.request.Nonces;
+import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
@@ -95,7 +96,7 @@ public final class QueueStorage {
   /** Adds an item whose mark starts with {@code prefix}. */
   Revision add(String prefix, Bytes value) {
     sessions.checkPermitted("add");
-    String mark = prefix + Nonces.next();
+    String mark = prefix + RevisionStamps.next(store()) + Nonces.next();
     try {
       return options.sizeMax() == QueueOptions.UNLIMITED
           ? put(mark, value).commit().revision()

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.registry;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
@@ -12,10 +13,9 @@ import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.view.DiffableSnapshot;
 import io.replistore.core.threads.ListenerCall;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,18 +28,10 @@ final class InstancesView implements ServiceView {
   private final InstanceKeys keys;
   private final InstanceCodec codec;
 
-  /** The instances of the last revision that was asked for. */
-  private volatile Decoded decoded = new Decoded(Revision.ZERO, Map.of(), List.of());
+  /** The instances of the last snapshot that was asked for. */
+  private volatile @Nullable Decoded decoded;
 
-  /**
-   * The content of a view at {@code revision}.
-   *
-   * @param entries the decoded entries, cached so that only changed ones are decoded again
-   */
-  private record Decoded(
-      Revision revision,
-      Map<KeyValue, Optional<ServiceInstance>> entries,
-      List<ServiceInstance> instances) {}
+  private record Decoded(ViewSnapshot snapshot, InstanceList instances) {}
 
   InstancesView(String service, LiveView view, InstanceKeys keys) {
     this.service = service;
@@ -57,21 +49,34 @@ final class InstancesView implements ServiceView {
   public List<ServiceInstance> instances() {
     ViewSnapshot snapshot = view.snapshot();
     Decoded known = decoded;
-    if (!known.revision().equals(snapshot.revision())) {
-      known = decode(snapshot, known.entries());
+    if (known == null || !known.snapshot().revision().equals(snapshot.revision())) {
+      known = new Decoded(snapshot, decode(snapshot, known));
       decoded = known;
     }
     return known.instances();
   }
 
-  private Decoded decode(ViewSnapshot snapshot, Map<KeyValue, Optional<ServiceInstance>> known) {
-    Map<KeyValue, Optional<ServiceInstance>> entries = new LinkedHashMap<>();
-    for (KeyValue entry : snapshot) {
-      Optional<ServiceInstance> instance = known.get(entry);
-      entries.put(entry, instance == null ? codec.decodeOrWarn(entry) : instance);
+  /** Decodes only the entries that differ from {@code known}. */
+  private InstanceList decode(ViewSnapshot snapshot, @Nullable Decoded known) {
+    InstanceList list = InstanceList.EMPTY;
+    if (known != null && snapshot instanceof DiffableSnapshot diffable) {
+      list = known.instances();
+      for (ViewChange change : diffable.changesFrom(known.snapshot())) {
+        list = with(list, change.key(), snapshot.get(change.key()));
+      }
+    } else {
+      for (KeyValue entry : snapshot) {
+        list = with(list, entry.key(), Optional.of(entry));
+      }
     }
-    return new Decoded(
-        snapshot.revision(), entries, entries.values().stream().flatMap(Optional::stream).toList());
+    return list;
+  }
+
+  private InstanceList with(InstanceList list, Bytes key, Optional<KeyValue> entry) {
+    return entry
+        .flatMap(codec::decodeOrWarn)
+        .map(instance -> list.with(key, instance))
+        .orElseGet(() -> list.without(key));
   }
 
   @Override

@@ -7,10 +7,13 @@ import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.view.LiveView;
+import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.view.DiffableSnapshot;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Spliterator;
@@ -95,7 +98,14 @@ record NamespacedView(LiveView view, KeyRange range, KeyPrefix prefix) implement
    * A snapshot with the keys of a namespace, on top of one with whole keys, all of which are in the
    * namespace.
    */
-  private record NamespacedSnapshot(ViewSnapshot whole, KeyPrefix prefix) implements ViewSnapshot {
+  private record NamespacedSnapshot(ViewSnapshot whole, KeyPrefix prefix)
+      implements DiffableSnapshot {
+    @Override
+    public List<ViewChange> changesFrom(ViewSnapshot other) {
+      return ((DiffableSnapshot) whole)
+          .changesFrom(((NamespacedSnapshot) other).whole).stream().map(prefix::own).toList();
+    }
+
     @Override
     public Revision revision() {
       return whole.revision();

@@ -13,6 +13,7 @@ import io.replistore.api.topic.TopicListener;
 import io.replistore.api.topic.TopicOptions;
 import io.replistore.api.topic.TopicStart;
 import io.replistore.api.topic.TopicSubscription;
+import io.replistore.core.recipes.request.RevisionStamps;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
 import java.util.ArrayList;
@@ -71,9 +72,10 @@ public final class StoreTopic<T> implements Topic<T> {
     List<Bytes> values = new ArrayList<>(messages.size());
     messages.forEach(message -> values.add(codec.encode(message)));
     long first = numbers.getAndAdd(values.size());
+    String stamp = RevisionStamps.next(store);
     List<Op> puts = new ArrayList<>(values.size());
     for (int i = 0; i < values.size(); i++) {
-      puts.add(Op.put(keys.message(publisher, first + i), values.get(i)));
+      puts.add(Op.put(keys.message(stamp, publisher, first + i), values.get(i)));
     }
     Revision revision = commit(puts);
     retention.onPublished(values.size(), revision);

@@ -2,6 +2,9 @@ package io.replistore.core.recipes.topic;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.core.recipes.request.RevisionStamps;
 import java.util.HexFormat;
 
 /**
@@ -15,14 +18,22 @@ record TopicKeys(Bytes directory) {
   }
 
   /**
-   * The key of a message. One publisher's keys sort by number.
+   * The key of a message. The keys of one revision sort by number.
    *
+   * @param stamp from {@link RevisionStamps}
    * @param publisher a random publisher ID
    */
-  Bytes message(long publisher, long number) {
+  Bytes message(String stamp, long publisher, long number) {
     HexFormat hex = HexFormat.of();
     return directory.concat(
-        Bytes.utf8("m/" + hex.toHexDigits(publisher) + "-" + hex.toHexDigits(number)));
+        Bytes.utf8("m/" + stamp + hex.toHexDigits(publisher) + "-" + hex.toHexDigits(number)));
+  }
+
+  /** The revision after which {@code message} and those with higher keys were published. */
+  Revision createdAfter(KeyValue message) {
+    Bytes key = message.key();
+    return RevisionStamps.createdAfter(
+        message, key.slice(messages().start().length(), key.length()).utf8());
   }
 
   /** The key that holds the revision of the last removed message. */

@@ -16,11 +16,7 @@ import io.replistore.core.time.Nanos;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -33,13 +29,14 @@ import org.slf4j.LoggerFactory;
 final class TopicRetention {
   private static final Logger log = LoggerFactory.getLogger(TopicRetention.class);
 
-  private static final Comparator<KeyValue> BY_AGE = Comparator.comparing(KeyValue::createRevision);
-
-  /** The number of messages from this publisher between checks, for a topic of ordinary size. */
+  /** The number of messages from this publisher between checks. */
   private static final int CHECK_INTERVAL = 32;
 
-  /** The number of checks per full turnover of a large topic. */
+  /** The number of checks per full turnover of a large topic that has to be scanned. */
   private static final int CHECKS_PER_TOPIC = 100;
+
+  /** How many keys a check reads at first. It reads more if all of them have expired. */
+  private static final int FIRST_KEYS = 2 * CHECK_INTERVAL;
 
   /**
    * How many messages one transaction removes. It has one more operation, which records the
@@ -64,8 +61,11 @@ final class TopicRetention {
 
   private int unseen;
 
+  /** Whether the last check had to read all keys, as it does for those of older versions. */
+  private boolean hasScanned;
+
   /**
-   * Whether to check after the first message. One instance in {@link #checkInterval} does, because
+   * Whether to check after the first message. One instance in {@link #scanInterval} does, because
    * an application may create a new one for each message.
    */
   private boolean checksAtFirst;
@@ -81,7 +81,7 @@ final class TopicRetention {
     this.ticker = context.ticker();
     this.ages = context.ages();
     this.stepMax = Math.max(1, Math.min(STEP_MESSAGES_MAX, context.limits().txnOpsMax() - 1));
-    this.checksAtFirst = ThreadLocalRandom.current().nextInt(checkInterval()) == 0;
+    this.checksAtFirst = ThreadLocalRandom.current().nextInt(scanInterval()) == 0;
     this.nextByAgeNanos = ticker.nanos();
   }
 
@@ -90,10 +90,13 @@ final class TopicRetention {
     return stepMax;
   }
 
-  /**
-   * After how many messages to check. Each check reads all keys, so it is rare if they are many.
-   */
+  /** After how many messages to check. */
   private int checkInterval() {
+    return hasScanned ? scanInterval() : Math.min(options.messagesMax(), CHECK_INTERVAL);
+  }
+
+  /** A check that reads all keys is rare if they are many. */
+  private int scanInterval() {
     int messages = options.messagesMax();
     return Math.min(messages, Math.max(CHECK_INTERVAL, messages / CHECKS_PER_TOPIC));
   }
@@ -169,32 +172,28 @@ final class TopicRetention {
   }
 
   private int expiredMax() {
-    return Math.max(STEPS_MAX * stepMax, 2 * checkInterval());
+    return Math.max(STEPS_MAX * stepMax, 2 * scanInterval());
   }
 
   /** The oldest messages that must be removed, up to the limit of one check. */
   private List<KeyValue> expired(Revision outdated) {
     int expiredMax = expiredMax();
-    // A max-heap: the newest is evicted when an older one is found. One extra entry shows whether
-    // the last revision is complete.
-    Queue<KeyValue> oldest = new PriorityQueue<>(BY_AGE.reversed());
-    long count = 0;
-    Iterator<KeyValue> messages =
-        store.kv().stream(keys.messages(), o -> o.serializable().keysOnly()).iterator();
-    for (; messages.hasNext(); count++) {
-      oldest.add(messages.next());
-      if (oldest.size() > expiredMax + 1) {
-        oldest.remove();
+    for (int limit = FIRST_KEYS; limit <= 8 * expiredMax; limit *= 4) {
+      OldestMessages oldest = OldestMessages.read(store, keys, limit).orElse(null);
+      if (oldest == null) {
+        break;
+      }
+      int end = Math.min(expiredMax, oldest.expired(options.messagesMax(), outdated));
+      if (end < oldest.messages().size() || end == oldest.count()) {
+        hasScanned = false;
+        return oldest.messages().subList(0, whole(oldest.messages(), end));
       }
     }
-    List<KeyValue> found = oldest.stream().sorted(BY_AGE).toList();
-    long excess = count - options.messagesMax();
-    int end = 0;
-    while (end < Math.min(expiredMax, found.size())
-        && (end < excess || !found.get(end).createRevision().isAfter(outdated))) {
-      end++;
-    }
-    return found.subList(0, whole(found, end));
+    hasScanned = true;
+    // One extra message shows whether the last revision is complete.
+    OldestMessages oldest = OldestMessages.scan(store, keys, expiredMax + 1);
+    int end = Math.min(expiredMax, oldest.expired(options.messagesMax(), outdated));
+    return oldest.messages().subList(0, whole(oldest.messages(), end));
   }
 
   /**

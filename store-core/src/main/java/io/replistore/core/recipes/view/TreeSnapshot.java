@@ -4,10 +4,12 @@ import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
+import io.replistore.api.view.ViewChange;
 import io.replistore.api.view.ViewSnapshot;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Spliterator;
@@ -17,8 +19,13 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A tree and the revision that it shows. */
-record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements ViewSnapshot {
+record TreeSnapshot(@Nullable EntryTree tree, Revision revision) implements DiffableSnapshot {
   static final TreeSnapshot EMPTY = new TreeSnapshot(null, Revision.ZERO);
+
+  @Override
+  public List<ViewChange> changesFrom(ViewSnapshot other) {
+    return TreeDifference.between(((TreeSnapshot) other).tree, tree);
+  }
 
   @Override
   public int size() {

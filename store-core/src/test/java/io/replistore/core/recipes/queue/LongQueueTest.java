@@ -184,7 +184,15 @@ class LongQueueTest extends QueueFixture {
         };
     QueueStorage slow = storageOver(reading(stream -> stream.peek(slowly)), ItemOrder.FIFO);
     QueueConsumer reader = new StoreQueue.Fifo(slow).consumer();
-    addMany();
+    for (int i = 0; i < MANY; i++) { // without stamps, so that all have to be read
+      String mark = "old " + i;
+      store
+          .txn()
+          .then(
+              Op.put(slow.keys().item(mark), Bytes.empty()),
+              Op.put(slow.keys().value(mark), Bytes.utf8("item " + i)))
+          .commit();
+    }
 
     assertThat(reader.take(Duration.ofSeconds(4))).isEmpty();
     assertThat(reader.take(Duration.ofSeconds(4)).map(Claim::utf8)).contains("item 0");
