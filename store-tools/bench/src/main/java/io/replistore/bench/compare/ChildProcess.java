@@ -2,7 +2,6 @@ package io.replistore.bench.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -35,18 +34,27 @@ final class ChildProcess implements AutoCloseable {
    * Starts a class that exits when stdin closes, with this process's JVM, options and classpath.
    */
   static ChildProcess java(Class<?> main, List<String> args) throws IOException {
+    return interactive(javaCommand(List.of(), main, args));
+  }
+
+  /** Starts a program that responds to lines on stdin, and exits when stdin closes. */
+  static ChildProcess interactive(List<String> command) throws IOException {
     return new ChildProcess(
-        new ProcessBuilder(javaCommand(List.of(), main, args))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start(),
-        true);
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start(), true);
   }
 
   /** The command to run a class with this process's JVM and classpath, and additional options. */
   static List<String> javaCommand(List<String> jvmOptions, Class<?> main, List<String> args) {
+    List<String> all = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    all.addAll(jvmOptions);
+    return javaCommandWithOnly(all, main, args);
+  }
+
+  /** The same without this process's options. */
+  static List<String> javaCommandWithOnly(
+      List<String> jvmOptions, Class<?> main, List<String> args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     command.addAll(jvmOptions);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(args);
@@ -57,12 +65,25 @@ final class ChildProcess implements AutoCloseable {
     return process.toHandle();
   }
 
-  BufferedWriter input() {
-    return process.outputWriter(UTF_8);
+  void send(String line) throws IOException {
+    BufferedWriter input = process.outputWriter(UTF_8);
+    input.write(line);
+    input.newLine();
+    input.flush();
   }
 
-  BufferedReader output() {
-    return process.inputReader(UTF_8);
+  /** The next line of its output. */
+  String receive() throws IOException {
+    String line = process.inputReader(UTF_8).readLine();
+    if (line == null) {
+      throw new IOException("its process exited; see the output above");
+    }
+    return line;
+  }
+
+  String query(String line) throws IOException {
+    send(line);
+    return receive();
   }
 
   void kill() throws InterruptedException {

@@ -51,6 +51,10 @@ interface Client extends AutoCloseable {
   /** Kills the leader's process, which must not be this one. */
   void killLeader() throws Exception;
 
+  default Maintained maintenance() {
+    throw new UnsupportedOperationException("maintenance");
+  }
+
   /** The processes that hold the data. */
   List<ProcessHandle> processes();
 

@@ -1,5 +1,6 @@
 package io.replistore.bench.compare;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,18 +15,30 @@ import java.util.stream.Collectors;
  * ./mvnw -q -pl store-tools/bench -am compile exec:exec -Dcompare="WRITES READS rounds=3"
  * }</pre>
  *
- * <p>{@code ALL} stands for every table of {@link Table}, and {@code DOCS} writes the latest
- * results into the documentation: {@code -Dcompare="ALL DOCS"} regenerates everything.
+ * <p>The tables are those of {@link Table}, {@code FOOTPRINT} and {@code OPEN_LOOP}; {@code ALL}
+ * stands for all of them. {@code DOCS} writes the latest results into the documentation: {@code
+ * -Dcompare="ALL DOCS"} regenerates everything.
  *
  * <p>Options and their defaults: {@code settle=5000}, the milliseconds per workload in the warm-up
- * rounds, which repeat until throughput stops rising; then {@code rounds=3} with {@code warmUp=500}
- * and {@code time=2000}, the milliseconds of each run; {@code targets=}, a comma-separated subset
- * of the table's targets.
+ * turns, which repeat until throughput stops rising, at most {@code turns=24} times; then {@code
+ * rounds=3} with {@code warmUp=500} and {@code time=2000}, the milliseconds of each run; {@code
+ * targets=}, a comma-separated subset of the table's targets. With a table's name as its prefix, as
+ * in {@code READS.turns=3}, an option applies to that table only.
+ *
+ * <p>The other two tables take only options with their prefix: {@code FOOTPRINT.settle=35000} and
+ * {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=5000} and {@code OPEN_LOOP.time=15000}.
  *
  * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
 public final class Compare {
-  private Compare() {}
+  private final Results results = new Results(Path.of("target", "compare"));
+  private final Map<String, String> options;
+  private final Comparison comparison;
+
+  private Compare(Map<String, String> options, Comparison comparison) {
+    this.options = options;
+    this.comparison = comparison;
+  }
 
   public static void main(String[] args) throws Exception {
     Map<String, String> options =
@@ -33,40 +46,72 @@ public final class Compare {
             .filter(word -> word.contains("="))
             .map(word -> word.split("=", 2))
             .collect(Collectors.toMap(word -> word[0], word -> word[1]));
-    Results results = new Results(Path.of("target", "compare"));
-    for (String word : args) {
-      if (word.equals("DOCS")) {
-        Document.write(Path.of("../.."), results);
-      } else if (!word.contains("=")) {
-        for (Table table :
-            word.equals("ALL") ? Table.values() : new Table[] {Table.valueOf(word)}) {
-          results.save(table, measure(table, options));
-          System.out.println(Report.markdown(table, results.load(table)));
+    try (Comparison comparison = new Comparison()) {
+      Compare compare = new Compare(options, comparison);
+      for (String word : args) {
+        if (!word.contains("=")) {
+          compare.run(word);
         }
       }
     }
+    System.exit(0); // third-party clients leave threads running
   }
 
-  private static List<Measurement> measure(Table table, Map<String, String> options)
-      throws Exception {
-    List<Target> targets =
-        Arrays.stream(options.getOrDefault("targets", table.targetNames()).split(",", -1))
+  private void run(String word) throws Exception {
+    switch (word) {
+      case "DOCS" -> Document.write(Path.of("../.."), results);
+      case "ALL" -> {
+        for (Table table : Table.values()) {
+          measure(table);
+        }
+        run(FootprintTable.NAME);
+        run(OpenLoopTable.NAME);
+      }
+      case FootprintTable.NAME -> {
+        comparison.select(List.of());
+        save(word, FootprintTable.measure(own(word, "settle", 35_000), own(word, "time", 15_000)));
+      }
+      case OpenLoopTable.NAME -> {
+        comparison.select(List.of());
+        save(word, OpenLoopTable.measure(own(word, "settle", 5_000), own(word, "time", 15_000)));
+      }
+      default -> measure(Table.valueOf(word));
+    }
+  }
+
+  private void save(String table, String markdown) throws IOException {
+    results.saveMarkdown(table, markdown);
+    System.out.println(markdown);
+  }
+
+  private void measure(Table table) throws IOException, InterruptedException {
+    comparison.select(
+        Arrays.stream(option(table, "targets", table.targetNames()).split(",", -1))
             .map(Target::valueOf)
             .filter(Target::available)
-            .toList();
-    long settle = Long.parseLong(options.getOrDefault("settle", "5000"));
-    long warmUp = Long.parseLong(options.getOrDefault("warmUp", "500"));
-    long time = Long.parseLong(options.getOrDefault("time", "2000"));
-    long rounds = Long.parseLong(options.getOrDefault("rounds", "3"));
-    List<Measurement> measurements = new ArrayList<>();
-    try (Comparison comparison = new Comparison(table, targets)) {
-      if (settle > 0) {
-        comparison.warmUp(settle);
-      }
-      for (int i = 0; i < rounds; i++) {
-        measurements.addAll(comparison.round(warmUp, time));
-      }
+            .toList());
+    long settle = number(table, "settle", 5_000);
+    if (settle > 0) {
+      comparison.warmUp(table, settle, number(table, "turns", 24));
     }
-    return measurements;
+    List<Measurement> measurements = new ArrayList<>();
+    for (long round = number(table, "rounds", 3); round > 0; round--) {
+      measurements.addAll(
+          comparison.round(table, number(table, "warmUp", 500), number(table, "time", 2_000)));
+    }
+    results.save(table, measurements);
+    System.out.println(Report.markdown(table, measurements));
+  }
+
+  private String option(Table table, String name, String otherwise) {
+    return options.getOrDefault(table + "." + name, options.getOrDefault(name, otherwise));
+  }
+
+  private long number(Table table, String name, long otherwise) {
+    return Long.parseLong(option(table, name, Long.toString(otherwise)));
+  }
+
+  private long own(String table, String name, long otherwise) {
+    return Long.parseLong(options.getOrDefault(table + "." + name, Long.toString(otherwise)));
   }
 }

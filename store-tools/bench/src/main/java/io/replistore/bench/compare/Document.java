@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,8 @@ final class Document {
   private Document() {}
 
   /**
-   * Replaces the tables that have results; {@code root} is the project root. The performance page
-   * and its chart are written only if all of their results exist.
+   * Replaces the tables that have results; {@code root} is the project root. The throughput table
+   * of the performance page and its chart are written only if all of their results exist.
    */
   static void write(Path root, Results results) throws IOException {
     Path all = root.resolve("store-tools/bench/RESULTS.md");
@@ -36,25 +37,50 @@ final class Document {
     }
     Files.writeString(all, text);
 
+    Path page = root.resolve("docs/reference/performance.md");
+    for (String table : List.of(FootprintTable.NAME, OpenLoopTable.NAME)) {
+      Optional<String> markdown = results.loadMarkdown(table);
+      if (markdown.isPresent()) {
+        rewrite(page, table, markdown.get());
+      }
+    }
+    List<Measurement> single = results.load(Table.SINGLE_CLIENT);
+    if (!single.isEmpty()) {
+      rewrite(
+          page,
+          Table.SINGLE_CLIENT.name(),
+          beside(
+              "one client, x ZooKeeper | on the leader | on a follower",
+              ratios(single, Target.LEADER, Target.ZOOKEEPER),
+              ratios(single, Target.FOLLOWER, Target.ZOOKEEPER)));
+    }
+
+    List<Measurement> charted = new ArrayList<>();
     for (Table table : IN_CHART) {
-      if (results.load(table).isEmpty()) {
+      if (!charted.addAll(results.load(table))) {
         return;
       }
     }
-    Map<String, Double> timesEtcd = ratios(results, Target.ETCD);
-    Path page = root.resolve("docs/reference/performance.md");
-    String beside = beside(timesEtcd, ratios(results, Target.ZOOKEEPER));
-    Files.writeString(page, replace(Files.readString(page), "BESIDE", beside));
+    Map<String, Double> timesEtcd = ratios(charted, Target.LEADER, Target.ETCD);
+    rewrite(
+        page,
+        "BESIDE",
+        beside(
+            "throughput on the leader | x etcd | x ZooKeeper",
+            timesEtcd,
+            ratios(charted, Target.LEADER, Target.ZOOKEEPER)));
     Files.writeString(root.resolve("docs/reference/performance.svg"), Chart.svg(timesEtcd));
   }
 
-  private static String beside(Map<String, Double> timesEtcd, Map<String, Double> timesZooKeeper) {
-    StringBuilder table =
-        new StringBuilder("| throughput on the leader | x etcd | x ZooKeeper |\n|---|--:|--:|\n");
-    timesEtcd.forEach(
+  private static void rewrite(Path page, String name, String content) throws IOException {
+    Files.writeString(page, replace(Files.readString(page), name, content));
+  }
+
+  private static String beside(String header, Map<String, Double> left, Map<String, Double> right) {
+    StringBuilder table = new StringBuilder("| " + header + " |\n|---|--:|--:|\n");
+    left.forEach(
         (row, ratio) ->
-            table.append(
-                "| %s | %s | %s |\n".formatted(row, shown(ratio), shown(timesZooKeeper.get(row)))));
+            table.append("| %s | %s | %s |\n".formatted(row, shown(ratio), shown(right.get(row)))));
     return table.toString();
   }
 
@@ -68,18 +94,14 @@ final class Document {
         .replaceFirst("$1\n" + Matcher.quoteReplacement(content) + "\n$2");
   }
 
-  /** The throughput on the leader, as a multiple of that of {@code other}. */
-  private static Map<String, Double> ratios(Results results, Target other) throws IOException {
-    List<Measurement> all = new ArrayList<>();
-    for (Table table : IN_CHART) {
-      all.addAll(results.load(table));
-    }
+  /** The throughput of {@code target}, as a multiple of that of {@code other}. */
+  private static Map<String, Double> ratios(List<Measurement> all, Target target, Target other) {
     Map<String, Double> ratios = new LinkedHashMap<>();
     Medians.of(all, Figure.RATE)
         .rows()
         .forEach(
             (row, cells) -> {
-              Double ours = cells.get(Target.LEADER.title());
+              Double ours = cells.get(target.title());
               Double theirs = cells.get(other.title());
               if (ours != null && theirs != null) {
                 ratios.put(row, ours / theirs);

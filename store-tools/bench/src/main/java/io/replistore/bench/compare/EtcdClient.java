@@ -46,8 +46,17 @@ final class EtcdClient implements Client {
     return io.etcd.jetcd.Client.builder().endpoints(endpoints.toArray(String[]::new)).build();
   }
 
-  /** Waits for a leader. */
-  private static String leader(List<String> endpoints) throws Exception {
+  /** Writes one key as soon as there is a leader, and disconnects. */
+  static void putOnce(List<String> endpoints) throws Exception {
+    try (io.etcd.jetcd.Client client = connect(endpoints)) {
+      ByteSequence any = bytes(new byte[1]);
+      await(client.getKVClient().get(any)); // waits until there is a leader
+      await(client.getKVClient().put(any, any));
+    }
+  }
+
+  /** Waits for a leader, and returns its endpoint. */
+  static String leader(List<String> endpoints) throws Exception {
     try (io.etcd.jetcd.Client client = connect(endpoints)) {
       await(client.getKVClient().get(bytes(new byte[1]))); // waits until there is a leader
       for (String endpoint : endpoints) {
@@ -60,7 +69,7 @@ final class EtcdClient implements Client {
     throw new IllegalStateException("the cluster has no leader");
   }
 
-  private static <T> T await(CompletableFuture<T> future)
+  static <T> T await(CompletableFuture<T> future)
       throws InterruptedException, ExecutionException, TimeoutException {
     return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
@@ -171,6 +180,11 @@ final class EtcdClient implements Client {
   @Override
   public void killLeader() throws Exception {
     servers.kill(leader(servers.endpoints()));
+  }
+
+  @Override
+  public Maintained maintenance() {
+    return new EtcdMaintenance(client, servers);
   }
 
   @Override

@@ -22,9 +22,11 @@ final class EtcdServers implements AutoCloseable {
   private static final String BINARY = System.getProperty("etcd", "etcd");
 
   private final Map<String, ChildProcess> members = new LinkedHashMap<>();
+  private final Place place;
 
   private EtcdServers(Place place, int size, UnaryOperator<List<String>> command)
       throws IOException {
+    this.place = place;
     String peers = String.join(",", place.members(size)).replace("=", "=http://");
     for (int i = 0; i < size; i++) {
       String endpoint = "http://127.0.0.1:" + place.ports().get(size + i);
@@ -76,11 +78,24 @@ final class EtcdServers implements AutoCloseable {
                 "--initial-advertise-peer-urls=" + peer,
                 "--listen-client-urls=" + endpoint,
                 "--advertise-client-urls=" + endpoint,
+                "--snapshot-count=" + Maintained.snapshotEntries(),
                 "--quota-backend-bytes=" + (8L << 30))));
   }
 
   List<String> endpoints() {
     return List.copyOf(members.keySet());
+  }
+
+  /** The index of the first member's latest snapshot; etcd names them {@code term-index.snap}. */
+  long snapshotIndex() throws IOException {
+    try (Stream<Path> files = Files.list(place.directory().resolve("m0/member/snap"))) {
+      return files
+          .map(file -> file.getFileName().toString())
+          .filter(name -> name.endsWith(".snap"))
+          .mapToLong(name -> Long.parseLong(name.split("[-.]", -1)[1], 16))
+          .max()
+          .orElse(0);
+    }
   }
 
   void kill(String endpoint) throws InterruptedException {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The process that measures one target, and hosts its embedded members. It reads {@link Order}s,
- * one JSON object per line, and responds to each with a {@link Measurement}, or an empty line if
- * the target does not support it.
+ * one JSON object per line, and responds to each with a {@link Measurement} or an {@link
+ * OpenLoop.Result}, or an empty line if the target does not support it.
  */
 final class Host implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,7 +45,10 @@ final class Host implements AutoCloseable {
   private String response(String line) throws Exception {
     Order order = JSON.readValue(line, Order.class);
     try {
-      return JSON.writeValueAsString(measure(order));
+      return JSON.writeValueAsString(
+          order.perSecond() > 0
+              ? OpenLoop.measure(order, stage(order.run().shape()))
+              : measure(order));
     } catch (UnsupportedOperationException e) {
       return "";
     }

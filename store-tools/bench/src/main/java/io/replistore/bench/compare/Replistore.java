@@ -1,13 +1,18 @@
 package io.replistore.bench.compare;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,8 +22,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Opens Replistore clusters. As a program, runs one member until stdin closes. */
+/**
+ * Opens Replistore clusters. As a program, runs one member and responds to the commands on stdin,
+ * until that closes.
+ */
 final class Replistore {
+  /** The command to write one key. */
+  static final String PUT = "put";
+
+  /** The command that returns the index of the leader. */
+  static final String LEADER = "leader";
+
+  /** Followed by a revision, the command that returns the member's hash. */
+  static final String HASH = "hash ";
+
   private static final StoreLimits NO_QUOTA = StoreLimits.builder().quotaBytes(0).build();
 
   /** Leadership transfer attempts; on a busy machine the leader changes often. */
@@ -36,8 +53,34 @@ final class Replistore {
     String[] members = Arrays.copyOfRange(args, 3, args.length);
     try (ReplicatedStore store =
         open(Path.of(args[0]), Boolean.parseBoolean(args[1]), args[2], members)) {
-      while (System.in.read() >= 0) {}
+      BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+      for (String line = input.readLine(); line != null; line = input.readLine()) {
+        System.out.println(response(store, line));
+      }
     }
+  }
+
+  private static long response(ReplicatedStore store, String command) {
+    return switch (command) {
+      case PUT -> store.kv().put("/first", "put").revision().value();
+      case LEADER -> Long.parseLong(store.cluster().leader().orElseThrow().toString().substring(1));
+      default -> hash(store, Long.parseLong(command.substring(HASH.length())));
+    };
+  }
+
+  static long hash(ReplicatedStore store, long revision) {
+    store.kv().get("any"); // waits until this member has applied the revision
+    return store.maintenance().hash(Revision.of(revision)).hash();
+  }
+
+  /** The arguments of {@link #main} for the member of three with this index. */
+  static List<String> arguments(Place place, int index, boolean byLease) {
+    String[] members = place.members(3);
+    List<String> args =
+        new ArrayList<>(
+            List.of(place.directory().toString(), Boolean.toString(byLease), members[index]));
+    args.addAll(List.of(members));
+    return args;
   }
 
   /** A store in memory. */
@@ -67,10 +110,7 @@ final class Replistore {
     String[] members = place.members(3);
     Map<MemberId, ChildProcess> children = new HashMap<>();
     for (int i = 1; i < members.length; i++) {
-      List<String> args =
-          new ArrayList<>(
-              List.of(place.directory().toString(), Boolean.toString(byLease), members[i]));
-      args.addAll(List.of(members));
+      List<String> args = arguments(place, i, byLease);
       children.put(MemberId.of("m" + i), ChildProcess.java(Replistore.class, args));
     }
     ReplicatedStore store = open(place.directory(), byLease, members[0], members);
@@ -94,6 +134,7 @@ final class Replistore {
             .peers(members)
             .dataDirectory(directory.resolve(nameAndAddress[0]))
             .limits(NO_QUOTA)
+            .snapshotEntries(Maintained.snapshotEntries())
             .requestTimeout(Duration.ofMinutes(1)); // the others may be slow to start
     return RaftStore.open((byLease ? config.leaderLeaseReads() : config).build());
   }

@@ -151,6 +151,11 @@ final class ReplistoreClient implements Client {
   }
 
   @Override
+  public Maintained maintenance() {
+    return new ReplistoreMaintenance(store, children.values());
+  }
+
+  @Override
   public List<ProcessHandle> processes() {
     List<ProcessHandle> all = new ArrayList<>(List.of(ProcessHandle.current()));
     children.values().forEach(child -> all.add(child.handle()));

@@ -6,8 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** The latest results of each table: JSON files with one {@link Measurement} per line. */
+/**
+ * The latest results of each table: JSON files with one {@link Measurement} per line, or Markdown
+ * for the tables that are not a {@link Table}.
+ */
 final class Results {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -28,6 +32,17 @@ final class Results {
     }
     Files.createDirectories(directory);
     Files.write(file(table), lines);
+  }
+
+  void saveMarkdown(String table, String markdown) throws IOException {
+    Files.createDirectories(directory);
+    Files.writeString(directory.resolve(table + ".md"), markdown);
+  }
+
+  /** Empty if the table was never measured. */
+  Optional<String> loadMarkdown(String table) throws IOException {
+    Path file = directory.resolve(table + ".md");
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
   }
 
   /** Empty if the table was never measured. */

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A set of runs that are compared: each target does each run in each round. */
+@SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
 enum Table {
   WRITES(
       List.of(ETCD, ZOOKEEPER, LEADER, FOLLOWER, THREE),
@@ -42,6 +43,12 @@ enum Table {
       callers(Workload.LOCAL_GET, 64),
       callers(Workload.RANGE, 16),
       callers(Workload.LOCAL_RANGE, 16)),
+  SINGLE_CLIENT(
+      List.of(ZOOKEEPER, LEADER, FOLLOWER),
+      List.of(RATE, P99, CPU),
+      callers(Workload.PUT, 1),
+      callers(Workload.GET, 1),
+      callers(Workload.LOCK, 1)),
   COORDINATION(
       List.of(ETCD, ZOOKEEPER, LEADER, LEASED, FOLLOWER, THREE),
       List.of(RATE, P99, CPU),

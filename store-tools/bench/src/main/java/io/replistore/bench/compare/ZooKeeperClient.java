@@ -30,11 +30,23 @@ final class ZooKeeperClient implements Client {
   /** Creates a client that owns {@code servers}. */
   ZooKeeperClient(ZooKeeperServers servers) throws InterruptedException {
     this.servers = servers;
-    client =
+    client = connect(servers);
+  }
+
+  private static CuratorFramework connect(ZooKeeperServers servers) throws InterruptedException {
+    CuratorFramework client =
         CuratorFrameworkFactory.newClient(
             servers.addresses(), new ExponentialBackoffRetry(10, 10, 1_000));
     client.start();
     client.blockUntilConnected();
+    return client;
+  }
+
+  /** Writes one node as soon as there is a leader, and disconnects. */
+  static void putOnce(ZooKeeperServers servers) throws Exception {
+    try (CuratorFramework client = connect(servers)) {
+      client.create().forPath("/first", new byte[1]);
+    }
   }
 
   private static String parent(byte[] key) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Three ZooKeeper servers on loopback. As a program, runs one of them until stdin closes. */
@@ -29,19 +30,24 @@ final class ZooKeeperServers implements AutoCloseable {
 
   /** Starts them with the settings that ZooKeeper's guide recommends. */
   ZooKeeperServers(Place place) throws IOException {
+    this(place, args -> ChildProcess.javaCommand(List.of(), ZooKeeperServers.class, args));
+  }
+
+  /** {@code command} turns the arguments of {@link #main} into a command line. */
+  ZooKeeperServers(Place place, UnaryOperator<List<String>> command) throws IOException {
     List<Integer> ports = place.ports();
     StringBuilder all = new StringBuilder(SETTINGS);
     for (int i = 0; i < SIZE; i++) {
       all.append("server.%d=127.0.0.1:%d:%d%n".formatted(i, ports.get(i), ports.get(i + SIZE)));
     }
     for (int i = 0; i < SIZE; i++) {
-      Path directory = Files.createDirectories(place.directory().resolve("s" + i));
+      Path directory = Files.createDirectories(place.directory().resolve("m" + i));
       Files.writeString(directory.resolve("myid"), Integer.toString(i));
       int clientPort = ports.get(i + 2 * SIZE);
       String own = "dataDir=%s%nclientPort=%d%n".formatted(directory, clientPort);
       Path settings = Files.writeString(directory.resolve("zoo.cfg"), all + own);
       servers.put(
-          clientPort, ChildProcess.java(ZooKeeperServers.class, List.of(settings.toString())));
+          clientPort, ChildProcess.interactive(command.apply(List.of(settings.toString()))));
     }
   }
 
@@ -62,10 +68,15 @@ final class ZooKeeperServers implements AutoCloseable {
   }
 
   void killLeader() throws IOException, InterruptedException {
-    for (Map.Entry<Integer, ChildProcess> server : servers.entrySet()) {
-      if (leads(server.getKey())) {
-        server.getValue().kill();
-        return;
+    List.copyOf(servers.values()).get(leader()).kill();
+  }
+
+  /** The index of the leader. */
+  int leader() throws IOException {
+    List<Integer> ports = List.copyOf(servers.keySet());
+    for (int i = 0; i < SIZE; i++) {
+      if (leads(ports.get(i))) {
+        return i;
       }
     }
     throw new IllegalStateException("the ensemble has no leader");

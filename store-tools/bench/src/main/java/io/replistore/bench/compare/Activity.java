@@ -1,0 +1,54 @@
+package io.replistore.bench.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** What each thread of a process has done until {@code atNanos}, from Linux's {@code /proc}. */
+record Activity(long atNanos, Map<Path, Counters> threads) {
+  /** A thread's CPU time, and how often it has gone to sleep. */
+  record Counters(long cpuNanos, long sleeps) {}
+
+  private static final Counters NONE = new Counters(0, 0);
+
+  static Activity of(ProcessHandle process) throws IOException {
+    Map<Path, Counters> threads = new HashMap<>();
+    try (Stream<Path> tasks = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+      for (Path task : tasks.toList()) {
+        try {
+          threads.put(task, counters(task));
+        } catch (IOException e) {
+          if (Files.exists(task)) { // otherwise the thread has just exited
+            throw e;
+          }
+        }
+      }
+    }
+    return new Activity(System.nanoTime(), threads);
+  }
+
+  private static Counters counters(Path task) throws IOException {
+    String cpuNanos = Files.readString(task.resolve("schedstat")).split(" ", 2)[0];
+    String sleeps =
+        Files.readAllLines(task.resolve("status")).stream()
+            .filter(line -> line.startsWith("voluntary_ctxt_switches:"))
+            .findFirst()
+            .orElseThrow(() -> new IOException("no context switch count in " + task));
+    return new Counters(Long.parseLong(cpuNanos), Long.parseLong(sleeps.replaceAll("\\D", "")));
+  }
+
+  /** How fast a counter has grown since {@code earlier}, summed over the threads that exist now. */
+  double perSecondSince(Activity earlier, ToLongFunction<Counters> counter) {
+    long growth = 0;
+    for (Map.Entry<Path, Counters> thread : threads.entrySet()) {
+      growth +=
+          counter.applyAsLong(thread.getValue())
+              - counter.applyAsLong(earlier.threads.getOrDefault(thread.getKey(), NONE));
+    }
+    return growth * 1e9 / (atNanos - earlier.atNanos);
+  }
+}
