@@ -30,6 +30,10 @@ final class EtcdClient implements Client {
 
   private final EtcdServers servers;
   private final io.etcd.jetcd.Client client;
+
+  /** For maintenance: on the workload's connections and threads, a backup would queue behind it. */
+  private final io.etcd.jetcd.Client operator;
+
   private final KV kv;
   private final long session;
 
@@ -38,6 +42,7 @@ final class EtcdClient implements Client {
     this.servers = servers;
     String unused = leader(servers.endpoints()); // waits for a leader
     client = connect(servers.endpoints());
+    operator = connect(servers.endpoints());
     kv = client.getKVClient();
     session = grant();
   }
@@ -184,7 +189,7 @@ final class EtcdClient implements Client {
 
   @Override
   public Maintained maintenance() {
-    return new EtcdMaintenance(client, servers);
+    return new EtcdMaintenance(operator, servers);
   }
 
   @Override
@@ -195,6 +200,7 @@ final class EtcdClient implements Client {
   @Override
   public void close() throws Exception {
     client.close();
+    operator.close();
     servers.close();
   }
 }

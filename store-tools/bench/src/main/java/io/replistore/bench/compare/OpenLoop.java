@@ -21,6 +21,9 @@ final class OpenLoop {
   /** Further operations wait in the client, so that overload cannot exhaust its memory. */
   static final int IN_FLIGHT_MAX = 1_024;
 
+  /** A target that falls this far behind does not sustain the rate, and gets no more load. */
+  private static final long BACKLOG_NANOS_MAX = SECONDS.toNanos(10);
+
   private static final long DRAIN_SECONDS_MAX = 60;
 
   /**
@@ -75,7 +78,7 @@ final class OpenLoop {
     return new OpenLoop(operation, order.perSecond()).runUntil(end);
   }
 
-  /** Runs until {@code end} is done, and throws if that has failed. */
+  /** Runs until {@code end} is done or the backlog is too long; throws if {@code end} fails. */
   Result runUntil(Future<?> end) throws Exception {
     long begin = System.nanoTime();
     long sent = 0;
@@ -84,6 +87,8 @@ final class OpenLoop {
       long early = due - System.nanoTime();
       if (early > 0) {
         LockSupport.parkNanos(early);
+      } else if (-early > BACKLOG_NANOS_MAX) {
+        break;
       } else if (inFlight.tryAcquire(10, MILLISECONDS)) {
         send(due);
         sent++;
