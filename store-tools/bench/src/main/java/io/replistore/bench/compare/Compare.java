@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * in {@code READS.turns=3}, an option applies to that table only.
  *
  * <p>The other two tables take only options with their prefix: {@code FOOTPRINT.settle=35000} and
- * {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=5000} and {@code OPEN_LOOP.time=15000}.
+ * {@code FOOTPRINT.time=15000}; {@code OPEN_LOOP.settle=6000} and {@code OPEN_LOOP.time=15000}.
  *
  * <p>On JDK 21 and later, {@code -Dbench.virtual=true} runs clients on virtual threads.
  */
@@ -73,7 +73,7 @@ public final class Compare {
       }
       case OpenLoopTable.NAME -> {
         comparison.select(List.of());
-        save(word, OpenLoopTable.measure(own(word, "settle", 5_000), own(word, "time", 15_000)));
+        save(word, OpenLoopTable.measure(own(word, "settle", 6_000), own(word, "time", 15_000)));
       }
       default -> measure(Table.valueOf(word));
     }

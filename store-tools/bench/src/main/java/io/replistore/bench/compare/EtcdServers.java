@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 final class EtcdServers implements AutoCloseable {
   private static final String BINARY = System.getProperty("etcd", "etcd");
+  private static final int DEFAULT_SNAPSHOT_COUNT = 100_000;
 
   private final Map<String, ChildProcess> members = new LinkedHashMap<>();
   private final Place place;
@@ -78,7 +79,8 @@ final class EtcdServers implements AutoCloseable {
                 "--initial-advertise-peer-urls=" + peer,
                 "--listen-client-urls=" + endpoint,
                 "--advertise-client-urls=" + endpoint,
-                "--snapshot-count=" + Maintained.snapshotEntries(),
+                "--snapshot-count="
+                    + Integer.getInteger(Maintained.SNAPSHOT_PUTS, DEFAULT_SNAPSHOT_COUNT),
                 "--quota-backend-bytes=" + (8L << 30))));
   }
 

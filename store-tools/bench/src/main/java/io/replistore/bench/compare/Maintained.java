@@ -5,15 +5,8 @@ import java.util.List;
 
 /** A cluster's maintenance operations. Each blocks until it is complete, and throws if it fails. */
 interface Maintained {
-  /**
-   * The system property with the number of log entries between Raft snapshots. The default of both
-   * Replistore and etcd applies if it is not set.
-   */
-  String SNAPSHOT_ENTRIES = "bench.snapshotEntries";
-
-  static int snapshotEntries() {
-    return Integer.getInteger(SNAPSHOT_ENTRIES, 100_000);
-  }
+  /** The system property with the number of puts between Raft snapshots, if not the default. */
+  String SNAPSHOT_PUTS = "bench.snapshotPuts";
 
   /** The current revision. */
   long revision() throws Exception;

@@ -16,8 +16,8 @@ final class OpenLoopTable {
   private static final int TURNS = 4;
   private static final long WARM_UP_MILLIS = 2_000;
 
-  /** A tenth of the default, with which a run would have to last for minutes. */
-  private static final int SNAPSHOT_ENTRIES = 10_000;
+  /** With the defaults, a run would have to last for minutes to include a snapshot. */
+  private static final int SNAPSHOT_PUTS = 20_000;
 
   /** A target that completes less than this share of the puts does not sustain the rate. */
   private static final double SUSTAINED = 0.98;
@@ -38,7 +38,7 @@ final class OpenLoopTable {
    */
   static String measure(long settleMillis, long millis) throws IOException, InterruptedException {
     List<Target> targets = Stream.of(Target.ETCD, Target.LEADER).filter(Target::available).toList();
-    String snapshots = "-D" + Maintained.SNAPSHOT_ENTRIES + "=" + SNAPSHOT_ENTRIES;
+    String snapshots = "-D" + Maintained.SNAPSHOT_PUTS + "=" + SNAPSHOT_PUTS;
     StringBuilder table = new StringBuilder(HEADER);
     try (Hosts hosts = new Hosts(List.of(snapshots))) {
       hosts.keepOnly(targets);
@@ -55,8 +55,10 @@ final class OpenLoopTable {
         for (Target target : targets) {
           Order order = new Order(SATURATING, WARM_UP_MILLIS, millis, rate);
           Comparison.awaitQuiet();
-          table.append(
-              row(rate, whose, target, require(hosts, target, order, OpenLoop.Result.class)));
+          String row =
+              row(rate, whose, target, require(hosts, target, order, OpenLoop.Result.class));
+          System.out.print(row);
+          table.append(row);
         }
       }
     }

@@ -41,6 +41,9 @@ final class Replistore {
   /** Leadership transfer attempts; on a busy machine the leader changes often. */
   private static final int ATTEMPTS = 20;
 
+  /** The approximate size in the log of a put of {@link Shape#USUAL}. */
+  private static final long PUT_LOG_BYTES = 350;
+
   private Replistore() {}
 
   /**
@@ -134,8 +137,12 @@ final class Replistore {
             .peers(members)
             .dataDirectory(directory.resolve(nameAndAddress[0]))
             .limits(NO_QUOTA)
-            .snapshotEntries(Maintained.snapshotEntries())
             .requestTimeout(Duration.ofMinutes(1)); // the others may be slow to start
+    Integer snapshotPuts = Integer.getInteger(Maintained.SNAPSHOT_PUTS);
+    if (snapshotPuts != null) {
+      // In bytes, because one log entry holds any number of concurrent puts.
+      config.snapshotLogBytes(snapshotPuts * PUT_LOG_BYTES);
+    }
     return RaftStore.open((byLease ? config.leaderLeaseReads() : config).build());
   }
 
