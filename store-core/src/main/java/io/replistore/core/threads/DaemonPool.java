@@ -4,19 +4,19 @@ import io.replistore.core.time.Deadline;
 import io.replistore.core.util.DaemonThreadFactory;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A pool of daemon threads that start on demand and exit when idle. They use the context class
- * loader of the thread that created the pool.
+ * A pool of daemon threads that start only when no idle one is left, and exit when idle. They use
+ * the context class loader of the thread that created the pool.
  */
 public class DaemonPool extends ThreadPoolExecutor {
   private static final long IDLE_SECONDS = 30;
 
   private final String name;
+  private final HandoffQueue tasks;
   private final Runnable gate;
   private final Set<Worker> alive = ConcurrentHashMap.newKeySet();
   private final DaemonThreadFactory factory;
@@ -24,17 +24,30 @@ public class DaemonPool extends ThreadPoolExecutor {
   /**
    * A pool of {@code size} threads, called {@code name} with a number.
    *
-   * @param tasks the task queue
+   * @param capacity how many tasks may be queued
    * @param gate called by a thread before each task; may block and must not throw
    */
+  public DaemonPool(String name, int size, int capacity, Runnable gate) {
+    this(name, size, new HandoffQueue(capacity), gate);
+  }
+
   @SuppressWarnings("this-escape") // No thread starts before there is a task.
-  public DaemonPool(String name, int size, BlockingQueue<Runnable> tasks, Runnable gate) {
+  private DaemonPool(String name, int size, HandoffQueue tasks, Runnable gate) {
     super(size, size, IDLE_SECONDS, TimeUnit.SECONDS, tasks);
     this.name = name;
+    this.tasks = tasks;
     this.gate = gate;
     this.factory = DaemonThreadFactory.numbered(name + "-");
     setThreadFactory(Worker::new);
     allowCoreThreadTimeOut(true);
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    // The superclass would start a thread as long as the pool is not full.
+    if (isShutdown() || !tasks.handOff(task)) {
+      super.execute(task);
+    }
   }
 
   /** Whether the caller is one of its threads. */

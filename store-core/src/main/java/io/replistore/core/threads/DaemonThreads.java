@@ -4,7 +4,6 @@ import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +32,7 @@ public final class DaemonThreads {
    * A pool whose threads call {@code gate} before each task. The gate may block and must not throw.
    */
   public static ExecutorService pool(String name, int size, Runnable gate) {
-    return new DaemonPool(name, size, new LinkedBlockingQueue<>(TASKS_MAX), gate);
+    return new DaemonPool(name, size, TASKS_MAX, gate);
   }
 
   /**

@@ -5,7 +5,6 @@ import io.replistore.core.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -92,7 +91,7 @@ public final class ElasticPool extends DaemonPool {
 
   /** A pool that passes long-running calls to {@code reports}. */
   ElasticPool(String name, int size, Ticker ticker, Runnable gate, Consumer<LongCall> reports) {
-    super(name, size, new LinkedBlockingQueue<>(), gate);
+    super(name, size, Integer.MAX_VALUE, gate);
     this.size = size;
     this.ticker = ticker;
     this.reports = reports;

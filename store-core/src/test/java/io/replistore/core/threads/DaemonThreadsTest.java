@@ -3,15 +3,18 @@ package io.replistore.core.threads;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,35 @@ class DaemonThreadsTest {
 
     assertThat(ran).hasValue(100);
     assertThat(pool.isTerminated()).isTrue();
+  }
+
+  @Test
+  void execute_threadsAreIdle_takesTheOneThatBecameIdleLast() throws Exception {
+    ExecutorService pool = DaemonThreads.pool("pool-test", 8);
+    CompletableFuture<Void> gate = new CompletableFuture<>();
+    Future<Thread> slow =
+        pool.submit(
+            () -> {
+              gate.join();
+              return Thread.currentThread();
+            });
+    Thread first = pool.submit(Thread::currentThread).get();
+    awaitIdle(first);
+    gate.complete(null);
+    Thread last = slow.get();
+    awaitIdle(last);
+
+    for (int i = 0; i < 10; i++) {
+      assertThat(pool.submit(Thread::currentThread).get()).isSameAs(last).isNotSameAs(first);
+      awaitIdle(last);
+    }
+    DaemonThreads.close(pool);
+  }
+
+  private static void awaitIdle(Thread thread) {
+    await()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> thread.getState() == Thread.State.TIMED_WAITING);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.replistore.raft.shaded.lang.NonRejectingPool;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,16 @@ class NonRejectingPoolTest {
   @AfterEach
   void end() {
     pool.shutdownNow();
+  }
+
+  @Test
+  void submit_aThreadIsIdle_startsNoOther() throws Exception {
+    Thread first = pool.submit(Thread::currentThread).get();
+    await().until(() -> first.getState() != Thread.State.RUNNABLE);
+
+    pool.submit(() -> {}).get();
+
+    assertThat(pool.getLargestPoolSize()).isEqualTo(1);
   }
 
   @Test

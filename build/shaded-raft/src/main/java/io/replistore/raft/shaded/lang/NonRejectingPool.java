@@ -8,23 +8,49 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Runs jraft's short tasks without ever dropping one: a lost task could be the one that continues
  * replication to a member, and commits would stall. Tasks are queued while all threads are busy. If
- * the queue is full or no thread can be created, the submitting thread runs the task. Idle threads
- * exit.
+ * the queue is full or no thread can be created, the submitting thread runs the task. A thread
+ * starts only when none is idle, and idle threads exit.
  */
 public final class NonRejectingPool extends ThreadPoolExecutor {
   private static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
   private static final int TASKS_MAX = 100_000;
   private static final long IDLE_SECONDS = 2;
 
+  private final TaskQueue tasks;
+
+  /** Counts the threads that wait for a task. */
+  @SuppressWarnings("serial") // Never serialized.
+  private static final class TaskQueue extends LinkedBlockingQueue<Runnable> {
+    private final AtomicInteger waiting = new AtomicInteger();
+
+    TaskQueue() {
+      super(TASKS_MAX);
+    }
+
+    /** Negative if there are more tasks than threads to take them. */
+    int spareThreads() {
+      return waiting.get() - size();
+    }
+
+    @Override
+    public Runnable poll(long timeout, TimeUnit unit) throws InterruptedException {
+      waiting.incrementAndGet();
+      try {
+        return super.poll(timeout, unit);
+      } finally {
+        waiting.decrementAndGet();
+      }
+    }
+  }
+
   /** A pool of daemon threads, named {@code prefix} plus a number. */
   public NonRejectingPool(String prefix) {
-    super(
-        THREADS,
-        THREADS,
-        IDLE_SECONDS,
-        TimeUnit.SECONDS,
-        new LinkedBlockingQueue<>(TASKS_MAX),
-        new CallerRunsPolicy());
+    this(prefix, new TaskQueue());
+  }
+
+  private NonRejectingPool(String prefix, TaskQueue tasks) {
+    super(THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, tasks, new CallerRunsPolicy());
+    this.tasks = tasks;
     AtomicInteger number = new AtomicInteger();
     setThreadFactory(
         work -> {
@@ -53,10 +79,14 @@ public final class NonRejectingPool extends ThreadPoolExecutor {
   @Override
   public void execute(Runnable task) {
     try {
-      super.execute(task);
+      if (tasks.spareThreads() <= 0 || !tasks.offer(task)) {
+        super.execute(task);
+      } else if (tasks.spareThreads() < 0) {
+        prestartCoreThread(); // Another task has taken the idle thread, or it has exited.
+      }
     } catch (OutOfMemoryError e) {
       // An existing thread takes the task, even one that is about to exit. That is better than
-      // running it here, where jraft may hold a lock. A leader's heartbeats keep a thread alive.
+      // running it here, where jraft may hold a lock. A leader keeps a thread alive.
       if (!getQueue().offer(task) || (getPoolSize() == 0 && remove(task))) {
         task.run();
       }
