@@ -38,6 +38,24 @@ class SweepTest {
   }
 
   @Test
+  void start_withADelay_checksThenUnlessAnotherWaiterIsDueEarlier() {
+    waiting = 1;
+    sweep.start(INTERVAL.multipliedBy(5));
+    ticker.advance(INTERVAL.multipliedBy(4));
+    assertThat(checks).isZero();
+    ticker.advance(INTERVAL);
+    assertThat(checks).isEqualTo(1);
+
+    waiting = 1;
+    sweep.start(INTERVAL.multipliedBy(5));
+    sweep.start();
+    ticker.advance(INTERVAL);
+    assertThat(checks).isEqualTo(2);
+    ticker.advance(INTERVAL.multipliedBy(10));
+    assertThat(checks).as("the later check is dropped").isEqualTo(2);
+  }
+
+  @Test
   void start_afterTheLastCheck_beginsAgain() {
     waiting = 1;
     sweep.start();

@@ -123,7 +123,7 @@ public final class Peers implements AutoCloseable {
       // This object may have been closed just before the call was added to the link.
       link.close();
     }
-    sweep.start();
+    sweep.start(bounded.compareTo(IDLE_SWEEP) < 0 ? bounded : IDLE_SWEEP);
   }
 
   private PeerLink link(String member) {
