@@ -360,7 +360,6 @@
                     <exclude>com/alipay/sofa/jraft/core/BallotBox*</exclude>
                     <exclude>com/alipay/sofa/jraft/core/FSMCallerImpl*</exclude>
                     <exclude>com/alipay/sofa/jraft/core/NodeImpl*</exclude>
-                    <exclude>com/alipay/sofa/jraft/core/ReadOnlyServiceImpl*</exclude>
                     <exclude>com/alipay/sofa/jraft/core/Replicator.class</exclude>
                     <exclude>com/alipay/sofa/jraft/core/Replicator$*</exclude>
                     <exclude>com/alipay/sofa/jraft/rpc/impl/AbstractClientService*</exclude>

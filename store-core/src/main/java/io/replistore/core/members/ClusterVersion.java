@@ -46,7 +46,9 @@ public enum ClusterVersion {
     /** The requests with which members compare hashes of their data. */
     CORRUPTION_CHECK(V0_3),
     /** Commands that carry a {@link io.replistore.api.WriteCondition}. */
-    CONDITIONAL_WRITES(V0_3);
+    CONDITIONAL_WRITES(V0_3),
+    /** Longer intervals between the heartbeats to an idle learner. */
+    RARE_LEARNER_HEARTBEATS(V0_3);
 
     private final ClusterVersion since;
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.core.threads.ScopedTicker;
 import io.replistore.core.time.SystemTicker;
 import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.jraft.timer.NoHeartbeats;
 import io.replistore.raft.internal.jraft.timer.RaftTimers;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -90,13 +91,12 @@ class PauseGateTest {
 
   @Test
   void timers_gateIsShut_actWhenItOpens() throws InterruptedException {
-    try (RaftTimers timers = new RaftTimers("timer-test-", gate)) {
+    try (RaftTimers timers = new RaftTimers("timer-test-", gate, new NoHeartbeats())) {
       gate.shut();
       CountDownLatch acted = new CountDownLatch(2);
       timers.newTimeout(timeout -> acted.countDown(), 1, TimeUnit.MILLISECONDS);
       timers.schedule(acted::countDown, 1, TimeUnit.MILLISECONDS);
-      awaitAtTheGate("timer-test-1");
-      awaitAtTheGate("timer-test-2");
+      awaitAtTheGate("timer-test-raft-timer");
       assertThat(acted.getCount()).isEqualTo(2);
 
       gate.open();
@@ -107,7 +107,7 @@ class PauseGateTest {
   @Test
   void timers_cancelledOrClosed_doNotAct() {
     CountDownLatch acted = new CountDownLatch(1);
-    try (RaftTimers timers = new RaftTimers("timer-test-", gate)) {
+    try (RaftTimers timers = new RaftTimers("timer-test-", gate, new NoHeartbeats())) {
       assertThat(timers.newTimeout(timeout -> acted.countDown(), 1, TimeUnit.HOURS).cancel())
           .isTrue();
       timers.newTimeout(timeout -> acted.countDown(), 1, TimeUnit.HOURS);

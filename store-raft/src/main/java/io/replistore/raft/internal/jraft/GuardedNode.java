@@ -37,6 +37,7 @@ public final class GuardedNode extends NodeImpl {
   private final LeaderLease lease;
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
+  private volatile boolean isVoter = true;
   private volatile Runnable onSnapshotInstalled = () -> {};
   private volatile Optional<HistoryGuard> history = Optional.empty();
 
@@ -62,6 +63,20 @@ public final class GuardedNode extends NodeImpl {
         () -> {
           Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
         });
+  }
+
+  Duration heartbeatInterval() {
+    return electionTimeout.heartbeatInterval();
+  }
+
+  /** The gaps between a learner's heartbeats say nothing about round trips. */
+  void setVoter(boolean isVoter) {
+    this.isVoter = isVoter;
+  }
+
+  @Override
+  protected long learnerTimeoutMs() {
+    return getOptions().getElectionTimeoutMs() + Heartbeats.learnerMillis(heartbeatInterval());
   }
 
   /** Applies the current value of {@link #electionTimeout}. */
@@ -130,7 +145,7 @@ public final class GuardedNode extends NodeImpl {
     if (history.isPresent() && !history.get().admits(request)) {
       return diverged(AppendEntriesResponse.getDefaultInstance());
     }
-    if (isHeartbeat(request)) {
+    if (isVoter && isHeartbeat(request)) {
       electionTimeout.onHeartbeat(request.getTerm());
     }
     if (request.getEntriesCount() > 0) {

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.time.Deadline;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.MemberContext;
@@ -25,10 +26,9 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntries
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.RpcFactoryHelper;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -42,14 +42,14 @@ import org.slf4j.LoggerFactory;
 /** A member's Raft node, from startup to complete shutdown. */
 public final class JRaftNode implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(JRaftNode.class);
-  private static final int APPEND_THREADS = 2;
-  private static final int APPEND_TASKS_MAX = 1 << 14;
+  private static final long CALLBACK_IDLE_SECONDS = 30;
   private static final long JOIN_SECONDS_MAX = 30;
 
   private final GuardedNode node;
   private final NodeInbox inbox;
   private final Members members;
-  private final FixedThreadsExecutorGroup appendExecutors;
+  private final List<ExecutorService> appendExecutors;
+  private final Heartbeats heartbeats;
   private final RaftTimers timers;
   private volatile @Nullable NodeProgress parts;
 
@@ -73,16 +73,16 @@ public final class JRaftNode implements AutoCloseable {
       Consumer<NodeProgress> onLoaded,
       MemberDisk.LogListener logListener) {}
 
-  private JRaftNode(
-      GuardedNode node,
-      Members members,
-      FixedThreadsExecutorGroup appendExecutors,
-      RaftTimers timers) {
+  private JRaftNode(GuardedNode node, Members members, PauseGate gate) {
     this.node = node;
     this.inbox = new NodeInbox(node);
     this.members = members;
-    this.appendExecutors = appendExecutors;
-    this.timers = timers;
+    String prefix = "replistore-" + members.self() + "-";
+    // Each member's responses stay on one of them, so a stalled replicator cannot occupy both.
+    appendExecutors =
+        List.of(DaemonThreads.pool(prefix + "append", 1), DaemonThreads.pool(prefix + "append", 1));
+    heartbeats = new Heartbeats(node, members);
+    timers = new RaftTimers(prefix, gate, heartbeats);
   }
 
   /**
@@ -102,24 +102,21 @@ public final class JRaftNode implements AutoCloseable {
     RaftStoreConfig config = context.config();
     Members members = context.members();
     SharedExecutor.useFor(members.cluster());
-    FixedThreadsExecutorGroup appendExecutors =
-        DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
-            APPEND_THREADS, "replistore-" + members.self() + "-append-", APPEND_TASKS_MAX, true);
-    RaftTimers timers =
-        new RaftTimers("replistore-" + members.self() + "-raft-timer-", around.gate);
-    JRaftNode started = new JRaftNode(node, members, appendExecutors, timers);
+    node.setVoter(members.isVoter());
+    JRaftNode started = new JRaftNode(node, members, around.gate);
     boolean isReady = false;
     try {
       StateMachine gated = new GatedStateMachine(machine, around.gate);
       NodeOptions options =
-          JRaftOptions.of(config, members, around.disk.raftPaths(), gated, appendExecutors);
+          JRaftOptions.of(config, members, around.disk.raftPaths(), gated, started.appendExecutors);
       options.setServiceFactory(
           around.disk.raftStorages(members.isOnlyVoter(), appliedIndex, around.logListener));
       if (!RpcFactoryHelper.withClient(
-          () -> clientFor(node, around), () -> timers.use(() -> node.init(options)))) {
+          () -> clientFor(node, around), () -> started.timers.use(() -> node.init(options)))) {
         throw notStarted(config, null);
       }
       started.parts = NodeProgress.of(node);
+      endIdleCallbackThreads(node);
       isReady = true;
       return started;
     } catch (StoreException e) {
@@ -130,6 +127,13 @@ public final class JRaftNode implements AutoCloseable {
       if (!isReady) {
         started.close();
       }
+    }
+  }
+
+  private static void endIdleCallbackThreads(GuardedNode node) {
+    if (node.getRpcService() instanceof AbstractClientService client) {
+      client.rpcExecutor().setKeepAliveTime(CALLBACK_IDLE_SECONDS, TimeUnit.SECONDS);
+      client.rpcExecutor().allowCoreThreadTimeOut(true);
     }
   }
 
@@ -193,6 +197,7 @@ public final class JRaftNode implements AutoCloseable {
 
   public void onTable(RaftStoreConfig config) {
     JRaftOptions.share(node.getRaftOptions(), config, members);
+    node.setVoter(members.isVoter());
     if (members.isVoter()) {
       onVoter();
     }
@@ -200,10 +205,12 @@ public final class JRaftNode implements AutoCloseable {
 
   /**
    * Starts the election timer when this member has become a voter. jraft only starts it for nodes
-   * that are voters at startup.
+   * that are voters at startup, and when a leader steps down.
    */
   private void onVoter() {
-    node.electionTimer().start();
+    if (!isLeading()) {
+      node.electionTimer().start();
+    }
   }
 
   /** Whether the node considers itself the leader. The state machine learns of changes later. */
@@ -214,6 +221,7 @@ public final class JRaftNode implements AutoCloseable {
   /** See {@link NodeInbox#setInlineAppend}. */
   public void setInlineAppend(Executor network) {
     inbox.setInlineAppend(network);
+    heartbeats.sendOn(network);
   }
 
   /** See {@link NodeInbox#add}. */
@@ -264,9 +272,13 @@ public final class JRaftNode implements AutoCloseable {
         .anyMatch(id -> parts().isLogNeededBy(peerId(id)) && isResponding(id));
   }
 
-  /** Whether this member is the leader and {@code id} has responded within an election timeout. */
+  /** Whether this member is the leader and {@code id} has responded within its timeout. */
   public boolean isResponding(MemberId id) {
-    return parts().isResponding(peerId(id), node.getOptions().getElectionTimeoutMs());
+    long timeoutMillis =
+        members.learners().contains(id)
+            ? node.learnerTimeoutMs()
+            : node.getOptions().getElectionTimeoutMs();
+    return parts().isResponding(peerId(id), timeoutMillis);
   }
 
   /** See {@link NodeProgress#isWithinReach}. */
@@ -293,7 +305,7 @@ public final class JRaftNode implements AutoCloseable {
       FailedNode.close(node);
     }
     timers.close();
-    boolean unused = appendExecutors.shutdownGracefully();
+    DaemonThreads.closeAll(appendExecutors);
   }
 
   /**

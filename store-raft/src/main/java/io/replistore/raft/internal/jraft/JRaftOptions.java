@@ -10,8 +10,10 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.ThroughputSnapshotThrottle;
-import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
 
 /** Creates the options of a Raft node, and explains those that differ from the defaults. */
 public final class JRaftOptions {
@@ -54,7 +56,7 @@ public final class JRaftOptions {
       Members members,
       MemberDisk.RaftPaths paths,
       StateMachine machine,
-      FixedThreadsExecutorGroup appendExecutors) {
+      List<ExecutorService> appendExecutors) {
     NodeOptions options = new LenientOptions();
     options.setInitialConf(PeerIds.initial(members));
     options.setFsm(machine);
@@ -71,7 +73,9 @@ public final class JRaftOptions {
     options.setDisableCli(true);
     options.setEnableMetrics(false);
     options.setRpcProcessorThreadPoolSize(RPC_THREADS_MAX);
-    options.setAppendEntriesExecutors(appendExecutors);
+    options.setAppendEntriesExecutors(
+        DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
+            appendExecutors.toArray(ExecutorService[]::new)));
     options.setRaftOptions(raftOptions(config));
     share(options.getRaftOptions(), config, members);
     return options;

@@ -54,7 +54,6 @@ final class ReadIndex {
             .setGroupId(node.getGroupId())
             .setServerId(node.getServerId().toString())
             .build();
-    endScanner(node);
     parts.whenApplied(this::onApplied);
     // jraft does not notify its applied-index listeners of an installed snapshot.
     node.whenSnapshotInstalled(this::onApplied);
@@ -65,13 +64,6 @@ final class ReadIndex {
   private void checkLeader() {
     if (isCheckingLeader.compareAndSet(false, true)) {
       queryLater(new Question(index -> isCheckingLeader.set(false)));
-    }
-  }
-
-  /** Stops jraft's read service from polling several times per second for finished reads. */
-  private static void endScanner(GuardedNode node) {
-    if (node.readOnlyService() != null) {
-      node.readOnlyService().scanner().shutdown();
     }
   }
 

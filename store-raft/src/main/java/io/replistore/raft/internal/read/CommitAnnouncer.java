@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * Makes the leader notify its followers promptly that an entry is committed. Normally they only
  * learn this with the next entry or heartbeat. After the last write of a burst, that can take a
- * fifth of the election timeout, which delays watchers and reads on followers. So they get an early
+ * third of the election timeout, which delays watchers and reads on followers. So they get an early
  * heartbeat, and those that had not acknowledged the entry by then get further ones.
  */
 public final class CommitAnnouncer {

@@ -70,8 +70,9 @@ class PatchesTest {
   }
 
   private static Path source(String className) throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
-      return files
+    try (Stream<Path> own = Files.walk(Path.of("src/test/java"));
+        Stream<Path> simulated = Files.walk(Path.of("../store-integrations/simulator/src/test"))) {
+      return Stream.concat(own, simulated)
           .filter(file -> file.endsWith(className + ".java"))
           .findFirst()
           .orElseThrow(() -> new AssertionError("there is no test class " + className));

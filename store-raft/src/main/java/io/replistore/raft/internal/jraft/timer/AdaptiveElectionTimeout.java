@@ -25,7 +25,7 @@ public final class AdaptiveElectionTimeout {
   private static final Duration CALM = Duration.ofSeconds(5);
 
   /** The leader sends this many heartbeats in a configured election timeout. */
-  public static final int HEARTBEATS = 5;
+  public static final int HEARTBEATS = 3;
 
   /** The weight of the newest sample in the average. */
   private static final double WEIGHT = 1.0 / 16;
@@ -55,6 +55,11 @@ public final class AdaptiveElectionTimeout {
     this.heartbeatNanos = configuredNanos / HEARTBEATS;
     this.respondedAt = ticker.nanos() - heartbeatNanos;
     this.outageEndedAt = ticker.nanos();
+  }
+
+  /** The time between two heartbeats to a voter. */
+  public Duration heartbeatInterval() {
+    return Duration.ofNanos(heartbeatNanos);
   }
 
   /** Calls {@code changed} whenever the timeout changes, on any thread. */
@@ -98,9 +103,8 @@ public final class AdaptiveElectionTimeout {
   }
 
   /**
-   * Records a heartbeat from the leader of {@code term}. The leader sends each heartbeat a fixed
-   * time after the response to the previous one, so a follower can derive the round-trip time from
-   * the gap.
+   * Records a heartbeat from the leader of {@code term}. The leader sends a heartbeat only after
+   * the response to the previous one, so a gap above one interval shows a slow round trip.
    */
   public void onHeartbeat(long term) {
     long now = ticker.nanos();

@@ -3,10 +3,13 @@ package io.replistore.raft.internal.jraft.timer;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.util.DaemonThreadFactory;
 import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.timer.Timeout;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.timer.Timer;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.timer.TimerTask;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledFuture;
@@ -18,16 +21,16 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all timers of one Raft node on a few threads, whose tasks pass a {@link PauseGate}. By
- * default jraft uses one thread per timer, each waking up every millisecond.
+ * Runs the timers of one Raft node, whose tasks pass a {@link PauseGate}. By default jraft uses one
+ * thread per timer, each waking up every millisecond. Here all timeouts share one thread, because
+ * they need the node's lock anyway. Heartbeats must not wait for that lock, so they have a second
+ * thread. They are due at the same instants for all members, which takes one wake-up.
  *
  * <p>A timeout means that another member was silent for too long. If the timeout itself fires late,
  * because this member was paused or the machine is busy, that member's messages may still be
  * waiting to be read. So a late timeout is postponed once, by half its duration.
  */
 public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
-  private static final int THREADS = 3;
-
   /** A timeout is late if it is overdue by its duration divided by this. */
   private static final int LATE_PART = 4;
 
@@ -35,28 +38,47 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   private static final ThreadLocal<@Nullable RaftTimers> CURRENT = new ThreadLocal<>();
 
   private final ScheduledThreadPoolExecutor executor;
+  private final ScheduledThreadPoolExecutor heartbeats;
+  private final HeartbeatSender sender;
   private final PauseGate gate;
   private final LongSupplier clock;
 
   /** Opens when the node that is being started has started. */
   private volatile CountDownLatch started = new CountDownLatch(0);
 
-  public RaftTimers(String threadPrefix, PauseGate gate) {
-    this(threadPrefix, gate, System::nanoTime);
+  /** Decides what to do with a periodic heartbeat. */
+  public interface HeartbeatSender {
+    Duration interval();
+
+    /** Called on the heartbeat thread; must not block. */
+    void onDue(Replicator.Heartbeat heartbeat);
+  }
+
+  public RaftTimers(String threadPrefix, PauseGate gate, HeartbeatSender sender) {
+    this(threadPrefix, gate, sender, System::nanoTime);
   }
 
   /** Creates timers that use {@code clock} to detect late timeouts. */
-  RaftTimers(String threadPrefix, PauseGate gate, LongSupplier clock) {
+  RaftTimers(String threadPrefix, PauseGate gate, HeartbeatSender sender, LongSupplier clock) {
+    this.sender = sender;
     this.gate = gate;
     this.clock = clock;
-    executor =
+    executor = oneThread(threadPrefix + "raft-timer");
+    heartbeats = oneThread(threadPrefix + "heartbeat");
+    // Now, because a thread may not be available when this member becomes the leader.
+    heartbeats.prestartCoreThread();
+  }
+
+  private static ScheduledThreadPoolExecutor oneThread(String name) {
+    ScheduledThreadPoolExecutor executor =
         new ScheduledThreadPoolExecutor(
-            THREADS,
-            DaemonThreadFactory.numbered(threadPrefix),
+            1,
+            DaemonThreadFactory.named(name),
             // The node is being closed, so its tasks are no longer needed.
             new ThreadPoolExecutor.DiscardPolicy());
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    return executor;
   }
 
   /**
@@ -110,6 +132,12 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
 
   @Override
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
+    if (command instanceof Replicator.Heartbeat heartbeat) {
+      long interval = sender.interval().toNanos();
+      long untilNext = interval - Math.floorMod(System.nanoTime(), interval);
+      return heartbeats.schedule(
+          gated(() -> sender.onDue(heartbeat)), untilNext, TimeUnit.NANOSECONDS);
+    }
     return executor.schedule(gated(command), delay, unit);
   }
 
@@ -140,7 +168,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   /** Stops the threads and waits for running tasks. */
   @Override
   public void close() {
-    DaemonThreads.close(executor);
+    DaemonThreads.closeAll(List.of(executor, heartbeats));
   }
 
   private final class OneTimeout implements Timeout, Runnable {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class AdaptiveElectionTimeoutTest {
   private static final Duration ELECTION = Duration.ofMillis(400);
-  private static final Duration HEARTBEAT = Duration.ofMillis(40);
+  private static final Duration HEARTBEAT = ELECTION.dividedBy(AdaptiveElectionTimeout.HEARTBEATS);
 
   private final ManualTicker ticker = new ManualTicker();
   private final AdaptiveElectionTimeout timeout = new AdaptiveElectionTimeout(ticker, ELECTION);
@@ -55,7 +55,7 @@ class AdaptiveElectionTimeoutTest {
   @Test
   void timeout_manyHeartbeatsBetweenLongSilences_isLongerNevertheless() {
     for (int i = 0; i < 100; i++) {
-      ticker.advance(Duration.ofMillis(290));
+      ticker.advance(HEARTBEAT.plusMillis(250));
       for (int j = 0; j < 30; j++) {
         timeout.onHeartbeat(1);
       }

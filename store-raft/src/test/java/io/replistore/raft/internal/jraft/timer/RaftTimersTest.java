@@ -27,7 +27,8 @@ class RaftTimersTest {
 
   @Test
   void newTimeout_runsLate_waitsOnceMoreSoThatOthersAreReceived() {
-    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), this::check)) {
+    try (RaftTimers timers =
+        new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats(), this::check)) {
       CompletableFuture<Long> ranAt = new CompletableFuture<>();
       timers.newTimeout(timeout -> ranAt.complete(System.nanoTime()), 20, TimeUnit.MILLISECONDS);
 
@@ -41,7 +42,7 @@ class RaftTimersTest {
   void schedule_threadIsFirstNeededByARequest_inheritsNothingFromIt() {
     InheritableThreadLocal<String> user = new InheritableThreadLocal<>();
     user.set("ann");
-    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate())) {
+    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats())) {
       CompletableFuture<Optional<String>> seen = new CompletableFuture<>();
       ScheduledFuture<?> unused =
           timers.schedule(
@@ -55,7 +56,7 @@ class RaftTimersTest {
   @Test
   void use_timerIsDueBeforeTheNodeHasStarted_waitsForIt() throws InterruptedException {
     CountDownLatch ran = new CountDownLatch(1);
-    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate())) {
+    try (RaftTimers timers = new RaftTimers(PREFIX, new PauseGate(), new NoHeartbeats())) {
       boolean ranBefore =
           timers.use(
               () -> {
@@ -73,7 +74,7 @@ class RaftTimersTest {
   /** For its node, or for the next task if it has run the first. */
   private static boolean isTimerWaiting() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith(PREFIX))
+        .filter(thread -> thread.getName().equals(PREFIX + "raft-timer"))
         .anyMatch(thread -> thread.getState() == Thread.State.WAITING);
   }
 }
