@@ -11,10 +11,13 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcUtils;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends a leader's periodic heartbeats, all on one thread. A heartbeat that might block goes to
@@ -24,7 +27,9 @@ import java.util.concurrent.Future;
  * #LEARNER_INTERVALS} intervals.
  */
 final class Heartbeats implements RaftTimers.HeartbeatSender {
-  static final int LEARNER_INTERVALS = 8;
+  private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
+
+  private static final int LEARNER_INTERVALS = 8;
 
   /** Less than the time after which the idle threads of jraft's pool exit. */
   private static final long POOL_USE_MILLIS = 1_500;
@@ -63,8 +68,8 @@ final class Heartbeats implements RaftTimers.HeartbeatSender {
   }
 
   @Override
-  public void onDue(Replicator.Heartbeat heartbeat) {
-    Tasks.executeOrRun(network, () -> dispatchOrStop(heartbeat));
+  public void onDue(List<Replicator.Heartbeat> heartbeats) {
+    Tasks.executeOrRun(network, () -> heartbeats.forEach(this::dispatchOrStop));
     keepPoolThread();
   }
 
@@ -72,9 +77,16 @@ final class Heartbeats implements RaftTimers.HeartbeatSender {
     try {
       dispatch(heartbeat);
     } catch (Error e) {
-      // Nothing would schedule the next heartbeat to this member.
-      FailStop.stop(node, e);
+      onFailure(e);
+    } catch (RuntimeException e) {
+      // The other members must still get theirs.
+      log.error("cannot send a heartbeat store={} member={}", members.cluster(), members.self(), e);
     }
+  }
+
+  @Override
+  public void onFailure(Error cause) {
+    FailStop.stop(node, cause);
   }
 
   private void dispatch(Replicator.Heartbeat heartbeat) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the timers of one Raft node, whose tasks pass a {@link PauseGate}. By default jraft uses one
  * thread per timer, each waking up every millisecond. Here all timeouts share one thread, because
  * they need the node's lock anyway. Heartbeats must not wait for that lock, so they have a second
- * thread. They are due at the same instants for all members, which takes one wake-up.
+ * thread.
  *
  * <p>A timeout means that another member was silent for too long. If the timeout itself fires late,
  * because this member was paused or the machine is busy, that member's messages may still be
@@ -38,20 +38,23 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   private static final ThreadLocal<@Nullable RaftTimers> CURRENT = new ThreadLocal<>();
 
   private final ScheduledThreadPoolExecutor executor;
-  private final ScheduledThreadPoolExecutor heartbeats;
-  private final HeartbeatSender sender;
+  private final ScheduledThreadPoolExecutor heartbeatThread;
+  private final HeartbeatTimer heartbeats;
   private final PauseGate gate;
   private final LongSupplier clock;
 
   /** Opens when the node that is being started has started. */
   private volatile CountDownLatch started = new CountDownLatch(0);
 
-  /** Decides what to do with a periodic heartbeat. */
+  /** Decides what to do with the periodic heartbeats. */
   public interface HeartbeatSender {
     Duration interval();
 
     /** Called on the heartbeat thread; must not block. */
-    void onDue(Replicator.Heartbeat heartbeat);
+    void onDue(List<Replicator.Heartbeat> heartbeats);
+
+    /** Heartbeats may have been lost, and nothing would schedule them again. */
+    void onFailure(Error cause);
   }
 
   public RaftTimers(String threadPrefix, PauseGate gate, HeartbeatSender sender) {
@@ -60,13 +63,13 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
 
   /** Creates timers that use {@code clock} to detect late timeouts. */
   RaftTimers(String threadPrefix, PauseGate gate, HeartbeatSender sender, LongSupplier clock) {
-    this.sender = sender;
     this.gate = gate;
     this.clock = clock;
     executor = oneThread(threadPrefix + "raft-timer");
-    heartbeats = oneThread(threadPrefix + "heartbeat");
+    heartbeatThread = oneThread(threadPrefix + "heartbeat");
+    heartbeats = new HeartbeatTimer(heartbeatThread, gated(() -> {}), sender);
     // Now, because a thread may not be available when this member becomes the leader.
-    heartbeats.prestartCoreThread();
+    heartbeatThread.prestartCoreThread();
   }
 
   private static ScheduledThreadPoolExecutor oneThread(String name) {
@@ -133,10 +136,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   @Override
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
     if (command instanceof Replicator.Heartbeat heartbeat) {
-      long interval = sender.interval().toNanos();
-      long untilNext = interval - Math.floorMod(System.nanoTime(), interval);
-      return heartbeats.schedule(
-          gated(() -> sender.onDue(heartbeat)), untilNext, TimeUnit.NANOSECONDS);
+      return heartbeats.add(heartbeat);
     }
     return executor.schedule(gated(command), delay, unit);
   }
@@ -168,7 +168,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   /** Stops the threads and waits for running tasks. */
   @Override
   public void close() {
-    DaemonThreads.closeAll(List.of(executor, heartbeats));
+    DaemonThreads.closeAll(List.of(executor, heartbeatThread));
   }
 
   private final class OneTimeout implements Timeout, Runnable {

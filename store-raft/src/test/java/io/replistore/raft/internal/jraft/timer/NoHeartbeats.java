@@ -2,6 +2,7 @@ package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import java.time.Duration;
+import java.util.List;
 
 /** For timers without a Raft node. */
 public final class NoHeartbeats implements RaftTimers.HeartbeatSender {
@@ -11,7 +12,12 @@ public final class NoHeartbeats implements RaftTimers.HeartbeatSender {
   }
 
   @Override
-  public void onDue(Replicator.Heartbeat heartbeat) {
+  public void onDue(List<Replicator.Heartbeat> heartbeats) {
     throw new AssertionError("no heartbeat is expected");
+  }
+
+  @Override
+  public void onFailure(Error cause) {
+    throw cause;
   }
 }
