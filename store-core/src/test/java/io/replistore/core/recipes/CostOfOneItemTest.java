@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("heavy")
 class CostOfOneItemTest {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-  private static final int CALLS = 5;
+  private static final int CALLS = 16;
 
   @Test
   void queue_newConsumer() {
@@ -100,13 +100,13 @@ class CostOfOneItemTest {
   @Test
   void topic_trim() {
     assertIndependentOfSize(
-        600,
+        4_000,
         (store, size) -> {
           Topic<String> topic =
               store.coordination().topic("t", Codec.utf8(), o -> o.messagesMax(size));
           IntStream.range(0, size / 100)
               .forEach(i -> topic.publishAll(Collections.nCopies(100, "m")));
-          return allocated(() -> {}, () -> topic.publishAll(Collections.nCopies(100, "m")));
+          return allocated(() -> {}, () -> topic.publishAll(Collections.nCopies(32, "m")));
         });
   }
 
@@ -122,7 +122,7 @@ class CostOfOneItemTest {
     }
   }
 
-  /** The median of several calls, because the first loads classes and fills caches. */
+  /** The most that a call allocates. The first half of the calls loads classes and fills caches. */
   private static long allocated(Runnable before, Runnable call) {
     long[] bytes = new long[CALLS];
     for (int i = 0; i < CALLS; i++) {
@@ -131,7 +131,6 @@ class CostOfOneItemTest {
       call.run();
       bytes[i] = THREADS.getCurrentThreadAllocatedBytes() - start;
     }
-    Arrays.sort(bytes);
-    return bytes[CALLS / 2];
+    return Arrays.stream(bytes, CALLS / 2, CALLS).max().orElseThrow();
   }
 }
