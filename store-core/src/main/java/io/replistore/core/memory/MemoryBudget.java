@@ -32,6 +32,12 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
   private static final long LOG_BYTES_MIN = 12 * MIB;
   private static final long LOG_BYTES = 48 * MIB;
 
+  /**
+   * What a JVM with a member needs besides the heap and the budget: libraries, classes, code and
+   * stacks, and the memory that the C library retains after RocksDB has freed it.
+   */
+  private static final long JVM_BYTES_MIN = 80 * MIB;
+
   /** The uses of the heap besides the caches: their shares, and their bounds in MiB. */
   public enum Row {
     /** Responses being built, and therefore the largest response. */
@@ -99,8 +105,7 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
 
   static MemoryBudget ofMember(OptionalLong memoryBytes, long heap, long container) {
     long heapMost = heapPart(Math.min(heap, container));
-    // The JVM itself needs the other half of what the heap leaves: classes, code, stacks, buffers.
-    long offHeap = clamp((container - heap) / 2, 0, ROCKSDB_BYTES + LOG_BYTES);
+    long offHeap = offHeap(heap, container);
     // Independent of memoryBytes, because jraft has one set of log options for the whole JVM.
     long log = Math.max(LOG_BYTES_MIN, offHeap * LOG_BYTES / (ROCKSDB_BYTES + LOG_BYTES));
     long rocksDb = Math.max(ROCKSDB_BYTES_MIN, offHeap - log);
@@ -115,6 +120,16 @@ public record MemoryBudget(long heapBytes, long cacheBytes, long rocksDbBytes, l
     // RocksDB gets a quarter of a small budget, and all that the heap cannot take of a large one.
     long onHeap = Math.min(heapMost, total - log - clamp(total / 4, ROCKSDB_BYTES_MIN, rocksDb));
     return divide(onHeap, total - log - onHeap, log);
+  }
+
+  /** The native part by default, before its minimums apply. */
+  private static long offHeap(long heap, long container) {
+    long besideHeap = container - heap;
+    long inContainer = besideHeap - Math.max(JVM_BYTES_MIN, besideHeap / 2);
+    // A small heap suggests a small machine whose limit is no cgroup's: a virtual machine, or
+    // -XX:MaxRAM. There the JVM gives half of the memory to the heap, so as much again is left.
+    long onSmallMachine = heap - JVM_BYTES_MIN;
+    return clamp(Math.min(inContainer, onSmallMachine), 0, ROCKSDB_BYTES + LOG_BYTES);
   }
 
   private static long heapPart(long heap) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
   private static final long MIB = 1 << 20;
@@ -63,6 +64,15 @@ class MemoryBudgetTest {
   void default_withoutAContainer_isAsDocumented() {
     assertThat(MemoryBudget.ofMember(OptionalLong.empty(), 512 * MIB, ContainerLimit.NONE))
         .isEqualTo(new MemoryBudget(384 * MIB, 32 * MIB, 128 * MIB, 48 * MIB));
+  }
+
+  /** A JVM that knows of 256 MiB has a heap of 128 MiB, but the limit may be no cgroup's. */
+  @ParameterizedTest
+  @ValueSource(longs = {256 * MIB, 8192 * MIB, ContainerLimit.NONE})
+  void default_smallHeap_fitsAMachineOfTwiceThatSize(long container) {
+    MemoryBudget budget = MemoryBudget.ofMember(OptionalLong.empty(), 128 * MIB, container);
+
+    assertThat(budget.rocksDbBytes() + budget.logBytes()).isEqualTo(48 * MIB);
   }
 
   @Test

@@ -60,9 +60,8 @@ final class OutcomeWindow {
    * @return the log index of the one that was removed; 0 if none was
    */
   long add(RememberedOutcome outcome) {
-    if (size == 0) {
-      newest = new long[sizeMax];
-      older = new long[sizeMax];
+    if (size == older.length && size < sizeMax) {
+      growIndex();
     }
     last++;
     int place = place(last);
@@ -74,11 +73,25 @@ final class OutcomeWindow {
     int offset = offset(place);
     long removedIndex = size == sizeMax ? page[offset + INDEX_FIELD] : 0;
     write(page, offset, outcome);
-    int hash = hash(outcome.id());
-    older[place] = newest[hash];
-    newest[hash] = last;
+    link(last, outcome.id());
     size = Math.min(size + 1, sizeMax);
     return removedIndex;
+  }
+
+  /** Only called before the ring is full, so the outcomes are those numbered 1 to {@code last}. */
+  private void growIndex() {
+    int slots = (int) Math.min(sizeMax, Math.max(PAGE_OUTCOMES, 4L * size));
+    newest = new long[slots];
+    older = new long[slots];
+    for (long at = 1; at <= last; at++) {
+      link(at, read(pages[place(at) / PAGE_OUTCOMES], offset(place(at))).id());
+    }
+  }
+
+  private void link(long number, RememberedOutcome.Id id) {
+    int hash = hash(id);
+    older[place(number)] = newest[hash];
+    newest[hash] = number;
   }
 
   private static void write(long[] page, int offset, RememberedOutcome outcome) {
@@ -104,7 +117,7 @@ final class OutcomeWindow {
   }
 
   private int place(long number) {
-    return (int) (number % sizeMax);
+    return (int) ((number - 1) % sizeMax);
   }
 
   private static int offset(int place) {
