@@ -365,6 +365,7 @@
                     <exclude>com/alipay/sofa/jraft/rpc/impl/AbstractClientService*</exclude>
                     <exclude>com/alipay/sofa/jraft/storage/impl/LogManagerImpl*</exclude>
                     <exclude>com/alipay/sofa/jraft/storage/impl/RocksDBLogStorage*</exclude>
+                    <exclude>com/alipay/sofa/jraft/storage/snapshot/local/LocalSnapshotStorage*</exclude>
                     <exclude>com/alipay/sofa/jraft/util/ThreadId*</exclude>
                     <!-- The bolt transport, which is not bundled, and its support classes. -->
                     <exclude>META-INF/services/com.alipay.sofa.jraft.rpc.RaftRpcFactory</exclude>

@@ -2,6 +2,7 @@ package io.replistore.core;
 
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.core.backup.BackupFile;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.core.storage.OwnerOnly;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,6 +65,6 @@ public final class BackupFolder implements BackupTarget {
 
   @Override
   public void delete(String name) throws IOException {
-    Files.deleteIfExists(directory.resolve(name));
+    FileRetries.SYSTEM.delete(directory.resolve(name));
   }
 }

@@ -1,6 +1,7 @@
 package io.replistore.core.backup;
 
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.core.storage.OwnerOnly;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,13 +67,13 @@ public final class BackupFile {
         result = content.writeTo(new SyncedOutput(channel));
         channel.force(true);
       }
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      FileRetries.SYSTEM.move(part, file, StandardCopyOption.ATOMIC_MOVE);
       if (canSync) {
         sync.accept(directory);
       }
       return result;
     } finally {
-      Files.deleteIfExists(part);
+      FileRetries.SYSTEM.delete(part);
     }
   }
 
@@ -94,7 +95,7 @@ public final class BackupFile {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, UNFINISHED_GLOB)) {
       for (Path file : files) {
         if (isOlder(file, limit)) {
-          Files.deleteIfExists(file);
+          FileRetries.SYSTEM.delete(file);
         }
       }
     }

@@ -15,11 +15,7 @@ import java.util.stream.Stream;
 
 /** File operations that survive a power failure. */
 public final class DurableFiles {
-  /**
-   * Windows cannot open a directory for fsync, and its file system keeps the entries durable
-   * itself.
-   */
-  private static final boolean WINDOWS =
+  static final boolean WINDOWS =
       System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
   private DurableFiles() {}
@@ -34,6 +30,7 @@ public final class DurableFiles {
   /** Fsyncs {@code directory}, making creations, renames and deletions in it durable. */
   public static void syncDirectory(Path directory) throws IOException {
     if (WINDOWS) {
+      // It cannot open a directory for fsync, and its file system keeps the entries durable itself.
       return;
     }
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -69,7 +66,7 @@ public final class DurableFiles {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     Files.write(temporary, content);
     syncFile(temporary);
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    FileRetries.SYSTEM.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent(), "a parent directory"));
   }
 
@@ -87,11 +84,16 @@ public final class DurableFiles {
 
   /** Deletes {@code root} and everything in it, if it is there. */
   public static void deleteTree(Path root) throws IOException {
+    deleteTree(root, FileRetries.SYSTEM);
+  }
+
+  /** Like {@link #deleteTree(Path)}, with the given retries for each file. */
+  public static void deleteTree(Path root, FileRetries retries) throws IOException {
     if (!Files.exists(root)) {
       return;
     }
     for (Path path : walk(root)) {
-      Files.deleteIfExists(path);
+      retries.delete(path);
     }
   }
 

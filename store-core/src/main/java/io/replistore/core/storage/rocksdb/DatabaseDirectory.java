@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -138,9 +139,9 @@ final class DatabaseDirectory implements AutoCloseable {
   void deleteRun(List<Path> files) {
     try {
       for (Path file : files) {
-        Files.deleteIfExists(file);
+        FileRetries.SYSTEM.delete(file);
       }
-      Files.deleteIfExists(runs);
+      Files.deleteIfExists(runs); // No retries: it may hold the files of another run.
     } catch (IOException e) {
       log.debug(
           "cannot delete temporary table files; will retry at the next start path={}", runs, e);
@@ -196,7 +197,7 @@ final class DatabaseDirectory implements AutoCloseable {
           throw new ClosedByInterruptException();
         }
         try (SstFileReader reader = new SstFileReader(options)) {
-          reader.open(file.toString());
+          reader.open(NativePaths.of(file));
           reader.verifyChecksum();
         }
       }
@@ -216,7 +217,7 @@ final class DatabaseDirectory implements AutoCloseable {
   }
 
   private void move(Path from, Path to) throws IOException {
-    Files.move(from, to, ATOMIC_MOVE);
+    FileRetries.SYSTEM.move(from, to, ATOMIC_MOVE);
     DurableFiles.syncDirectory(root);
   }
 

@@ -82,7 +82,10 @@ final class RocksDatabase {
       RocksDB db =
           handles.own(
               RocksDB.open(
-                  dbOptions, directory.toString(), descriptors(ordered, familyOptions), families));
+                  dbOptions,
+                  NativePaths.of(directory),
+                  descriptors(ordered, familyOptions),
+                  families));
       families.forEach(handles::own);
       return new RocksDatabase(handles, db, families, dbOptions, familyOptions);
     } catch (RocksDBException | RuntimeException | Error e) {

@@ -21,6 +21,9 @@ public record RocksDbOptions(
    */
   public static final int TABLE_FORMAT_VERSION = 5;
 
+  /** The step in which every database's manifest grows on disk. RocksDB's default is 4 MiB. */
+  public static final long MANIFEST_PREALLOCATION_BYTES = 64 << 10;
+
   private static final long MIB = 1 << 20;
   private static final long BLOCK_CACHE_BYTES_MIN = MIB;
   private static final long WRITE_BUFFER_BYTES_MIN = 4 * MIB;

@@ -47,7 +47,7 @@ final class RocksDbRun implements SortedRun {
     try {
       if (fileBytes == 0) {
         Path file = directory.newRunFile();
-        writer.open(file.toString());
+        writer.open(NativePaths.of(file));
         files.add(file);
       }
       writer.put(key, value);
@@ -74,7 +74,7 @@ final class RocksDbRun implements SortedRun {
         finishFile();
       }
       if (!files.isEmpty()) {
-        database.ingest(table, files.stream().map(Path::toString).toList());
+        database.ingest(table, files.stream().map(NativePaths::of).toList());
         files.clear();
       }
     } catch (RocksDBException e) {

@@ -139,7 +139,7 @@ public final class RocksDbStorage implements OrderedStorage {
   public void checkpoint(Path checkpoint) {
     RocksDatabase current = acquire();
     try (Checkpoint maker = Checkpoint.create(current.db())) {
-      maker.createCheckpoint(checkpoint.toString());
+      maker.createCheckpoint(NativePaths.of(checkpoint));
       DurableFiles.syncTree(checkpoint);
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(root, e);

@@ -96,6 +96,7 @@ final class RocksTuning {
         .setAvoidUnnecessaryBlockingIO(true)
         .setBytesPerSync(BYTES_PER_SYNC)
         .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
+        .setManifestPreallocationSize(RocksDbOptions.MANIFEST_PREALLOCATION_BYTES)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
         .setKeepLogFileNum(INFO_LOG_COUNT_MAX)

@@ -8,6 +8,7 @@ import io.replistore.api.error.DataDirectoryMismatchException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.jraft.MemberDisk;
@@ -174,7 +175,7 @@ public final class DamagedDirectory {
       DurableFiles.syncDirectory(part);
     } else {
       DurableFiles.deleteTree(to);
-      Files.move(part, to, StandardCopyOption.ATOMIC_MOVE);
+      FileRetries.SYSTEM.move(part, to, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
@@ -193,12 +194,12 @@ public final class DamagedDirectory {
       Path target = to.resolve(from.relativize(child));
       if (Files.isDirectory(child, NOFOLLOW_LINKS)) {
         moveContent(child, target);
-        Files.delete(child);
+        FileRetries.SYSTEM.delete(child);
       } else if (child.toFile().length() * HEADROOM > to.toFile().getUsableSpace()) {
         log.warn("no space to keep a damaged file; deleting it path={}", child);
-        Files.delete(child);
+        FileRetries.SYSTEM.delete(child);
       } else {
-        Files.move(child, target, StandardCopyOption.REPLACE_EXISTING);
+        FileRetries.SYSTEM.move(child, target, StandardCopyOption.REPLACE_EXISTING);
       }
     }
   }

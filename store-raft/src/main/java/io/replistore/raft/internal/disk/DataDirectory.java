@@ -12,7 +12,9 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnsupportedFormatException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.core.storage.OwnerOnly;
+import io.replistore.core.storage.rocksdb.NativePaths;
 import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import java.io.IOException;
@@ -131,6 +133,7 @@ final class DataDirectory implements AutoCloseable {
   private static DataDirectory take(Path root, Identification identification) {
     try {
       DurableFiles.createDirectories(root);
+      NativePaths.check(root.toAbsolutePath());
       DataDirectory directory = new DataDirectory(root, DirectoryLock.take(root));
       try {
         DirectoryReplacement.complete(root);
@@ -176,7 +179,7 @@ final class DataDirectory implements AutoCloseable {
 
   /** Marks the directory as complete. Its content must already be durable. */
   void finishFilling() throws IOException {
-    Files.delete(root.resolve(FILLING));
+    FileRetries.SYSTEM.delete(root.resolve(FILLING));
     DurableFiles.syncDirectory(root);
   }
 
@@ -186,7 +189,7 @@ final class DataDirectory implements AutoCloseable {
    */
   synchronized void adopt(Path restored) throws IOException {
     DirectoryIdentity theirs = read(restored).orElseThrow();
-    Files.move(restored, root.resolve(ADOPTED));
+    FileRetries.SYSTEM.move(restored, root.resolve(ADOPTED));
     DurableFiles.syncDirectory(root);
     write(theirs);
     finishAdoption();
@@ -204,7 +207,7 @@ final class DataDirectory implements AutoCloseable {
 
   private static void moveIfPresent(Path from, Path to, String name) throws IOException {
     if (Files.exists(from.resolve(name))) {
-      Files.move(from.resolve(name), to.resolve(name));
+      FileRetries.SYSTEM.move(from.resolve(name), to.resolve(name));
       DurableFiles.syncDirectory(to);
     }
   }

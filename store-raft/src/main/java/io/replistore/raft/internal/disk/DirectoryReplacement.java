@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.disk;
 
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,7 +22,7 @@ final class DirectoryReplacement {
 
   static void commit(Path root, Path next) throws IOException {
     DurableFiles.deleteTree(root.resolve(OLD));
-    Files.move(next, root.resolve(NEW), StandardCopyOption.ATOMIC_MOVE);
+    FileRetries.SYSTEM.move(next, root.resolve(NEW), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncDirectory(root);
   }
 
@@ -48,7 +49,7 @@ final class DirectoryReplacement {
   }
 
   private static void move(String name, Path from, Path to) throws IOException {
-    Files.move(from.resolve(name), to.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    FileRetries.SYSTEM.move(from.resolve(name), to.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncDirectory(to);
     DurableFiles.syncDirectory(from);
   }

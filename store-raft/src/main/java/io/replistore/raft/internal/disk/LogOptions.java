@@ -14,6 +14,9 @@ import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.MutableDBOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.WALRecoveryMode;
 
 /**
@@ -29,6 +32,7 @@ final class LogOptions {
       MemoryBudget.ofMember(OptionalLong.empty()).logBytes() / 3;
 
   private static final long WAL_BYTES_MAX = 64 * MIB;
+  private static final long FIRST_PREALLOCATION_BYTES = 256 * 1024;
   private static final long BLOCK_BYTES = 16 * 1024;
   private static final int INFO_FILES_MAX = 2;
   private static final long INFO_FILE_BYTES_MAX = MIB;
@@ -41,7 +45,8 @@ final class LogOptions {
             .setCreateIfMissing(true)
             .setCreateMissingColumnFamilies(true)
             .setMaxOpenFiles(256)
-            .setMaxTotalWalSize(WAL_BYTES_MAX)
+            .setMaxTotalWalSize(FIRST_PREALLOCATION_BYTES) // until afterOpen
+            .setManifestPreallocationSize(RocksDbOptions.MANIFEST_PREALLOCATION_BYTES)
             .setKeepLogFileNum(INFO_FILES_MAX)
             .setMaxLogFileSize(INFO_FILE_BYTES_MAX)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -84,6 +89,16 @@ final class LogOptions {
     options.setProperty("track_and_verify_wals_in_manifest", "true");
     return Objects.requireNonNull(DBOptions.getDBOptionsFromProps(options), "RocksDB options")
         .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
+  }
+
+  /**
+   * Lifts the limit on write-ahead files with which {@code log} was opened. RocksDB preallocates
+   * each such file in steps of that limit or of a write buffer, whichever was smaller when it
+   * created the file. So a log with few entries stays small. Without any preallocation, syncing 4
+   * KiB takes 10 % longer on ext4.
+   */
+  static void afterOpen(RocksDB log) throws RocksDBException {
+    log.setDBOptions(MutableDBOptions.builder().setMaxTotalWalSize(WAL_BYTES_MAX).build());
   }
 
   /** Registers the options with jraft on the first call. */

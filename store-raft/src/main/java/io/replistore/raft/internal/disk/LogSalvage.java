@@ -3,6 +3,8 @@ package io.replistore.raft.internal.disk;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
+import io.replistore.core.storage.rocksdb.NativePaths;
 import io.replistore.core.storage.rocksdb.RecordFiles;
 import io.replistore.raft.shaded.alipay.sofa.jraft.conf.ConfigurationManager;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.EntryType;
@@ -14,7 +16,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,8 @@ final class LogSalvage {
 
   /** Rewrites the log in {@code directory}, and returns the index at which it now ends. */
   long rewrite(Path directory) throws IOException {
-    Path damaged = Files.move(directory, directory.resolveSibling("log.damaged"));
+    Path damaged = directory.resolveSibling("log.damaged");
+    FileRetries.SYSTEM.move(directory, damaged);
     LogOptions.register();
     RaftOptions unsynced = new RaftOptions();
     unsynced.setSync(false);
@@ -67,7 +69,7 @@ final class LogSalvage {
     try (Options lenient = new Options()) {
       RecordFiles.check(damaged);
       lenient.setWalRecoveryMode(WALRecoveryMode.SkipAnyCorruptedRecords);
-      try (RocksDB source = RocksDB.openReadOnly(lenient, damaged.toString())) {
+      try (RocksDB source = RocksDB.openReadOnly(lenient, NativePaths.of(damaged))) {
         for (LogEntry entry = next(source); entry != null; entry = next(source)) {
           if (target.appendEntries(List.of(entry)) != 1) {
             throw new StorageException("cannot write the salvaged Raft log", null);

@@ -2,9 +2,9 @@ package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.raft.internal.jraft.RetryingSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
-import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Otherwise a corrupt snapshot would replace this member's own, and the member could neither
  * continue nor restart.
  */
-final class ReceivedSnapshot extends LocalSnapshotWriter {
+final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
   private static final Logger log = LoggerFactory.getLogger(ReceivedSnapshot.class);
 
   private final ReportingSnapshotStorage storage;

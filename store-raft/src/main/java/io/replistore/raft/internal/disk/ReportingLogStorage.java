@@ -2,6 +2,7 @@ package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.storage.rocksdb.NativePaths;
 import io.replistore.core.storage.rocksdb.RecordFiles;
 import io.replistore.core.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.jraft.MemberDisk;
@@ -37,7 +38,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
   private volatile @Nullable LogEntry beforeNewest;
 
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
-    super(uri, options);
+    super(NativePaths.of(Path.of(uri)), options);
     this.directory = Path.of(uri);
     this.listener = listener;
   }
@@ -50,6 +51,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
       return false;
     }
     try {
+      LogOptions.afterOpen(database());
       database().verifyChecksum();
       return true;
     } catch (RocksDBException e) {

@@ -4,6 +4,8 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
+import io.replistore.raft.internal.jraft.RetryingSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -13,7 +15,6 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotCopi
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
-import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The snapshot directory, extended to report why a snapshot cannot be created or the newest one
  * cannot be opened. jraft discards the cause and stops the member.
  */
-class ReportingSnapshotStorage extends LocalSnapshotStorage {
+class ReportingSnapshotStorage extends RetryingSnapshotStorage {
   private final Path directory;
   private final RaftOptions options;
   private final @Nullable SnapshotThrottle throttle;
@@ -36,7 +37,11 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
   private volatile @Nullable ReceivedSnapshot received;
 
   ReportingSnapshotStorage(NodeOptions options, Consumer<StoreException> onFailure) {
-    super(options.getSnapshotUri(), options.getSnapshotTempUri(), options.getRaftOptions());
+    super(
+        options.getSnapshotUri(),
+        options.getSnapshotTempUri(),
+        options.getRaftOptions(),
+        FileRetries.SYSTEM);
     this.directory = Path.of(options.getSnapshotUri());
     this.options = options.getRaftOptions();
     this.throttle = options.getSnapshotThrottle();
@@ -139,7 +144,7 @@ class ReportingSnapshotStorage extends LocalSnapshotStorage {
         Files.writeString(probe, "can this be written?");
         DurableFiles.syncFile(probe);
       } finally {
-        Files.deleteIfExists(probe);
+        FileRetries.SYSTEM.delete(probe);
       }
       return null;
     } catch (IOException e) {

@@ -11,6 +11,7 @@ import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.backup.TimedTarget;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.BackupStage;
 import io.replistore.raft.internal.disk.DirectoryDisk;
@@ -136,7 +137,7 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
       BackupSummary unused = archive.assemble(file);
       BackupSummary summary =
           BackupRestore.restore(config, directory, file, RestoreOptions.DEFAULT);
-      Files.delete(file);
+      FileRetries.SYSTEM.delete(file);
       long base = DirectoryDisk.baseOf(directory);
       keep(new Staged(directory, summary));
       return base;

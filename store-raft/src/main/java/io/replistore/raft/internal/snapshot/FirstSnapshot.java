@@ -2,7 +2,9 @@ package io.replistore.raft.internal.snapshot;
 
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.internal.jraft.PeerIds;
+import io.replistore.raft.internal.jraft.RetryingSnapshotStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
@@ -34,7 +36,8 @@ public final class FirstSnapshot {
     }
     SnapshotMeta meta = about.build();
     LocalSnapshotStorage snapshots =
-        new LocalSnapshotStorage(directory.toString(), "", new RaftOptions());
+        new RetryingSnapshotStorage(
+            directory.toString(), "", new RaftOptions(), FileRetries.SYSTEM);
     SnapshotWriter writer = snapshots.init(null) ? snapshots.create() : null;
     if (writer == null) {
       throw new IOException("cannot create a snapshot in " + directory);
