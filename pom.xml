@@ -353,6 +353,8 @@
                    try: stores and watchers are closed by hand where closing is the subject. -->
               <arg>-Xlint:all,-classfile,-exports,-options,-try</arg>
               <arg>-Werror</arg>
+              <!-- Otherwise each string concatenation generates classes on its first use. -->
+              <arg>-XDstringConcat=inline</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>

@@ -3,11 +3,18 @@ package io.replistore.core.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.error.StorageException;
+import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loading the library of RocksDB, which needs a new JVM each time. */
@@ -19,7 +26,7 @@ class NativeLibraryTest {
   @Test
   void open_directoryOfTheLibraryIsMissing_reportsItEachTimeUntilItIsThere() throws Exception {
     Path libraries = temp.resolve("libraries");
-    List<String> reported = open(libraries);
+    List<String> reported = run(NativeLibraryTest.class, libraries);
 
     assertThat(reported).hasSize(3);
     assertThat(reported.subList(0, 2))
@@ -27,9 +34,46 @@ class NativeLibraryTest {
         .allMatch(line -> line.contains(libraries + ", which must be writable"))
         .allMatch(line -> line.contains("ROCKSDB_SHAREDLIB_DIR"));
     assertThat(reported.get(2)).isEqualTo(OPENED);
+    // Only the cache is left, even if the process is killed.
+    assertThat(libraries.toFile().list()).singleElement().asString().contains("-native-");
   }
 
-  private List<String> open(Path libraries) throws IOException, InterruptedException {
+  @Test
+  @Tag("heavy")
+  @EnabledOnOs(OS.LINUX)
+  void load_twoClassLoaders_firstUsesTheCacheAndNeitherStartsAProcess() throws Exception {
+    Path libraries = Files.createDirectory(temp.resolve("libraries"));
+
+    assertThat(run(TwoClassLoaders.class, libraries))
+        .satisfiesExactlyInAnyOrder(
+            cached -> assertThat(cached).contains("/replistore-native-").endsWith(".so"),
+            copy -> assertThat(copy).contains("/replistore-rocksdb-").endsWith("(deleted)"));
+  }
+
+  /** Loads the library twice, and prints its mapped files and any process reaper thread. */
+  static final class TwoClassLoaders {
+    public static void main(String[] args) throws Exception {
+      NativeLibrary.load();
+      List<URL> path = new ArrayList<>();
+      for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+        path.add(Path.of(entry).toUri().toURL());
+      }
+      try (var second = new URLClassLoader(path.toArray(URL[]::new), null)) {
+        second.loadClass(NativeLibrary.class.getName()).getMethod("load").invoke(null);
+        Files.readAllLines(Path.of("/proc/self/maps")).stream()
+            .filter(line -> line.contains("librocksdbjni"))
+            .map(line -> line.substring(line.indexOf('/')))
+            .distinct()
+            .forEach(NativeLibraryTest::print);
+      }
+      Thread.getAllStackTraces().keySet().stream()
+          .map(Thread::getName)
+          .filter(name -> name.startsWith("process reaper"))
+          .forEach(NativeLibraryTest::print);
+    }
+  }
+
+  private List<String> run(Class<?> main, Path libraries) throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Path reported = temp.resolve("said");
     ProcessBuilder builder =
@@ -39,7 +83,7 @@ class NativeLibraryTest {
                 "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
-                NativeLibraryTest.class.getName(),
+                main.getName(),
                 temp.resolve("data").toString(),
                 libraries.toString())
             .redirectOutput(reported.toFile())
@@ -60,10 +104,7 @@ class NativeLibraryTest {
     print(tryOpen(Path.of(args[0])));
     print(tryOpen(Path.of(args[0])));
     Files.createDirectory(libraries);
-    String last = tryOpen(Path.of(args[0]));
-    // Nothing is left there, even if the process is killed now.
-    String[] left = libraries.toFile().list();
-    print(left != null && left.length == 0 ? last : last + " and left " + List.of(left));
+    print(tryOpen(Path.of(args[0])));
   }
 
   private static void print(String line) {
