@@ -207,7 +207,9 @@
             <phase>process-resources</phase>
             <configuration>
               <annotationProcessorPaths combine.self="override" />
-              <compilerArgs combine.self="override" />
+              <compilerArgs combine.self="override">
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
             </configuration>
           </execution>
         </executions>

@@ -2,6 +2,7 @@ package io.replistore.api.cluster;
 
 import io.replistore.api.error.InvalidConfigException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The name of a member, unique in its cluster.
@@ -40,6 +41,17 @@ public record MemberId(String name) implements Comparable<MemberId> {
   @Override
   public int compareTo(MemberId other) {
     return name.compareTo(other.name);
+  }
+
+  // Written out, because linking the generated methods is a measurable part of a member's startup.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof MemberId id && name.equals(id.name);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
   }
 
   @Override

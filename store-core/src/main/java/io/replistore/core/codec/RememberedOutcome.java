@@ -28,7 +28,18 @@ public record RememberedOutcome(
    * @param session the proposer
    * @param sequence the command's number within the session
    */
-  public record Id(long session, long sequence) {}
+  public record Id(long session, long sequence) {
+    // Written out, because linking the generated methods would delay the first write.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Id id && session == id.session && sequence == id.sequence;
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * Long.hashCode(session) + Long.hashCode(sequence);
+    }
+  }
 
   public enum Kind {
     /** Applied; it created {@link RememberedOutcome#revision()}. */

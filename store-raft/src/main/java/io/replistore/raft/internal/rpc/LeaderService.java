@@ -43,10 +43,13 @@ public final class LeaderService {
   /** The size limit for a batch of responses; a single response may be larger. */
   private static final long RESPONSES_BYTES_MAX = 1 << 20;
 
-  private static final byte[] TOO_LONG =
-      RpcCodec.encode(
-          new RpcCodec.Response.Failed(
-              new IndeterminateException("the response is too large for its batch")));
+  /** A holder class, because the first encoded error loads all exception types. */
+  private static final class TooLong {
+    static final byte[] RESPONSE =
+        RpcCodec.encode(
+            new RpcCodec.Response.Failed(
+                new IndeterminateException("the response is too large for its batch")));
+  }
 
   private final Members members;
   private final Handlers handlers;
@@ -251,7 +254,7 @@ public final class LeaderService {
     for (CompletableFuture<byte[]> future : responses) {
       byte[] response = future.join();
       boolean fits = bytes == 0 || bytes + response.length <= RESPONSES_BYTES_MAX;
-      bounded.add(fits ? response : TOO_LONG);
+      bounded.add(fits ? response : TooLong.RESPONSE);
       bytes += fits ? response.length : 0;
     }
     return bounded;

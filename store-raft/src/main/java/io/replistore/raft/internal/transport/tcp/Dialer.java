@@ -65,6 +65,7 @@ final class Dialer {
     Future<Void> unused =
         new Bootstrap()
             .group(threads.loop())
+            .disableResolver()
             .channelFactory(() -> new MemberChannel(port.counts()))
             .option(
                 ChannelOption.CONNECT_TIMEOUT_MILLIS,

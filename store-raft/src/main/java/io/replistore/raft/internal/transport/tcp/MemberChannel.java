@@ -3,6 +3,7 @@ package io.replistore.raft.internal.transport.tcp;
 import io.replistore.raft.internal.transport.Connection;
 import io.replistore.raft.shaded.netty.buffer.ByteBuf;
 import io.replistore.raft.shaded.netty.channel.Channel;
+import io.replistore.raft.shaded.netty.channel.ChannelId;
 import io.replistore.raft.shaded.netty.channel.ChannelOutboundBuffer;
 import io.replistore.raft.shaded.netty.channel.socket.nio.NioServerSocketChannel;
 import io.replistore.raft.shaded.netty.channel.socket.nio.NioSocketChannel;
@@ -48,6 +49,11 @@ final class MemberChannel extends NioSocketChannel {
     }
 
     @Override
+    protected ChannelId newId() {
+      return new SerialChannelId();
+    }
+
+    @Override
     protected int doReadMessages(List<Object> accepted) throws IOException {
       SocketChannel socket = javaChannel().accept();
       if (socket == null) {
@@ -61,6 +67,11 @@ final class MemberChannel extends NioSocketChannel {
         throw e;
       }
     }
+  }
+
+  @Override
+  protected ChannelId newId() {
+    return new SerialChannelId();
   }
 
   /** See {@link Connection#movedBytes}. */

@@ -4,6 +4,7 @@ import io.replistore.api.cluster.PeerTraffic;
 import io.replistore.raft.internal.transport.LocalMember;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.NetworkPort;
+import io.replistore.raft.shaded.netty.buffer.ByteBufAllocator;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ public final class TcpNetwork implements Network {
    */
   private static final class NettySettings {
     private static final String NO_UNSAFE = "io.replistore.raft.shaded.netty.noUnsafe";
+    private static final String ALLOCATOR = "io.replistore.raft.shaded.netty.allocator.type";
     private static final int UNSAFE_WARNS_SINCE = 24;
 
     static {
@@ -65,6 +67,12 @@ public final class TcpNetwork implements Network {
           && System.getProperty(NO_UNSAFE) == null) {
         // Netty works without this, and with it the JVM would print a warning.
         System.setProperty(NO_UNSAFE, "true");
+      }
+      // Connections have their own allocator, so Netty need not build the pools of its default.
+      if (System.getProperty(ALLOCATOR) == null) {
+        System.setProperty(ALLOCATOR, "unpooled");
+        ByteBufAllocator unused = ByteBufAllocator.DEFAULT;
+        System.clearProperty(ALLOCATOR);
       }
     }
 

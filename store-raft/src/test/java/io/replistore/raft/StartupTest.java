@@ -1,0 +1,76 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Most of the startup time is class loading, which only a new JVM shows. */
+@Tag("heavy")
+class StartupTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @Test
+  void firstPut_loadsNothingThatIsKnownToBeSlow(@TempDir Path temp) throws Exception {
+    Path output = temp.resolve("output");
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-verbose:class",
+                "-cp",
+                System.getProperty("java.class.path"),
+                StartupTest.class.getName(),
+                temp.toString())
+            .redirectOutput(output.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try {
+      assertThat(process.waitFor()).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
+
+    List<String> loaded = Files.readAllLines(output);
+    assertThat(loaded).anyMatch(line -> line.contains("AppendEntriesResponse"));
+    assertThat(loaded)
+        .filteredOn(line -> line.matches(".*\\.(DescriptorProtos|DefaultChannelId|PoolArena) .*"))
+        .isEmpty();
+  }
+
+  /** Starts two members and writes once. */
+  public static void main(String[] args) throws IOException {
+    String[] addresses = new String[2];
+    InetAddress loopback = InetAddress.getByName("127.0.0.1");
+    try (ServerSocket first = new ServerSocket(0, 1, loopback);
+        ServerSocket second = new ServerSocket(0, 1, loopback)) {
+      addresses[0] = "127.0.0.1:" + first.getLocalPort();
+      addresses[1] = "127.0.0.1:" + second.getLocalPort();
+    }
+    ReplicatedStore store = open(0, addresses, Path.of(args[0]));
+    open(1, addresses, Path.of(args[0]));
+    store.cluster().awaitReady(TIMEOUT);
+    store.kv().put("key", "value");
+    Runtime.getRuntime().halt(0); // Closing would save a snapshot, which needs the descriptors.
+  }
+
+  private static ReplicatedStore open(int self, String[] addresses, Path directory) {
+    return RaftStore.open(
+        RaftStoreConfig.builder()
+            .clusterName("startup")
+            .self("m" + self, addresses[self])
+            .peers("m0=" + addresses[0], "m1=" + addresses[1])
+            .requestTimeout(TIMEOUT)
+            .dataDirectory(directory.resolve("m" + self))
+            .build());
+  }
+}
