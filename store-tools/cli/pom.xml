@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   The `replistore` CLI. The plain jar declares its dependencies, for tools that resolve them; the jar with the
-  classifier `runnable` bundles them, for java -jar.
+  classifier `runnable` bundles them, for java -jar. The executable target/replistore is a launcher script followed by
+  that jar.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -19,6 +20,7 @@
     <api.phase>package</api.phase>
     <api.phase.0.1.0>none</api.phase.0.1.0>
     <main.class>io.replistore.cli.Replistore</main.class>
+    <program>${project.build.directory}/replistore</program>
     <picocli.version>4.7.7</picocli.version>
     <jackson3.version>3.1.8</jackson3.version>
   </properties>
@@ -140,6 +142,39 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>program</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="../launcher.sh" tofile="${program}.sh" overwrite="true">
+                  <filterset>
+                    <filter token="name" value="replistore" />
+                    <filter token="marker" value="io/replistore/core/backup/format/BackupInput" />
+                    <filter token="options" value="" />
+                  </filterset>
+                </copy>
+                <!-- A new file, as the old one may be running. -->
+                <delete file="${program}" />
+                <concat destfile="${program}" binary="true">
+                  <file file="${program}.sh" />
+                  <file file="${project.build.directory}/${project.build.finalName}-runnable.jar" />
+                </concat>
+                <delete file="${program}.sh" />
+                <chmod file="${program}" perm="a+x" />
+              </target>
             </configuration>
           </execution>
         </executions>

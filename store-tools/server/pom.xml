@@ -178,8 +178,10 @@
             </goals>
             <configuration>
               <target>
-                <copy file="src/main/sh/store-server.sh" tofile="${program}.sh" overwrite="true">
+                <copy file="../launcher.sh" tofile="${program}.sh" overwrite="true">
                   <filterset>
+                    <filter token="name" value="store-server" />
+                    <filter token="marker" value="io/replistore/server/RemovalWatch" />
                     <filter token="options" value="${server.jvm.args}" />
                   </filterset>
                 </copy>

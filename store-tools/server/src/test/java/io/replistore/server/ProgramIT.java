@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,11 +25,12 @@ class ProgramIT {
 
   private record Result(int status, String output) {}
 
-  private static ProcessBuilder program(Path file, String... arguments) {
+  private ProcessBuilder program(Path file, String... arguments) {
     ProcessBuilder program = new ProcessBuilder(file.toString()).redirectErrorStream(true);
     program.command().addAll(List.of(arguments));
     program.environment().put("JAVA_HOME", System.getProperty("java.home"));
     program.environment().remove("JAVA_OPTS");
+    program.environment().put("XDG_CACHE_HOME", directory.resolve("my cache").toString());
     return program;
   }
 
@@ -49,6 +53,44 @@ class ProgramIT {
           .isEqualTo(new Result(0, "k\ntwo  words, * and $HOME\n"));
       assertThat(server.stop()).isZero();
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void start_afterAServerHasRun_usesAnArchiveAndSurvivesItsDamage() throws Exception {
+    Result plain = run(program(BUILT, "--version"));
+    assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);
+    assertThat(archives()).isEmpty();
+    try (ServerProcess server = ServerProcess.start(program(BUILT), directory, "http")) {
+      assertThat(server.stop()).isZero();
+    }
+
+    assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);
+    ProcessBuilder verbose = program(BUILT, "--version");
+    verbose.environment().put("JAVA_OPTS", "-verbose:class");
+    assertThat(run(verbose).output()).contains(Main.class.getName() + " source: shared objects");
+
+    Path archive = archives().get(0);
+    byte[] truncated = Arrays.copyOf(Files.readAllBytes(archive), 1 << 20);
+    Files.delete(archive);
+    Files.write(archive, truncated);
+    ProcessBuilder damaged = program(BUILT, "--version").redirectErrorStream(false);
+    assertThat(run(damaged)).isEqualTo(plain);
+  }
+
+  private List<Path> archives() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.filter(file -> file.toString().endsWith(".jsa")).toList();
+    }
+  }
+
+  @Test
+  void start_cacheCannotBeCreated_runsSilentlyWithoutIt() throws Exception {
+    Result usual = run(program(BUILT, "--version"));
+    ProcessBuilder program = program(BUILT, "--version");
+    program.environment().put("XDG_CACHE_HOME", Files.createFile(directory.resolve("f")) + "/c");
+
+    assertThat(run(program)).isEqualTo(usual);
   }
 
   @Test

@@ -1,0 +1,89 @@
+#!/bin/sh
+# The launcher of store-server and of the CLI. The runnable jar is appended to it, because a jar
+# cannot pass options to its own JVM.
+#
+#   JAVA_HOME       the Java installation; by default, java on the PATH
+#   JAVA_OPTS       additional JVM options, split at whitespace; they override the defaults
+#   XDG_CACHE_HOME  holds the class-data archives, in replistore/; by default, ~/.cache
+
+java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+if ! command -v "$java" >/dev/null; then
+  echo "error: cannot find $java: install Java 17 or later, or set JAVA_HOME" >&2
+  exit 1
+fi
+
+# Invoked by bare name, so the shell found it on the PATH.
+self=$0
+[ -f "$self" ] || self=$(command -v -- "$self")
+case $self in /*) ;; *) self=$PWD/$self ;; esac
+
+# Prints the JVM option that uses the class-data archive or prepares one; nothing if that is not
+# possible. One run lists the classes that it loads, and the next builds the archive before it
+# starts. The JVM can do both at exit, but then delays a shutdown, writes nothing when it is killed,
+# and on Java 17 lets concurrent processes read a partial file.
+archive_option() {
+  case "${JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" in
+    *-Xshare* | *Archive* | *ClassList* | *-XX:AOT*) return ;;
+  esac
+  # An archive is executable code, so it must be private. Under sudo, HOME may be another user's.
+  umask 077
+  cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}
+  case $cache in *:* | [!/]*) return ;; esac
+  [ -O "$cache" ] || { [ -O "${cache%/*}" ] && mkdir "$cache"; } || return
+  cache=$cache/replistore
+  mkdir -p "$cache" && [ -O "$cache" ] && chmod 700 "$cache" && [ -w "$cache" ] || return
+
+  # An archive fits one JVM build, one jar and one object layout.
+  set -f
+  layout=
+  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_OPTS:-}; do
+    case $option in -Xmx* | -XX:MaxRAM* | -XX:[+-]Use*) layout="$layout $option" ;; esac
+  done
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS
+  set +f
+  key=$({ "$java" -Xinternalversion; LC_ALL=C TZ=UTC ls -Lin "$self"; echo "$layout"; } | cksum) ||
+    return
+  stem=$cache/@name@-${key%% *}
+  [ "$self" -nt "$stem.jsa" ] && rm -f "$stem.jsa"
+
+  for list in "$cache"/@name@-*.classes; do
+    pid=${list%.classes}
+    pid=${pid##*.}
+    # In a container, each start has the same process ID.
+    [ "$pid" != $$ ] && kill -0 "$pid" && continue
+    # A run that only printed its help, or failed early, lacks the marker class.
+    [ "$list" = "$stem.$pid.classes" ] && [ ! -e "$stem.jsa" ] && grep -q '^@marker@' "$list" &&
+      build_archive >/dev/null
+    rm -f "$list"
+  done
+
+  if [ -s "$stem.jsa" ]; then
+    echo "-XX:SharedArchiveFile=$stem.jsa"
+  elif [ ! -e "$stem.jsa" ]; then
+    echo "-XX:DumpLoadedClassList=$stem.$$.classes"
+  fi
+}
+
+build_archive() {
+  work=$(mktemp -d "$stem.XXXXXX") || return
+  # The last line of a killed process may be incomplete.
+  sed '$d' "$list" >"$work/classes" && rm -f "$list"
+  # An empty archive records a failure, so that later starts do not repeat it.
+  (cd "$work" && "$java" $layout -Xshare:dump -XX:SharedClassListFile=classes \
+    -XX:SharedArchiveFile=archive -cp "$self" </dev/null) || true >"$work/archive"
+  mv -f "$work/archive" "$stem.jsa"
+  rm -rf "$work"
+  ls -dt "$cache"/@name@-* | sed 1,8d | while IFS= read -r old; do rm -rf "$old"; done
+}
+
+archive=$(archive_option 2>/dev/null)
+set -- -jar "$self" "$@"
+# Options are split into words, but not expanded as globs.
+set -f
+set -- @options@ ${JAVA_OPTS:-} "$@"
+if [ -n "$archive" ]; then
+  # The JVM ignores a damaged archive. Its warning must not mix with the program's output.
+  set -- "$archive" -XX:+VerifySharedSpaces -Xlog:all=off:stdout -Xlog:all=warning:stderr "$@"
+fi
+# exec, so that the JVM receives the signals.
+exec "$java" "$@"
