@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadCache {
   private static final int STRIPES = 4096;
-  private final Cache<Bytes, KeyValue> entries;
+  private final long bytesMax;
+
+  /** Null until the first fill, so that a member without readers never loads Caffeine. */
+  private volatile @Nullable Cache<Bytes, KeyValue> created;
 
   /** For each stripe, the revision of its last change. */
   private final AtomicLongArray lastChange = new AtomicLongArray(STRIPES);
@@ -36,12 +39,24 @@ public final class ReadCache {
   private final AtomicIntegerArray filling = new AtomicIntegerArray(STRIPES);
 
   public ReadCache(long bytesMax) {
-    entries =
-        Caffeine.newBuilder()
-            .maximumWeight(bytesMax)
-            .weigher(ReadCache::weigh)
-            .executor(Runnable::run)
-            .build();
+    this.bytesMax = bytesMax;
+  }
+
+  private Cache<Bytes, KeyValue> entries() {
+    Cache<Bytes, KeyValue> entries = created;
+    return entries != null ? entries : create();
+  }
+
+  private synchronized Cache<Bytes, KeyValue> create() {
+    if (created == null) {
+      created =
+          Caffeine.newBuilder()
+              .maximumWeight(bytesMax)
+              .weigher(ReadCache::weigh)
+              .executor(Runnable::run)
+              .build();
+    }
+    return created;
   }
 
   private static int weigh(Bytes key, KeyValue newest) {
@@ -53,7 +68,7 @@ public final class ReadCache {
    * otherwise null.
    */
   public @Nullable KeyValue get(Bytes key, long revision) {
-    KeyValue newest = entries.getIfPresent(key);
+    KeyValue newest = created == null ? null : created.getIfPresent(key);
     return newest != null && newest.modRevision().value() <= revision ? newest : null;
   }
 
@@ -62,11 +77,12 @@ public final class ReadCache {
    * count toward the key's access frequency.
    */
   public @Nullable KeyValue peek(Bytes key) {
-    return entries.policy().getIfPresentQuietly(key);
+    return created == null ? null : created.policy().getIfPresentQuietly(key);
   }
 
   /** Adds a version that a reader has found to be the newest at {@code revision}. */
   public void fill(KeyValue read, long revision) {
+    Cache<Bytes, KeyValue> entries = entries();
     int stripe = stripe(read.key());
     filling.incrementAndGet(stripe);
     try {
@@ -91,20 +107,24 @@ public final class ReadCache {
       if (value == null) {
         throw new IllegalStateException("a pending version has no value");
       }
-      entries.put(key, entry.toKeyValue(key, value));
+      entries().put(key, entry.toKeyValue(key, value));
     }
   }
 
   /** Removes a key whose deletion at {@code revision} will be the next that is published. */
   public void remove(Bytes key, long revision) {
     lastChange.set(stripe(key), revision);
-    entries.asMap().remove(key);
+    if (created != null) {
+      created.asMap().remove(key);
+    }
   }
 
   /** Removes all keys, because {@code revision} is about to be published with other content. */
   public void clear(long revision) {
     markAll(revision);
-    entries.invalidateAll();
+    if (created != null) {
+      created.invalidateAll();
+    }
   }
 
   private void markAll(long revision) {
