@@ -77,6 +77,14 @@ class InlineAppendTest {
     assertThat(appenders).last().asString().contains("NodeImpl");
   }
 
+  /** A leader with a stalled disk keeps committing, and rejects writes once that queue is full. */
+  @Test
+  void queueOfTheNode_isSmallerThanThoseThatOutlastAStall() {
+    assertThat(node.node().applyQueue().getBufferSize()).isEqualTo(1_024);
+    assertThat(node.node().logManager().disruptor().getBufferSize()).isEqualTo(16_384);
+    assertThat(node.node().fsmCaller().disruptor().getBufferSize()).isEqualTo(16_384);
+  }
+
   @Test
   void put_nodeIsLocked_waitsInItsQueueAndNotOnTheNetwork() {
     Lock lock = node.node().writeLock();

@@ -86,6 +86,8 @@ final class RocksTuning {
         .setDbWriteBufferSize(options.writeBufferBytes())
         .setMaxBackgroundJobs(options.maxBackgroundJobs())
         .setMaxOpenFiles(options.maxOpenFiles())
+        // By default, opening starts 15 threads for each family, although it reads few files.
+        .setMaxFileOpeningThreads(1)
         .setParanoidChecks(true)
         // Do not flush when closing. The store flushes explicitly before it closes; tests that
         // simulate a crash do not.

@@ -45,6 +45,7 @@ final class LogOptions {
             .setCreateIfMissing(true)
             .setCreateMissingColumnFamilies(true)
             .setMaxOpenFiles(256)
+            .setMaxFileOpeningThreads(1)
             .setMaxTotalWalSize(FIRST_PREALLOCATION_BYTES) // until afterOpen
             .setManifestPreallocationSize(RocksDbOptions.MANIFEST_PREALLOCATION_BYTES)
             .setKeepLogFileNum(INFO_FILES_MAX)
