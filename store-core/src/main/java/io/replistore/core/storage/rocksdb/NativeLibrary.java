@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -159,7 +160,8 @@ public final class NativeLibrary {
 
   private static void delete(Path directory) {
     try {
-      DurableFiles.deleteTree(directory);
+      // Windows holds a loaded library until its JVM exits, so retries would only delay the start.
+      DurableFiles.deleteTree(directory, FileRetries.NONE);
     } catch (IOException e) {
       log.debug(
           "cannot delete the extracted RocksDB library; will retry at a later start path={}",
