@@ -130,7 +130,7 @@ final class MemberAssembly implements AutoCloseable {
       node = new MemberNode(context, state);
       snapshots =
           new MemberSnapshots(
-              config, disk, counts.apply(disk.newestSnapshotIndex()), node, threads.snapshots());
+              config, disk, counts.apply(disk.newestSnapshotIndex()), node, () -> state.store().flush(), threads.snapshots());
       snapshotReads = new SnapshotReads(threads.snapshots());
       machine = newStateMachine();
       requests =

@@ -24,8 +24,9 @@ final class FlushedStorage implements OrderedStorage {
     this.durable = durable;
   }
 
+  /** Synchronized, so that the copy of an earlier flush cannot replace that of a later one. */
   @Override
-  public void flush() {
+  public synchronized void flush() {
     durable.accept(live.copy());
   }
 

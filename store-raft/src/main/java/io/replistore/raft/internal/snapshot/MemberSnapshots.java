@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.snapshot;
 
 import io.replistore.api.error.StorageException;
+import io.replistore.api.error.StoreException;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
@@ -26,6 +27,7 @@ public final class MemberSnapshots {
   private final MemberDisk disk;
   private final SnapshotCounts counts;
   private final Supplier<@Nullable JRaftNode> node;
+  private final Runnable flush;
   private final SnapshotPolicy policy;
 
   /**
@@ -33,6 +35,7 @@ public final class MemberSnapshots {
    *
    * @param counts counts the snapshots that are taken and installed
    * @param node the Raft node, null until it has started
+   * @param flush writes the state's write buffers to disk
    * @param executor starts snapshots
    */
   public MemberSnapshots(
@@ -40,11 +43,13 @@ public final class MemberSnapshots {
       MemberDisk disk,
       SnapshotCounts counts,
       Supplier<@Nullable JRaftNode> node,
+      Runnable flush,
       Executor executor) {
     this.config = config;
     this.disk = disk;
     this.counts = counts;
     this.node = node;
+    this.flush = flush;
     this.policy =
         new SnapshotPolicy(
             config.snapshotEntries(), config.snapshotLogBytes(), this::isLogNeeded, executor);
@@ -94,7 +99,21 @@ public final class MemberSnapshots {
     if (running == null) {
       policy.onFinished();
     } else {
+      flushAhead();
       running.node().snapshot(this::onTaken);
+    }
+  }
+
+  /**
+   * Saving a snapshot flushes on the apply thread, which stalls all writes. After this flush, that
+   * one only has the writes in between.
+   */
+  private void flushAhead() {
+    try {
+      flush.run();
+    } catch (StoreException e) {
+      // The snapshot flushes the same data, and stops the member if that fails too.
+      log.debug("cannot flush before a snapshot store={}", config.clusterName(), e);
     }
   }
 

@@ -17,7 +17,7 @@ final class OpenLoopTable {
   private static final long WARM_UP_MILLIS = 2_000;
 
   /** With the defaults, a run would have to last for minutes to include a snapshot. */
-  private static final int SNAPSHOT_PUTS = 20_000;
+  private static final int SNAPSHOT_PUTS = 50_000;
 
   /** A target that completes less than this share of the puts does not sustain the rate. */
   private static final double SUSTAINED = 0.98;
