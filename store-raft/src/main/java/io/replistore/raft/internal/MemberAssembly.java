@@ -130,7 +130,12 @@ final class MemberAssembly implements AutoCloseable {
       node = new MemberNode(context, state);
       snapshots =
           new MemberSnapshots(
-              config, disk, counts.apply(disk.newestSnapshotIndex()), node, () -> state.store().flush(), threads.snapshots());
+              config,
+              disk,
+              counts.apply(disk.newestSnapshotIndex()),
+              node,
+              () -> state.store().flush(),
+              threads.snapshots());
       snapshotReads = new SnapshotReads(threads.snapshots());
       machine = newStateMachine();
       requests =
