@@ -46,6 +46,9 @@ public final class Readiness {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
+  /** Evaluating the state is costly in a cold JVM, and without a leader it rarely changes. */
+  private static final int POLLS_PER_CHECK_WITHOUT_LEADER = 25;
+
   private final MemberContext context;
   private final RaftStoreConfig config;
   private final Members members;
@@ -285,7 +288,18 @@ public final class Readiness {
       if (deadline.isOver()) {
         throw new UnavailableException(now.reason());
       }
+      sleepUntilNextCheck(deadline);
+    }
+  }
+
+  private void sleepUntilNextCheck(Deadline deadline) {
+    for (int i = 0; i < POLLS_PER_CHECK_WITHOUT_LEADER; i++) {
       MemberClock.sleep(POLL_INTERVAL);
+      if (context.leadership().view().leader() != null
+          || sources.failure() != null
+          || deadline.isOver()) {
+        return;
+      }
     }
   }
 }
