@@ -112,6 +112,8 @@
             <id>default-jar</id>
             <configuration>
               <archive>
+                <!-- Inflating classes would slow down startup. -->
+                <compress>false</compress>
                 <manifest>
                   <!-- Backups record which version wrote them. -->
                   <addDefaultImplementationEntries>true</addDefaultImplementationEntries>

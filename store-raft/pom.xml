@@ -112,6 +112,8 @@
             <id>default-jar</id>
             <configuration>
               <archive>
+                <!-- Inflating classes would slow down startup. -->
+                <compress>false</compress>
                 <manifestEntries>
                   <Automatic-Module-Name>io.replistore.raft</Automatic-Module-Name>
                 </manifestEntries>

@@ -130,26 +130,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>patch-jraft</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>false</skip>
-              <executable>${java.home}/bin/java</executable>
-              <!-- Not arguments: -Dexec.args, which the examples take, would replace those. -->
-              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/ApplyPatches.java src/patches target/jraft-${jraft.version} target/generated-sources/patched</commandlineArgs>
-              <sourceRoot>${project.build.directory}/generated-sources/patched</sourceRoot>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>${protobuf-plugin.version}</version>
@@ -412,6 +392,13 @@
                   </includes>
                 </filter>
                 <filter>
+                  <artifact>org.apache.commons:commons-lang3</artifact>
+                  <excludes>
+                    <!-- Replaced by src/main/java. -->
+                    <exclude>org/apache/commons/lang3/StringUtils*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>io.netty:*</artifact>
                   <includes>
                     <include>META-INF/maven/**</include>
@@ -442,6 +429,39 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>patch-jraft</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <executable>${java.home}/bin/java</executable>
+              <!-- Not arguments: -Dexec.args, which the examples take, would replace those. -->
+              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/ApplyPatches.java src/patches target/jraft-${jraft.version} target/generated-sources/patched</commandlineArgs>
+              <sourceRoot>${project.build.directory}/generated-sources/patched</sourceRoot>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Runs after the shade plugin, because it is declared after it. -->
+            <id>uncompress</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/Uncompress.java target/${project.build.finalName}.jar</commandlineArgs>
             </configuration>
           </execution>
         </executions>

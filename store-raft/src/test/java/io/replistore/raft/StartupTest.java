@@ -44,7 +44,8 @@ class StartupTest {
     List<String> loaded = Files.readAllLines(output);
     assertThat(loaded).anyMatch(line -> line.contains("AppendEntriesResponse"));
     assertThat(loaded)
-        .filteredOn(line -> line.matches(".*\\.(DescriptorProtos|DefaultChannelId|PoolArena) .*"))
+        .filteredOn(
+            line -> line.matches(".*\\.(DescriptorProtos|DefaultChannelId|PoolArena|Meter) .*"))
         .isEmpty();
   }
 
