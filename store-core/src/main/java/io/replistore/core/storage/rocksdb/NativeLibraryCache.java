@@ -4,8 +4,10 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import java.io.FileInputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.JarURLConnection;
 import java.net.URL;
 import java.nio.file.FileAlreadyExistsException;
@@ -24,7 +26,7 @@ import java.util.zip.ZipEntry;
  */
 final class NativeLibraryCache {
   private static final String PREFIX = "replistore-native-";
-  private static final int BUFFER_BYTES = 8192;
+  private static final int BUFFER_BYTES = 128 << 10;
 
   private NativeLibraryCache() {}
 
@@ -50,9 +52,10 @@ final class NativeLibraryCache {
       }
       // Without POSIX permissions the directory may be shared, and a CRC is easy to forge.
       Path extracted = scratch.resolve(name);
-      Files.copy(content, extracted);
-      if (!hasChecksum(extracted, entry)) {
-        throw new IOException(library + " does not match its checksum");
+      try (OutputStream out = new FileOutputStream(extracted.toFile())) {
+        if (copy(content, out) != entry.getCrc()) {
+          throw new IOException(library + " does not match its checksum");
+        }
       }
       publish(extracted, file);
       return directory;
@@ -102,14 +105,20 @@ final class NativeLibraryCache {
     if (!Files.isRegularFile(file, NOFOLLOW_LINKS) || Files.size(file) != entry.getSize()) {
       return false;
     }
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      return copy(in, OutputStream.nullOutputStream()) == entry.getCrc();
+    }
+  }
+
+  /** Returns the CRC-32 of what was copied. */
+  private static long copy(InputStream in, OutputStream out) throws IOException {
     CRC32 crc = new CRC32();
     byte[] buffer = new byte[BUFFER_BYTES];
-    try (InputStream in = new FileInputStream(file.toFile())) {
-      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        crc.update(buffer, 0, count);
-      }
+    for (int count; (count = in.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+      crc.update(buffer, 0, count);
+      out.write(buffer, 0, count);
     }
-    return crc.getValue() == entry.getCrc();
+    return crc.getValue();
   }
 
   private static boolean isPosix(Path path) {
