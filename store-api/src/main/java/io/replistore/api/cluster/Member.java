@@ -1,5 +1,8 @@
 package io.replistore.api.cluster;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A member of the cluster.
  *
@@ -7,4 +10,18 @@ package io.replistore.api.cluster;
  * @param address its peer address, as {@code host:port}; empty in a store that is not replicated
  * @param voter whether it votes in elections and counts for the quorum; false for a learner
  */
-public record Member(MemberId id, String address, boolean voter) {}
+public record Member(MemberId id, String address, boolean voter) {
+  // Written out, because linking the generated methods slows down startup.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Member that
+        && Objects.equals(id, that.id)
+        && Objects.equals(address, that.address)
+        && voter == that.voter;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * (31 * Objects.hashCode(id) + Objects.hashCode(address)) + Boolean.hashCode(voter);
+  }
+}

@@ -42,7 +42,7 @@ final class MemberApplier {
   }
 
   private void set(MemberTable changed) {
-    isWritten &= changed.equals(table);
+    isWritten &= changed.isSameAs(table);
     table = changed;
   }
 

@@ -3,6 +3,7 @@ package io.replistore.core.members;
 import io.replistore.api.cluster.MemberId;
 import java.util.Comparator;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member together with its data directory. A name identifies a member but not its state: a member
@@ -38,5 +39,16 @@ public record Incarnation(MemberId id, int number) implements Comparable<Incarna
   @Override
   public String toString() {
     return number == FIRST ? id.name() : id.name() + ":" + number;
+  }
+
+  // Written out, because linking the generated methods slows down startup.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Incarnation that && id.equals(that.id) && number == that.number;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * id.hashCode() + number;
   }
 }

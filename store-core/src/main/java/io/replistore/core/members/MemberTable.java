@@ -140,6 +140,16 @@ public record MemberTable(
     return members.isEmpty();
   }
 
+  /** Like {@link #equals}, whose linking slows down startup, but without it during a bootstrap. */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean isSameAs(MemberTable other) {
+    return this == other
+        || (clusterId == other.clusterId
+            && version == other.version
+            && members.size() == other.members.size()
+            && equals(other));
+  }
+
   /** The member {@code id}. */
   public Optional<MemberEntry> get(MemberId id) {
     // Called for every request, so avoid a stream.

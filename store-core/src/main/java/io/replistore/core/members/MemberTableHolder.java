@@ -30,7 +30,7 @@ public final class MemberTableHolder {
 
   /** Publishes a committed table and notifies the listeners. Apply thread only. */
   public void publish(MemberTable committed) {
-    if (!committed.equals(table)) {
+    if (!committed.isSameAs(table)) {
       table = committed;
       listeners.forEach(listener -> listener.accept(committed));
     }

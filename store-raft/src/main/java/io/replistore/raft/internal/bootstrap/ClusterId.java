@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.bootstrap;
 
 import java.security.SecureRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster ID, which identifies the bootstrap ("founding") that a member's log comes from. The
@@ -32,5 +33,16 @@ public record ClusterId(long id, boolean isCertain) {
 
   public static String text(long id) {
     return id == 0 ? "none" : String.format("%016x", id);
+  }
+
+  // Written out, because linking the generated methods slows down startup.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ClusterId that && id == that.id && isCertain == that.isCertain;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(id);
   }
 }

@@ -5,6 +5,7 @@ import io.replistore.api.error.NoLeaderException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +27,21 @@ public final class LeaderTracker {
    * @param term the term that this refers to
    * @param isLeading whether this member is the leader and has applied all entries of earlier terms
    */
-  public record View(@Nullable MemberId leader, long term, boolean isLeading) {}
+  public record View(@Nullable MemberId leader, long term, boolean isLeading) {
+    // Written out, because linking the generated methods slows down startup.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof View that
+          && Objects.equals(leader, that.leader)
+          && term == that.term
+          && isLeading == that.isLeading;
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(term);
+    }
+  }
 
   private final MemberId self;
   private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();

@@ -370,7 +370,7 @@ final class DataDirectory implements AutoCloseable {
    * @throws StorageException if it cannot be written
    */
   synchronized void recordVersion(ClusterVersion version) {
-    if (!identity.with(version).equals(identity)) {
+    if (identity.with(version).isFormat3() != identity.isFormat3()) {
       record(identity.with(version));
     }
   }
@@ -381,7 +381,7 @@ final class DataDirectory implements AutoCloseable {
   }
 
   private synchronized void record(DirectoryIdentity next) {
-    if (next.equals(written)) {
+    if (next.text().equals(written.text())) {
       return;
     }
     try {

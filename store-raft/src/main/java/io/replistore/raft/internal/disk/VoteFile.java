@@ -179,7 +179,7 @@ final class VoteFile implements VoteStorage {
     boolean isBeforeVote = peer.isEmpty() && term == requested.term();
     // A vote that is persisted but then not granted is harmless, because it is never counted.
     Vote next = new Vote(term, isBeforeVote ? requested.choice().get() : peer.copy());
-    if (next.equals(vote)) {
+    if (next.term() == vote.term() && next.peer().equals(vote.peer())) {
       return true;
     }
     try {

@@ -36,7 +36,7 @@ public final class CallFailedException extends IOException {
 
   /** Whether the other member responded with {@code expected}. */
   public boolean isRejection(CallRejection expected) {
-    return expected.equals(rejection);
+    return rejection != null && expected.text().equals(rejection.text());
   }
 
   public Reason reason() {
