@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * the context class loader of the thread that created the pool.
  */
 public class DaemonPool extends ThreadPoolExecutor {
-  private static final long IDLE_SECONDS = 30;
+  private static final long IDLE_SECONDS = 10;
 
   private final String name;
   private final HandoffQueue tasks;

@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /** A member's Raft node, from startup to complete shutdown. */
 public final class JRaftNode implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(JRaftNode.class);
-  private static final long CALLBACK_IDLE_SECONDS = 30;
+  private static final long CALLBACK_IDLE_SECONDS = 10;
   private static final long JOIN_SECONDS_MAX = 30;
 
   private final GuardedNode node;
