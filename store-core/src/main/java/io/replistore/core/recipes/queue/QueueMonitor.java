@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * the affected threads.
  */
 final class QueueMonitor {
+  private static final long BRIEF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
   private final ReentrantLock lock = new ReentrantLock();
   // Guarded by lock, down to "awaited".
   private final QueueIndex index;
@@ -151,6 +154,22 @@ final class QueueMonitor {
       throw BlockingWaits.interrupted(e);
     } finally {
       sleeping.remove(news);
+      lock.unlock();
+    }
+  }
+
+  /** Waits until the index has reached {@code revision}, unless its watcher lags. */
+  void awaitBriefly(Revision revision) {
+    Condition news = newCondition();
+    lock.lock();
+    try {
+      for (long left = BRIEF_NANOS; left > 0 && index.revision().isBefore(revision); ) {
+        wakeAt(revision, news);
+        left = news.awaitNanos(left);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
       lock.unlock();
     }
   }

@@ -257,12 +257,15 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
     loss.forget();
     try {
-      TxnResult unused =
+      TxnResult result =
           store
               .txn()
               .when(guard())
               .then(Op.delete(key()))
               .commit(o -> o.timeout(session.gracePeriod().next()));
+      if (result.succeeded()) {
+        monitor.awaitBriefly(result.revision()); // Otherwise the next take could skip the item.
+      }
       untrack();
     } catch (StoreException e) {
       // The release failed or its outcome is unknown. Retry now and after each renewal until it is

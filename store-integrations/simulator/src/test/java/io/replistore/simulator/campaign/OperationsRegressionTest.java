@@ -6,6 +6,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.SharedQueue;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -70,6 +72,21 @@ class OperationsRegressionTest {
 
     cluster.awaitHealthy();
     assertThat(deposed.store().status().alarms()).isEmpty();
+  }
+
+  @Test
+  void take_rightAfterARelease_getsTheReleasedItem(Simulation simulation) {
+    SharedQueue queue = simulation.cluster().leader().store().coordination().queue("q");
+    queue.add("first");
+    queue.add("second");
+
+    try (QueueConsumer consumer = queue.consumer()) {
+      for (int i = 0; i < 30; i++) {
+        try (var claim = consumer.take(TIMEOUT).orElseThrow()) {
+          assertThat(claim.utf8()).isEqualTo("first");
+        }
+      }
+    }
   }
 
   @Test
