@@ -53,8 +53,8 @@ public final class TlsConfig {
   /**
    * Reads keys and certificates from PEM files.
    *
-   * @param certificates the certificate of this member, followed by intermediate certificates, if
-   *     any
+   * @param certificates the certificate of this member and its intermediate certificates, if any,
+   *     in any order. Unrelated certificates are ignored, and the file may also contain the key
    * @param privateKey the private key of this member, without a password: RSA, EC or EdDSA
    * @param authorities the certificates of the CAs that issue certificates for members
    */

@@ -2,11 +2,13 @@ package io.replistore.raft.internal.tls;
 
 import io.replistore.core.health.InspectableContext;
 import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.SignatureException;
 import java.security.cert.CRL;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
@@ -136,14 +138,26 @@ final class Contexts {
     if (!(key instanceof PrivateKey privateKey)) {
       throw new GeneralSecurityException("the key entry is not a private key");
     }
+    if (!isPair(privateKey, certificate)) {
+      throw mismatch();
+    }
+  }
+
+  static GeneralSecurityException mismatch() {
+    return new GeneralSecurityException("the private key does not match the certificate");
+  }
+
+  static boolean isPair(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
     Signature signature = Signature.getInstance(algorithmFor(key.getAlgorithm()));
-    signature.initSign(privateKey, new SecureRandom());
+    signature.initSign(key, new SecureRandom());
     signature.update(PROBE);
     byte[] signed = signature.sign();
-    signature.initVerify(certificate.getPublicKey());
-    signature.update(PROBE);
-    if (!signature.verify(signed)) {
-      throw new GeneralSecurityException("the private key does not match the certificate");
+    try {
+      signature.initVerify(certificate.getPublicKey());
+      signature.update(PROBE);
+      return signature.verify(signed);
+    } catch (InvalidKeyException | SignatureException e) {
+      return false; // The certificate has a key of another type or size.
     }
   }
 

@@ -13,16 +13,19 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CRL;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +37,12 @@ public final class PemFiles implements ContextFiles {
   private static final Pattern KEY =
       Pattern.compile(
           "-----BEGIN (?<form>RSA |EC |)PRIVATE KEY-----(?<text>[^-:]*)-----END \\k<form>PRIVATE");
+
+  /** Also matches a truncated block, so that a partly written file is rejected. */
+  private static final Pattern CERTIFICATE =
+      Pattern.compile(
+          "-----BEGIN (?:[A-Z0-9. ]*CERTIFICATE|PKCS7|CMS)-----[^-]*+(?:-----END [^-]*+-----)?");
+
   private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
   private final Path certificates;
@@ -60,8 +69,10 @@ public final class PemFiles implements ContextFiles {
       throws IOException, GeneralSecurityException {
     char[] none = new char[0];
     KeyStore keys = empty();
-    Certificate[] chain = certificatesIn(certificates).toArray(Certificate[]::new);
-    keys.setKeyEntry("member", keyIn(privateKey), none, chain);
+    List<X509Certificate> own = certificatesIn(certificates);
+    PrivateKey key = keyIn(privateKey);
+    keys.setKeyEntry(
+        "member", key, none, CertificateChain.of(key, own).toArray(Certificate[]::new));
     KeyStore trusted = empty();
     int number = 0;
     for (Certificate authority : certificatesIn(authorities)) {
@@ -87,11 +98,25 @@ public final class PemFiles implements ContextFiles {
     return store;
   }
 
-  private static Collection<? extends Certificate> certificatesIn(Path file)
+  /** Skips other PEM blocks, such as a private key, and the text between blocks. */
+  static List<X509Certificate> certificatesIn(Path file)
       throws IOException, GeneralSecurityException {
-    Collection<? extends Certificate> found =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(bytesOf(file)));
+    String text = new String(bytesOf(file), ISO_8859_1);
+    List<String> parts =
+        text.contains("-----BEGIN ")
+            ? CERTIFICATE.matcher(text).results().map(MatchResult::group).toList()
+            : List.of(text); // DER
+    CertificateFactory factory = CertificateFactory.getInstance("X.509");
+    List<X509Certificate> found = new ArrayList<>();
+    try {
+      for (String part : parts) {
+        factory
+            .generateCertificates(new ByteArrayInputStream(part.getBytes(ISO_8859_1)))
+            .forEach(certificate -> found.add((X509Certificate) certificate));
+      }
+    } catch (CertificateException e) {
+      throw unusable(file, "a certificate is malformed: " + e.getMessage());
+    }
     if (found.isEmpty()) {
       throw unusable(file, "no certificate");
     }
