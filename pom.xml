@@ -61,6 +61,7 @@
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
     <!-- Compile time only. -->
+    <snakeyaml.version>2.7</snakeyaml.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- Error Prone 2.42.0 is the last one that runs on JDK 17, and NullAway 0.13 the last line
          that works with it. -->

@@ -76,7 +76,15 @@ build_archive() {
   ls -dt "$cache"/@name@-* | sed 1,8d | while IFS= read -r old; do rm -rf "$old"; done
 }
 
+# Whether systemd waits for this server's readiness, and standard input is free to carry it.
+can_notify() {
+  [ -n "${NOTIFY_SOCKET:-}" ] && [ @name@ = store-server ] && [ "${1:-}" != ctl ] &&
+    [ /dev/stdin -ef /dev/null ] && perl -MSocket -e 1 2>/dev/null
+}
+
 archive=$(archive_option 2>/dev/null)
+notify=
+can_notify "$@" && notify=yes
 set -- -jar "$self" "$@"
 # Options are split into words, but not expanded as globs.
 set -f
@@ -86,4 +94,13 @@ if [ -n "$archive" ]; then
   set -- "$archive" -XX:+VerifySharedSpaces -Xlog:all=off:stdout -Xlog:all=warning:stderr "$@"
 fi
 # exec, so that the JVM receives the signals.
+if [ -n "$notify" ]; then
+  # Java cannot open a Unix datagram socket, so it inherits a connected one as standard input.
+  PERL_BADLANG=0 exec perl -MSocket -e '
+    my ($java, $socket) = shift;
+    (my $path = $ENV{NOTIFY_SOCKET}) =~ s/^\@/\0/;
+    socket($socket, AF_UNIX, SOCK_DGRAM, 0) && connect($socket, pack("S", AF_UNIX) . $path)
+      && open(STDIN, "+<&", $socket) && unshift(@ARGV, "-Dreplistore.launcher.notifyOnStdin=true");
+    exec { $java } $java, @ARGV or die "error: cannot run $java: $!\n"' -- "$java" "$@"
+fi
 exec "$java" "$@"

@@ -37,6 +37,12 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <!-- Parses the configuration file. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>${snakeyaml.version}</version>
+    </dependency>
     <!-- Writes to stderr, where test suites and journald read it. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -1,43 +1,34 @@
 package io.replistore.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
-/**
- * An etcd configuration file: one line per flag, and two sections for TLS. Parses only the YAML
- * subset that such files use; anything else is rejected with its line number.
- */
+/** Maps the settings of an etcd configuration file to flags. */
 final class ConfigFile {
-  private static final Pattern LINE =
-      Pattern.compile("(?<indent> *)(?<name>[\"']?[A-Za-z0-9_-]+[\"']?)\\s*:(?:\\s+(?<value>.*))?");
+  /** The prefix of the flags in each section. */
+  private static final Map<String, String> SECTIONS =
+      Map.of(
+          "client-transport-security", "",
+          "peer-transport-security", "peer-",
+          "socket-options", "socket-");
 
-  /** A list item, as YAML generators write it. */
-  private static final Pattern ITEM = Pattern.compile(" *- +(?<value>.*)");
-
-  /** Durations, which generators write as nanoseconds. */
-  private static final Set<String> TIMES =
-      Set.of("watch-progress-notify-interval", "experimental-watch-progress-notify-interval");
-
-  /** A list that continues on the next line. */
-  private static final Pattern OPEN_LIST = Pattern.compile("[^\"']*:\\s+\\[[^]]*");
-
-  private static final Map<String, String> GROUPS =
-      Map.of("client-transport-security", "", "peer-transport-security", "peer-");
-
-  /** Keys in these sections whose names differ from their flags. */
+  /** Settings in these sections whose names differ from their flags. */
   private static final Map<String, String> RENAMED =
       Map.of(
           "allowed-cn", "client-cert-allowed-cn",
@@ -46,50 +37,27 @@ final class ConfigFile {
           "peer-allowed-cn", "peer-cert-allowed-cn",
           "peer-allowed-hostname", "peer-cert-allowed-hostname");
 
-  private static final Set<String> EMPTY = Set.of("~", "null", "[]", "{}");
+  /** Durations, which a file gives in nanoseconds. */
+  private static final Pattern DURATION =
+      Pattern.compile(".*(watch-progress-notify-interval|-check-time)|grpc-keepalive-.*");
 
-  private final String file;
+  /** The prefix of top-level names that only hold anchors, as in Compose files. */
+  private static final String EXTENSION = "x-";
+
+  private final YamlFile yaml;
   private final Map<String, String> values = new HashMap<>();
-  private final Map<String, Integer> lines = new HashMap<>();
-  private String prefix = "";
-  private boolean inGroup;
+  private final Map<String, String> places = new HashMap<>();
 
-  /** The flag on the previous line, and whether list items followed it. */
-  private @Nullable String last;
-
-  private boolean isInList;
-
-  private ConfigFile(String file) {
-    this.file = file;
+  private ConfigFile(YamlFile yaml) {
+    this.yaml = yaml;
   }
 
   static ConfigFile read(String file) {
-    List<String> lines;
-    try {
-      // Windows editors prepend a byte order mark.
-      lines = Files.readString(Path.of(file), UTF_8).replaceFirst("^\uFEFF", "").lines().toList();
-    } catch (CharacterCodingException e) {
-      throw notUtf8(file);
-    } catch (IOException | RuntimeException e) {
-      throw new UsageException("cannot read the configuration file: " + e);
-    }
-    if (lines.stream().anyMatch(line -> line.indexOf(0) >= 0)) {
-      throw notUtf8(file); // UTF-16 without a byte order mark
-    }
-    ConfigFile config = new ConfigFile(file);
-    for (int i = 0; i < lines.size(); i++) {
-      int number = i + 1;
-      String line = withoutComment(lines.get(i));
-      while (OPEN_LIST.matcher(line).matches() && i + 1 < lines.size()) {
-        line += withoutComment(lines.get(++i)).strip();
-      }
-      config.take(line, number);
+    ConfigFile config = new ConfigFile(new YamlFile(file));
+    for (Node document : config.yaml.documents()) {
+      config.settingsOf(document).forEach(config::add);
     }
     return config;
-  }
-
-  private static UsageException notUtf8(String file) {
-    return new UsageException(file + " is not in UTF-8; save it in that encoding");
   }
 
   /** The flags that it sets. */
@@ -99,125 +67,110 @@ final class ConfigFile {
 
   /** The file and the line that sets {@code flag}, if one does. */
   Optional<String> placeOf(String flag) {
-    return Optional.ofNullable(lines.get(flag)).map(this::place);
+    return Optional.ofNullable(places.get(flag));
   }
 
-  private String place(int number) {
-    return file + ", line " + number;
-  }
-
-  private void take(String line, int number) {
-    String text = line.stripTrailing();
-    if (text.isBlank() || text.equals("---")) {
-      return;
-    }
-    if (text.startsWith("\t")) {
-      throw wrong(number, "begins with a tab; use spaces");
-    }
-    Matcher item = ITEM.matcher(text);
-    if (item.matches()) {
-      addItem(item.group("value").strip(), number);
-      return;
-    }
-    Matcher parts = LINE.matcher(text);
-    if (!parts.matches()) {
-      throw wrong(number, "is not of the form \"name: value\": " + text.strip());
-    }
-    boolean isIndented = !parts.group("indent").isEmpty();
-    if (isIndented && !inGroup) {
-      throw wrong(number, "is indented, but belongs to no section");
-    }
-    String name = unquoted(parts.group("name")).toLowerCase(Locale.ROOT);
-    String value = parts.group("value") == null ? "" : parts.group("value").strip();
-    if (!isIndented && GROUPS.containsKey(name)) {
-      if (!value.isEmpty() && !EMPTY.contains(value.toLowerCase(Locale.ROOT))) {
-        throw wrong(
-            number,
-            "gives a section a value; write the section's settings below it, indented, one per line");
+  private void add(NodeTuple setting) {
+    String name = nameOf(setting);
+    String prefix = SECTIONS.get(name);
+    if (prefix != null) {
+      for (NodeTuple inner : settingsOf(setting.getValueNode())) {
+        String flag = prefix + nameOf(inner);
+        put(RENAMED.getOrDefault(flag, flag), inner);
       }
-      inGroup = true;
-      prefix = GROUPS.getOrDefault(name, "");
+    } else if (!name.startsWith(EXTENSION)) {
+      put(name, setting);
+    }
+  }
+
+  private void put(String flag, NodeTuple setting) {
+    Node key = setting.getKeyNode();
+    Node node = setting.getValueNode();
+    if (node instanceof MappingNode && !isEmpty(node)) {
+      throw wrong(
+          key, flag + " is not a section; if it only holds an anchor, prefix it with " + EXTENSION);
+    }
+    String value = node instanceof SequenceNode list ? joined(list) : textOf(node);
+    boolean isNanos = DURATION.matcher(flag).matches() && value.matches("[0-9]+");
+    if (values.putIfAbsent(flag, isNanos ? value + "ns" : value) != null) {
+      throw wrong(key, "sets " + flag + " for the second time");
+    }
+    places.put(flag, yaml.placeOf(key));
+  }
+
+  private List<NodeTuple> settingsOf(Node node) {
+    List<NodeTuple> settings = new ArrayList<>();
+    collect(node, settings, Collections.newSetFromMap(new IdentityHashMap<>()));
+    return settings;
+  }
+
+  /**
+   * Adds the settings of a mapping that are not set yet, and then those of its merge keys. Each
+   * mapping is visited once, so aliases can neither loop nor multiply.
+   */
+  private void collect(Node node, List<NodeTuple> settings, Set<Node> visited) {
+    if (isEmpty(node) || !visited.add(node)) {
       return;
     }
-    inGroup = isIndented;
-    String flag = isIndented ? prefix + name : name;
-    String given = value(value, number);
-    boolean isNanos = TIMES.contains(flag) && given.matches("[0-9]+");
-    put(
-        isIndented ? RENAMED.getOrDefault(flag, flag) : flag,
-        isNanos ? given + "ns" : given,
-        number);
-  }
-
-  /** Adds a list item to the preceding flag. */
-  private void addItem(String text, int number) {
-    String before = last == null ? null : values.get(last);
-    if (last == null || before == null || (!before.isEmpty() && !isInList)) {
-      throw wrong(number, "is not of the form \"name: value\": " + text.strip());
+    if (!(node instanceof MappingNode mapping)) {
+      throw wrong(node, "expected \"name: value\"");
     }
-    isInList = true;
-    values.put(last, before + (before.isEmpty() ? "" : ",") + value(text, number));
-  }
-
-  private void put(String name, String value, int number) {
-    last = name;
-    isInList = false;
-    lines.put(name, number);
-    if (values.putIfAbsent(name, value) != null) {
-      throw wrong(number, "sets " + name + " for the second time");
+    Set<String> overridden = new HashSet<>();
+    settings.forEach(setting -> overridden.add(nameOf(setting)));
+    List<Node> merged = new ArrayList<>();
+    for (NodeTuple setting : mapping.getValue()) {
+      Node value = setting.getValueNode();
+      if (setting.getKeyNode().getTag().equals(Tag.MERGE)) {
+        merged.addAll(value instanceof SequenceNode list ? list.getValue() : List.of(value));
+      } else if (!overridden.contains(nameOf(setting))) {
+        settings.add(setting);
+      }
     }
+    merged.forEach(other -> collect(other, settings, visited));
   }
 
-  private String value(String text, int number) {
-    if (EMPTY.contains(text.toLowerCase(Locale.ROOT))) {
+  private String nameOf(NodeTuple setting) {
+    return textOf(setting.getKeyNode()).toLowerCase(Locale.ROOT);
+  }
+
+  private String joined(SequenceNode list) {
+    StringJoiner items = new StringJoiner(",");
+    for (Node item : list.getValue()) {
+      // YAML folds an item that is indented too far into the previous one; 0.2.0 did not.
+      boolean isFolded = item.getStartMark().getLine() != item.getEndMark().getLine();
+      items.add(isFolded ? textOf(item).replace(" - ", ",") : textOf(item));
+      if (items.length() > YamlFile.BYTES_MAX) {
+        throw wrong(list, "the list exceeds 1 MiB when its aliases are expanded");
+      }
+    }
+    return items.toString();
+  }
+
+  private String textOf(Node node) {
+    if (isEmpty(node)) {
       return "";
     }
-    if (text.startsWith("[") && text.endsWith("]")) {
-      return text.substring(1, text.length() - 1).replaceAll("[\"']", "");
+    if (!(node instanceof ScalarNode scalar)) {
+      throw wrong(node, "expected a single value");
     }
-    if (text.matches("[|>&*!%@`{\\[].*")) {
-      throw wrong(number, "has an unsupported kind of value: " + text);
+    Tag tag = scalar.getTag();
+    if (!tag.startsWith(Tag.PREFIX) || tag.equals(Tag.BINARY)) {
+      throw wrong(node, "the tag " + tag + " is not supported; write the value itself");
     }
-    boolean isOpen = text.matches("[\"'].*") && unquoted(text).equals(text);
-    if (isOpen) {
-      throw wrong(number, "has an unclosed quotation mark");
-    }
-    return unquoted(text);
+    // A block scalar ends with a line break.
+    return scalar.getValue().replaceFirst("\n\\z", "");
   }
 
-  private static String unquoted(String text) {
-    boolean isQuoted =
-        text.length() >= 2
-            && (text.charAt(0) == '"' || text.charAt(0) == '\'')
-            && text.charAt(text.length() - 1) == text.charAt(0);
-    if (!isQuoted) {
-      return text;
+  private static boolean isEmpty(Node node) {
+    if (node instanceof ScalarNode scalar) {
+      return scalar.getTag().equals(Tag.NULL)
+          || (scalar.isPlain() && scalar.getValue().equalsIgnoreCase("null"));
     }
-    String inner = text.substring(1, text.length() - 1);
-    return text.charAt(0) == '"'
-        ? inner.replaceAll("\\\\([\\\\\"])", "$1")
-        : inner.replace("''", "'");
+    return (node instanceof MappingNode mapping && mapping.getValue().isEmpty())
+        || (node instanceof SequenceNode list && list.getValue().isEmpty());
   }
 
-  /** A comment starts with a hash at the start of the line or after a space, outside quotes. */
-  private static String withoutComment(String line) {
-    char quote = 0;
-    for (int i = 0; i < line.length(); i++) {
-      char c = line.charAt(i);
-      if ((quote == '"' && c == '\\') || (quote == '\'' && line.startsWith("''", i))) {
-        i++; // an escaped character does not close the quote
-      } else if (quote != 0) {
-        quote = c == quote ? 0 : quote;
-      } else if ((c == '"' || c == '\'') && i > 0 && " :[".indexOf(line.charAt(i - 1)) >= 0) {
-        quote = c;
-      } else if (c == '#' && (i == 0 || Character.isWhitespace(line.charAt(i - 1)))) {
-        return line.substring(0, i);
-      }
-    }
-    return line;
-  }
-
-  private UsageException wrong(int number, String what) {
-    return new UsageException(place(number) + ": the line " + what);
+  private UsageException wrong(Node node, String what) {
+    return new UsageException(yaml.placeOf(node) + ": " + what);
   }
 }

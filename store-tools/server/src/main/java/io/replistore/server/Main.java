@@ -49,8 +49,10 @@ public final class Main {
     Shutdown shutdown = Shutdown.watch(Shutdown.CLOSE_MAX);
     Flags flags = Flags.of(words, System.getenv());
     StoreServer server = flags.use(() -> open(flags));
+    Systemd systemd = new Systemd();
+    Runtime.getRuntime().addShutdownHook(new Thread(systemd::stopping, "notify-stopping"));
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(server), "shutdown"));
-    Thread ready = new Thread(server::awaitReady, "ready");
+    Thread ready = new Thread(() -> reportReadiness(server, systemd), "ready");
     ready.setDaemon(true); // A removed member would wait for a leader forever.
     ready.start();
     shutdown.await(
@@ -60,6 +62,12 @@ public final class Main {
   private static StoreServer open(Flags flags) {
     LogLevel.set(flags);
     return StoreServer.open(flags);
+  }
+
+  private static void reportReadiness(StoreServer server, Systemd systemd) {
+    if (server.awaitReady()) {
+      systemd.ready();
+    }
   }
 
   private static void close(StoreServer server) {

@@ -7,7 +7,6 @@ import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.TlsConfig;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -109,13 +108,7 @@ final class MemberOptions {
 
   private Path dataDirectory() {
     Path directory = flags.path("data-dir", name + ".etcd");
-    if (Files.exists(directory.resolve("member/snap"))
-        || Files.exists(directory.resolve("member/wal"))) {
-      throw new UsageException(
-          directory
-              + " contains etcd data, which store-server cannot read; use another --data-dir, and copy the keys with etcdctl make-mirror",
-          "data-dir");
-    }
+    EtcdData.requireNone(directory);
     return directory;
   }
 

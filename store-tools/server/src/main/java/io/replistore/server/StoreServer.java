@@ -7,7 +7,9 @@ import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.gateway.EtcdGateway;
 import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,16 +33,16 @@ final class StoreServer implements AutoCloseable {
   /** Opens the member and gateway that the flags describe. */
   static StoreServer open(Flags flags) {
     KnownFlags.ignored(flags).forEach(name -> log.info("--{} has no effect here", name));
-    if (System.getenv("NOTIFY_SOCKET") != null) {
-      log.warn(
-          "systemd readiness notification is not supported; set Type=exec in the service file");
-    }
     TlsVersions.restrict(flags);
     MemberOptions member = new MemberOptions(flags);
     GatewayOptions clients = new GatewayOptions(flags);
     var gatewayConfig = clients.config();
-    ReplicatedStore store = RaftStore.open(member.config());
+    // The gateway would read its files only after the member has bootstrapped a cluster.
+    gatewayConfig.tls().ifPresent(tls -> Objects.requireNonNull(tls.contexts().get()));
+    RaftStoreConfig config = member.config();
+    ReplicatedStore store = RaftStore.open(config);
     try {
+      EtcdData.prevent(config.dataDirectory());
       EtcdGateway gateway = EtcdGateway.open(store, gatewayConfig);
       log.info("serving client requests name={} urls={}", member.name(), gateway.clientUrls());
       return new StoreServer(store, gateway, gatewayConfig.tls().isPresent());
@@ -57,8 +59,10 @@ final class StoreServer implements AutoCloseable {
   /**
    * Waits for a leader, then logs etcd's readiness lines: scripts wait for the last one, and etcd's
    * own tests, up to 3.4, for the earlier ones.
+   *
+   * @return false if the member was closed or has failed
    */
-  void awaitReady() {
+  boolean awaitReady() {
     while (true) {
       try {
         // A short timeout would make a majority bootstrap without waiting for the other members.
@@ -69,16 +73,16 @@ final class StoreServer implements AutoCloseable {
         log.info("enabled capabilities for version 3.6");
         log.info("published local member to cluster");
         log.info("ready to serve client requests");
-        return;
+        return true;
       } catch (UnavailableException e) {
         log.debug("not ready yet", e);
         // A member that is waiting for its data rejects immediately.
         LockSupport.parkNanos(RETRY_NANOS);
       } catch (StoreClosedException e) {
-        return;
+        return false;
       } catch (StoreException e) {
         log.error("this member cannot serve clients: {}", StoreException.describe(e));
-        return;
+        return false;
       }
     }
   }

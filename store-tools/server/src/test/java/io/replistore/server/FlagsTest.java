@@ -234,9 +234,11 @@ class FlagsTest {
 
   /** It would otherwise serve clients without the TLS that was asked for. */
   @Test
-  void file_groupInOneLine_isRejected() throws IOException {
-    assertThatThrownBy(() -> file("client-transport-security: {cert-file: c.pem}\n"))
-        .hasMessageContainingAll("line 1", "below it");
+  void file_sectionInOneLine_isNeverDropped() throws IOException {
+    assertThat(file("client-transport-security: {cert-file: c.pem}\n").text("cert-file", ""))
+        .isEqualTo("c.pem");
+    assertThatThrownBy(() -> file("client-transport-security: c.pem\n"))
+        .hasMessageContainingAll("line 1", "name: value");
     assertThat(file("client-transport-security: {}\n").names()).isEmpty();
   }
 

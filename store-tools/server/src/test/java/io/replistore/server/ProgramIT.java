@@ -3,6 +3,8 @@ package io.replistore.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +33,7 @@ class ProgramIT {
     program.command().addAll(List.of(arguments));
     program.environment().put("JAVA_HOME", System.getProperty("java.home"));
     program.environment().remove("JAVA_OPTS");
+    program.environment().remove("NOTIFY_SOCKET");
     program.environment().put("XDG_CACHE_HOME", directory.resolve("my cache").toString());
     return program;
   }
@@ -52,6 +56,26 @@ class ProgramIT {
       assertThat(run(program(etcd, "ctl", endpoints, "get", "k")))
           .isEqualTo(new Result(0, "k\ntwo  words, * and $HOME\n"));
       assertThat(server.stop()).isZero();
+    }
+  }
+
+  /** By default, systemd accepts messages only from the main process. */
+  @Test
+  @Tag("heavy")
+  @EnabledOnOs(OS.LINUX)
+  void start_unitOfTypeNotify_theMainProcessReportsReadinessAndShutdown() throws Exception {
+    assumeTrue(NotifySocket.isInstalled("perl"));
+    ProcessBuilder program = program(BUILT).redirectInput(Path.of("/dev/null").toFile());
+
+    try (NotifySocket socket = NotifySocket.open(directory, program);
+        ServerProcess server = ServerProcess.start(program, directory, "http")) {
+      await().until(() -> !socket.messages().isEmpty());
+      assertThat(server.stop()).isZero();
+
+      await().until(() -> socket.messages().size() == 2);
+      assertThat(socket.messages())
+          .containsExactly("READY=1 from " + server.pid(), "STOPPING=1 from " + server.pid());
+      assertThat(server.output()).doesNotContain("systemd");
     }
   }
 

@@ -27,6 +27,11 @@ final class ServerProcess implements AutoCloseable {
    * @param scheme how clients come: http or https
    */
   static ServerProcess start(Path directory, String scheme, String... flags) throws IOException {
+    return start(java(), directory, scheme, flags);
+  }
+
+  /** The main class in a JVM, without the launcher. */
+  static ProcessBuilder java() {
     ProcessBuilder java =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -34,7 +39,8 @@ final class ServerProcess implements AutoCloseable {
             "-cp",
             System.getProperty("java.class.path"),
             Main.class.getName());
-    return start(java, directory, scheme, flags);
+    java.environment().remove("NOTIFY_SOCKET");
+    return java;
   }
 
   /** The same by {@code program}, which gets the flags. */
@@ -61,6 +67,10 @@ final class ServerProcess implements AutoCloseable {
 
   String output() throws IOException {
     return Files.readString(output);
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   int clientPort() {

@@ -1,0 +1,126 @@
+package io.replistore.server;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/**
+ * Parses a YAML or JSON file into nodes. No objects are constructed from them, so a tag cannot load
+ * a class, and a value such as {@code 010} or {@code no} keeps its text.
+ */
+final class YamlFile {
+  static final int BYTES_MAX = 1 << 20;
+  private static final int ALIASES_MAX = 50;
+  private static final int DEPTH_MAX = 20;
+
+  private final String file;
+
+  YamlFile(String file) {
+    this.file = file;
+  }
+
+  /** The root of each document. */
+  List<Node> documents() {
+    String text = YamlLeniency.keepBackslashes(text());
+    try {
+      return parse(text);
+    } catch (YAMLException e) {
+      try {
+        return parse(YamlLeniency.repair(text));
+      } catch (YAMLException stillInvalid) {
+        throw invalid(e, text);
+      }
+    }
+  }
+
+  /** The file and the line in which {@code node} starts. */
+  String placeOf(Node node) {
+    return place(node.getStartMark().getLine());
+  }
+
+  private String place(long linesBefore) {
+    return file + ", line " + (linesBefore + 1);
+  }
+
+  private String text() {
+    StringWriter text = new StringWriter();
+    try (InputStream in = Files.newInputStream(Path.of(file))) {
+      byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+      if (bytes.length > BYTES_MAX) {
+        throw new UsageException(file + " exceeds the limit of 1 MiB for a configuration file");
+      }
+      // Honors a byte order mark.
+      new UnicodeReader(new ByteArrayInputStream(bytes)).transferTo(text);
+    } catch (CharacterCodingException e) {
+      throw notUtf8();
+    } catch (IOException | InvalidPathException e) {
+      throw new UsageException("cannot read the configuration file: " + e);
+    }
+    if (text.toString().indexOf(0) >= 0) {
+      throw notUtf8(); // UTF-16 without a byte order mark
+    }
+    return text.toString().replaceAll("\r\n?", "\n");
+  }
+
+  private UsageException notUtf8() {
+    return new UsageException(file + " is not in UTF-8; save it in that encoding");
+  }
+
+  private static List<Node> parse(String text) {
+    LoaderOptions options = new LoaderOptions();
+    options.setMaxAliasesForCollections(ALIASES_MAX);
+    options.setNestingDepthLimit(DEPTH_MAX);
+    ParserImpl parser = new ParserImpl(new StreamReader(new StringReader(text)), options);
+    Composer composer = new Composer(parser, new Resolver(), options);
+    List<Node> documents = new ArrayList<>();
+    while (composer.checkNode()) {
+      documents.add(composer.getNode());
+    }
+    return documents;
+  }
+
+  private UsageException invalid(YAMLException failure, String text) {
+    if (failure instanceof ReaderException e) {
+      long lines = text.codePoints().limit(e.getPosition()).filter(c -> c == '\n').count();
+      return new UsageException(
+          String.format("%s: remove the character U+%04X", place(lines), e.getCodePoint()));
+    }
+    if (!(failure instanceof MarkedYAMLException e)) {
+      return new UsageException(file + ": invalid YAML: " + failure.getMessage());
+    }
+    Mark found = e.getProblemMark();
+    Mark begun = e.getContextMark() == null ? found : e.getContextMark();
+    // The parser notices these two only in a later line.
+    if ("while scanning a quoted scalar".equals(e.getContext())) {
+      return new UsageException(place(begun.getLine()) + ": unclosed quotation mark");
+    }
+    if ("while scanning a simple key".equals(e.getContext())) {
+      return new UsageException(place(begun.getLine()) + ": expected \"name: value\"");
+    }
+    String context =
+        begun.getLine() == found.getLine()
+            ? ""
+            : String.format(" (%s that starts in line %d)", e.getContext(), begun.getLine() + 1);
+    return new UsageException(
+        place(found.getLine()) + ": invalid YAML: " + e.getProblem() + context);
+  }
+}

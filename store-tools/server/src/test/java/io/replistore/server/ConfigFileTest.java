@@ -1,0 +1,132 @@
+package io.replistore.server;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConfigFileTest {
+  @TempDir Path directory;
+
+  private ConfigFile read(String text) throws IOException {
+    return ConfigFile.read(Files.writeString(directory.resolve("etcd.yml"), text).toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "name: >-\n  a\ncors: |\n  x,y\n",
+        "name:\n  a\ncors: [x,\n  y]",
+        "  name: a\n  cors: x,y",
+        "%YAML 1.1\n---\nname: !!str a\ncors:\n- x\n- y\n...\n",
+        "x-name: &n a\nx-rest: &r {name: b, cors: [x, y]}\n<<: *r\nname: *n",
+        "&self {<<: *self, name: a, cors: 'x,y'}",
+        "{\"name\":\"a\",\"cors\":[\"x\",\"y\"]}",
+        "{\n\t\"name\": \"\\u0061\",\n\t\"cors\": [\n\t\t\"x\",\n\t\t\"y\"\n\t]\n}\n",
+        "\uFEFFname: a\rcors: x,y\r"
+      })
+  void read_formsOfYamlAndJson_meanTheSame(String text) throws IOException {
+    assertThat(read(text).values()).isEqualTo(Map.of("name", "a", "cors", "x,y"));
+  }
+
+  @Test
+  void read_utf16WithAMark_isDecoded() throws IOException {
+    Path file = Files.writeString(directory.resolve("etcd.yml"), "name: é", UTF_16);
+
+    assertThat(ConfigFile.read(file.toString()).values()).containsOnly(entry("name", "é"));
+  }
+
+  @Test
+  void read_sectionsThatShareSettings_ownOnesOverride() throws IOException {
+    ConfigFile file =
+        read(
+            """
+            client-transport-security: &tls
+              cert-file: client.pem
+              key-file: k.pem
+            peer-transport-security:
+              <<: [*tls, {key-file: later.pem}]
+              cert-file: peer.pem
+            socket-options:
+              reuse-port: true
+            corrupt-check-time: 60000000000
+            """);
+
+    assertThat(file.values())
+        .containsOnly(
+            entry("cert-file", "client.pem"),
+            entry("key-file", "k.pem"),
+            entry("peer-cert-file", "peer.pem"),
+            entry("peer-key-file", "k.pem"),
+            entry("socket-reuse-port", "true"),
+            entry("corrupt-check-time", "60000000000ns"));
+    assertThat(file.placeOf("peer-key-file").orElseThrow()).endsWith("line 3");
+  }
+
+  @Test
+  void read_whatTheLastReleaseAccepted_keepsItsMeaning() throws IOException {
+    Map<String, String> values =
+        Map.of(
+            "Name: 010", "010",
+            "name: no", "no",
+            "name: nULL", "",
+            "name: \"C:\\temp\\new\" # \\", "C:\\temp\\new",
+            "name: \"C:\\data\\\\x\"", "C:\\data\\x",
+            "\t# comment\n\t\nname:\ta#b\t# comment", "a#b",
+            "name: it's: b", "it's: b",
+            "name: [*, 'http://[::1]:1']", "*, http://[::1]:1",
+            "name:\n- a\n  - b", "a,b",
+            "---\n---\nname: a\n---\n", "a");
+    for (var value : values.entrySet()) {
+      assertThat(read(value.getKey()).values()).containsOnly(entry("name", value.getValue()));
+    }
+    assertThat(read("peer-transport-security:\n   cert-file: c\n key-file: k").values())
+        .containsOnly(entry("peer-cert-file", "c"), entry("peer-key-file", "k"));
+  }
+
+  @Test
+  void read_invalid_namesTheLineAndTheCause() {
+    Map.of(
+            "name: *missing", "undefined alias",
+            "name: !!java.io.File a", "tag",
+            "name: !env NAME", "tag !env",
+            "name: [[a]]", "single value",
+            "name: &loop [*loop]", "single value",
+            "name: a\u0001", "U+0001",
+            "name=a\ncors: b", "name: value",
+            "name: 'a\ncors: b", "unclosed",
+            "peer-transport-securty: &tls\n  cert-file: c", "not a section")
+        .forEach(
+            (text, cause) ->
+                assertThatThrownBy(() -> read("debug: true\n" + text))
+                    .isInstanceOf(UsageException.class)
+                    .hasMessageContainingAll("etcd.yml, line 2: ", cause));
+  }
+
+  @Test
+  void read_beyondALimit_isRejected() {
+    Map.of(
+            "x-a: &a [a]\nx-b: [" + "*a,".repeat(51) + "]",
+            "aliases",
+            "x-a: &a " + "a".repeat(9999) + "\ncors: [" + "*a,".repeat(200) + "]",
+            "1 MiB",
+            "name: " + "[".repeat(999),
+            "Depth",
+            "#".repeat(YamlFile.BYTES_MAX + 1),
+            "1 MiB")
+        .forEach(
+            (text, cause) ->
+                assertThatThrownBy(() -> read(text))
+                    .isInstanceOf(UsageException.class)
+                    .hasMessageContaining(cause));
+  }
+}
