@@ -9,6 +9,7 @@ import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.internal.bootstrap.RecoveryPoint;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class RaftStoreConfig {
   private final Optional<Discovery> discovery;
   private final String bindHost;
   private final int bindPort;
+  private final List<String> alsoBind;
   private final Optional<TlsConfig> tls;
   private final StoreLimits limits;
   private final Duration requestTimeout;
@@ -80,6 +82,7 @@ public final class RaftStoreConfig {
     this.discovery = builder.discovery;
     this.bindHost = builder.bindHost.orElseGet(() -> Addresses.hostOf(selfAddress));
     this.bindPort = builder.bindPort.orElseGet(() -> Addresses.portOf(selfAddress));
+    this.alsoBind = List.copyOf(builder.alsoBind);
     this.tls = builder.tls;
     this.limits = ConfigChecks.require("limits", builder.limits);
     this.requestTimeout = builder.requestTimeout;
@@ -157,6 +160,11 @@ public final class RaftStoreConfig {
   /** The port to listen on. */
   public int bindPort() {
     return bindPort;
+  }
+
+  /** The further addresses to listen on, each as {@code host:port}. */
+  public List<String> alsoBind() {
+    return alsoBind;
   }
 
   /** The TLS configuration for connections between members; empty if they are not encrypted. */
@@ -289,6 +297,7 @@ public final class RaftStoreConfig {
             "discovery=" + discovery.isPresent(),
             "bindHost=" + bindHost,
             "bindPort=" + bindPort,
+            "alsoBind=" + alsoBind,
             "tls=" + tls,
             "limits=" + limits,
             "requestTimeout=" + requestTimeout,
@@ -329,6 +338,7 @@ public final class RaftStoreConfig {
     private Optional<Discovery> discovery = Optional.empty();
     private Optional<String> bindHost = Optional.empty();
     private Optional<Integer> bindPort = Optional.empty();
+    private final List<String> alsoBind = new ArrayList<>();
     private Optional<TlsConfig> tls = Optional.empty();
     private boolean plaintextAllowed;
     private StoreLimits limits = StoreLimits.DEFAULT;
@@ -528,6 +538,18 @@ public final class RaftStoreConfig {
      */
     public Builder bindPort(int port) {
       bindPort = Optional.of(port);
+      return this;
+    }
+
+    /**
+     * Listens on a further address, such as that of a second network interface. Call this once for
+     * each address. Default: none.
+     *
+     * @param port from 1 to 65,535
+     */
+    public Builder alsoBind(String host, int port) {
+      ConfigChecks.requirePort("bindPort", port);
+      alsoBind.add(Objects.requireNonNull(host, "host") + ":" + port);
       return this;
     }
 
@@ -794,6 +816,7 @@ public final class RaftStoreConfig {
       ConfigChecks.requireRanges(config);
       if (!plaintextAllowed && tls.isEmpty()) {
         Addresses.requireLoopback("bindHost", config.bindHost());
+        alsoBind.forEach(other -> Addresses.requireLoopback("bindHost", Addresses.hostOf(other)));
       }
       return config;
     }

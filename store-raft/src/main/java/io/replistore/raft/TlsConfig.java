@@ -24,8 +24,8 @@ import javax.net.ssl.SSLContext;
  * that the certificate contains the host of the other member's address as a subject alternative
  * name (SAN): for the address {@code db1.example:7400}, that is {@code db1.example}. The host may
  * be an IP address. If the certificate has an extended key usage, that must contain both {@code
- * serverAuth} and {@code clientAuth}, because every member both accepts and opens connections. TLS
- * 1.3 and 1.2 are supported.
+ * serverAuth} and {@code clientAuth}, because every member both accepts and opens connections,
+ * unless {@link #connectWith} sets a second certificate. TLS 1.3 and 1.2 are supported.
  *
  * <p>Files are checked for changes whenever a connection is made. So certificates can be rotated
  * without a restart: new connections use the new files, and existing connections stay open. If the
@@ -46,8 +46,16 @@ import javax.net.ssl.SSLContext;
 public final class TlsConfig {
   private final Supplier<SSLContext> contexts;
 
+  /** Empty if outgoing connections use {@link #contexts} too. */
+  private final Optional<TlsConfig> outgoing;
+
   private TlsConfig(Supplier<SSLContext> contexts) {
+    this(contexts, Optional.empty());
+  }
+
+  private TlsConfig(Supplier<SSLContext> contexts, Optional<TlsConfig> outgoing) {
     this.contexts = contexts;
+    this.outgoing = outgoing;
   }
 
   /**
@@ -118,10 +126,24 @@ public final class TlsConfig {
   public TlsConfig trustOnly(Predicate<X509Certificate> accepted) {
     Objects.requireNonNull(accepted, "accepted");
     if (contexts instanceof WatchedFiles files) {
-      return new TlsConfig(files.accepting(accepted));
+      return new TlsConfig(files.accepting(accepted), outgoing.map(tls -> tls.trustOnly(accepted)));
     }
     throw new IllegalStateException(
         "trustOnly does not apply to custom contexts; reject certificates in their trust managers");
+  }
+
+  /**
+   * Returns a copy that opens connections with the certificate and CAs of {@code client}, and uses
+   * its own only to accept connections. Use it with a CA that issues certificates for either {@code
+   * serverAuth} or {@code clientAuth}, but not both.
+   */
+  public TlsConfig connectWith(TlsConfig client) {
+    return new TlsConfig(contexts, Optional.of(client.outgoing.orElse(client)));
+  }
+
+  /** The configuration of outgoing connections, if {@link #connectWith} has set one. */
+  public Optional<TlsConfig> outgoing() {
+    return outgoing;
   }
 
   /**
@@ -137,6 +159,9 @@ public final class TlsConfig {
   /** Which files are read, for logs; what the application provides itself is not shown. */
   @Override
   public String toString() {
-    return "TlsConfig[" + (contexts instanceof WatchedFiles ? contexts : "contexts") + "]";
+    return "TlsConfig["
+        + (contexts instanceof WatchedFiles ? contexts : "contexts")
+        + outgoing.map(tls -> ", outgoing=" + tls).orElse("")
+        + "]";
   }
 }

@@ -27,7 +27,8 @@ public final class InspectableContext extends SSLContext {
     this.trusted = List.copyOf(trusted);
   }
 
-  List<X509Certificate> chain() {
+  /** The certificate that it presents, followed by its issuers. */
+  public List<X509Certificate> chain() {
     return chain;
   }
 

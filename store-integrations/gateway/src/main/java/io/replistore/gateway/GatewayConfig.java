@@ -26,6 +26,8 @@ public final class GatewayConfig {
   private final Map<String, Boolean> metricsAddresses;
   private final List<String> clientUrls;
   private final Map<MemberId, List<String>> clientUrlsOfOthers;
+  private final Map<MemberId, String> fullNames;
+  private final Duration pingIntervalMin;
   private final boolean peersUseTls;
   private final boolean plaintextAllowed;
   private final Optional<GatewayTls> tls;
@@ -44,6 +46,8 @@ public final class GatewayConfig {
     this.metricsAddresses = Map.copyOf(builder.metricsAddresses);
     this.clientUrls = List.copyOf(builder.clientUrls);
     this.clientUrlsOfOthers = Map.copyOf(builder.clientUrlsOfOthers);
+    this.fullNames = Map.copyOf(builder.fullNames);
+    this.pingIntervalMin = builder.pingIntervalMin;
     this.peersUseTls = builder.peersUseTls;
     this.plaintextAllowed = builder.plaintextAllowed;
     this.tls = builder.tls;
@@ -85,6 +89,16 @@ public final class GatewayConfig {
   /** See {@link Builder#clientUrlsOf}. */
   public Map<MemberId, List<String>> clientUrlsOfOthers() {
     return clientUrlsOfOthers;
+  }
+
+  /** See {@link Builder#fullNameOf}. */
+  public Map<MemberId, String> fullNames() {
+    return fullNames;
+  }
+
+  /** See {@link Builder#pingIntervalMin}. */
+  public Duration pingIntervalMin() {
+    return pingIntervalMin;
   }
 
   /** See {@link Builder#peersUseTls}. */
@@ -153,6 +167,8 @@ public final class GatewayConfig {
             "metricsAddresses=" + metricsAddresses,
             "clientUrls=" + clientUrls,
             "clientUrlsOfOthers=" + clientUrlsOfOthers,
+            "fullNames=" + fullNames,
+            "pingIntervalMin=" + pingIntervalMin,
             "peersUseTls=" + peersUseTls,
             "plaintextAllowed=" + plaintextAllowed,
             "tls=" + tls,
@@ -173,6 +189,8 @@ public final class GatewayConfig {
     private final Map<String, Boolean> metricsAddresses = new LinkedHashMap<>();
     private List<String> clientUrls = List.of();
     private final Map<MemberId, List<String>> clientUrlsOfOthers = new LinkedHashMap<>();
+    private final Map<MemberId, String> fullNames = new LinkedHashMap<>();
+    private Duration pingIntervalMin = Duration.ofSeconds(5);
     private boolean peersUseTls;
     private boolean plaintextAllowed;
     private Optional<GatewayTls> tls = Optional.empty();
@@ -232,6 +250,30 @@ public final class GatewayConfig {
     /** Advertises the client URLs of another member's gateway. Many clients then use it as well. */
     public Builder clientUrlsOf(MemberId member, List<String> urls) {
       clientUrlsOfOthers.put(member, List.copyOf(urls));
+      return this;
+    }
+
+    /**
+     * Lists {@code member} under a name that is too long for a {@link MemberId}. If its ID has the
+     * maximum of 64 characters, other gateways get the name from that member's own gateway.
+     */
+    public Builder fullNameOf(MemberId member, String name) {
+      fullNames.put(member, Objects.requireNonNull(name, "name"));
+      return this;
+    }
+
+    /**
+     * The shortest interval at which a gRPC client may send keepalive pings; one that keeps pinging
+     * more often is disconnected. Zero allows any rate. The default is 5 seconds.
+     *
+     * @throws InvalidConfigException if it is negative
+     */
+    public Builder pingIntervalMin(Duration interval) {
+      if (interval.isNegative()) {
+        throw new InvalidConfigException(
+            "pingIntervalMin", interval.toString(), "must not be negative");
+      }
+      pingIntervalMin = interval;
       return this;
     }
 

@@ -6,10 +6,12 @@ import io.replistore.raft.TlsConfig;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.tls.UsageCheck;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.tcp.ContextTls;
 import io.replistore.raft.internal.transport.tcp.TcpLimits;
 import io.replistore.raft.internal.transport.tcp.TcpNetwork;
+import io.replistore.raft.internal.transport.tcp.Tls;
 import java.util.function.Function;
 
 /**
@@ -48,10 +50,17 @@ public record MemberEnvironment(
   /** The network of this machine. Throws if the certificates are invalid. */
   private static Network tcp(RaftStoreConfig config) {
     TcpLimits limits = TcpLimits.withFrames(frameBytesMax(config.limits()));
+    return new TcpNetwork(limits, config.tls().map(MemberEnvironment::tls), config.alsoBind());
+  }
+
+  private static Tls tls(TlsConfig config) {
+    UsageCheck accepting = UsageCheck.ofServer(config::sslContext);
+    UsageCheck connecting = UsageCheck.ofClient(config.outgoing().orElse(config)::sslContext);
     // Check the certificates now, so that opening the store fails. Later, a bad one would only
     // prevent connections.
-    config.tls().ifPresent(TlsConfig::sslContext);
-    return new TcpNetwork(limits, config.tls().map(tls -> new ContextTls(tls::sslContext)));
+    accepting.get();
+    connecting.get();
+    return new ContextTls(accepting, connecting);
   }
 
   private static int frameBytesMax(StoreLimits limits) {

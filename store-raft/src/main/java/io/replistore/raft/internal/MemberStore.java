@@ -81,6 +81,10 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       closer.add(this::closeState);
       state.serving().admitThrough(environment.gate()::pass);
       config.tls().ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
+      config
+          .tls()
+          .flatMap(tls -> tls.outgoing())
+          .ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       Repairer repairer = new Repairer(config, repairs, state, this);
       current.set(newParts(damage));
       closer.add(() -> current.get().close());

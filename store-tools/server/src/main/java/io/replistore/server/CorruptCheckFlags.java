@@ -6,12 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Maps etcd's three corruption checks to the one check here, which is on by default. */
 final class CorruptCheckFlags {
-  private static final Logger log = LoggerFactory.getLogger(CorruptCheckFlags.class);
   private static final Duration MIN = Duration.ofMillis(100);
   private static final Duration MAX = Duration.ofDays(30);
   private static final String PERIODIC = "corrupt-check-time";
@@ -35,7 +32,7 @@ final class CorruptCheckFlags {
     if (shortest.isPresent() || periodic.isEmpty() || isRequested) {
       return shortest;
     }
-    log.warn("--{} is 0, so differences between the members' data go unnoticed", PERIODIC);
+    flags.warn("--" + PERIODIC + " is 0, so differences between the members' data go unnoticed");
     return periodic;
   }
 
@@ -43,7 +40,7 @@ final class CorruptCheckFlags {
     List<String> gates = flags.list("feature-gates", "");
     gates.stream()
         .filter(gate -> !matches(gate, GATES + ".*"))
-        .forEach(gate -> log.info("--feature-gates {} has no effect here", gate));
+        .forEach(gate -> flags.warn("--feature-gates " + gate + " has no effect here"));
     return gates.stream().anyMatch(gate -> matches(gate, GATES + "(true|t|1)"));
   }
 
@@ -58,8 +55,7 @@ final class CorruptCheckFlags {
       return Optional.empty();
     }
     String text = flags.text(flag, "");
-    // In etcd's configuration files, a duration is a number of nanoseconds.
-    Duration time = Durations.parse(flag, text.matches("[0-9]+") ? text + "ns" : text);
+    Duration time = Durations.of(flags, flag, "");
     if (!time.isZero() && (time.compareTo(MIN) < 0 || time.compareTo(MAX) > 0)) {
       throw Flags.invalid(flag, text, "0, or from 100ms to " + MAX.toHours() + "h");
     }

@@ -20,6 +20,12 @@ final class Durations {
 
   private Durations() {}
 
+  /** The value of a flag. In etcd's configuration files, it is a number of nanoseconds. */
+  static Duration of(Flags flags, String flag, String otherwise) {
+    String text = flags.text(flag, otherwise);
+    return parse(flag, text.matches("[0-9]+") ? text + "ns" : text);
+  }
+
   static Duration parse(String flag, String text) {
     if (text.equals("0")) {
       return Duration.ZERO;

@@ -37,6 +37,8 @@ final class FlagAttribution {
                   "client-crl-file",
                   "peer-cert-file",
                   "peer-key-file",
+                  "peer-client-cert-file",
+                  "peer-client-key-file",
                   "peer-trusted-ca-file",
                   "peer-crl-file")));
 

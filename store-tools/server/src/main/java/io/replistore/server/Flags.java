@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Flag names and values, from the command line, the environment or a file. */
 final class Flags {
@@ -30,7 +32,11 @@ final class Flags {
   /** Null if the flags do not come from a file. */
   private final @Nullable ConfigFile file;
 
-  private Flags(Map<String, String> values, @Nullable ConfigFile file) {
+  private final List<String> unread;
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  private Flags(Map<String, String> values, @Nullable ConfigFile file, List<String> unread) {
+    this.unread = unread;
     this.values = values;
     this.file = file;
   }
@@ -44,14 +50,14 @@ final class Flags {
     environment.forEach(
         (name, value) -> {
           if (name.startsWith(VARIABLE)) {
-            String flag = name.substring(VARIABLE.length()).toLowerCase(Locale.ROOT);
-            values.put(flag.replace('_', '-'), value);
+            values.put(flagOf(name), value);
           }
         });
     values.putAll(parse(arguments));
     String path = values.getOrDefault(FILE, "");
     ConfigFile file = path.isEmpty() ? null : ConfigFile.read(path);
-    Flags flags = new Flags(file == null ? values : file.values(), file);
+    List<String> unread = file == null ? unknownVariables(environment) : overridden(values);
+    Flags flags = new Flags(file == null ? values : file.values(), file, unread);
     // Other programs set variables with the same prefix, such as an image version.
     Set<String> meant = file == null ? parse(arguments).keySet() : flags.names();
     return flags.use(
@@ -60,6 +66,47 @@ final class Flags {
           KnownFlags.check(flags);
           return flags;
         });
+  }
+
+  private static String flagOf(String variable) {
+    return variable.substring(VARIABLE.length()).toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static List<String> unknownVariables(Map<String, String> environment) {
+    return environment.keySet().stream()
+        .filter(name -> name.startsWith(VARIABLE) && !KnownFlags.isKnown(flagOf(name)))
+        .sorted()
+        .map(name -> "environment variable " + name + " matches no flag, and has no effect")
+        .toList();
+  }
+
+  private static List<String> overridden(Map<String, String> values) {
+    return values.entrySet().stream()
+        .filter(flag -> !flag.getKey().equals(FILE) && !flag.getValue().isEmpty())
+        .map(
+            flag ->
+                "--"
+                    + flag.getKey()
+                    + " from the command line or environment has no effect, because --config-file is set")
+        .sorted()
+        .toList();
+  }
+
+  /** A warning for each given variable or flag that is not among the values. */
+  List<String> unread() {
+    return unread;
+  }
+
+  /** Logs, once, that a setting is not obeyed as given. Call it after the log level is set. */
+  void warn(String message) {
+    if (warnings.add(message)) {
+      LoggerFactory.getLogger(Flags.class).warn(message);
+    }
+  }
+
+  /** The warnings logged so far. */
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   /** Applies {@code reader}. If it rejects a flag from a file, the error also names the line. */

@@ -12,12 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Maps flags to the gateway's configuration: client URLs and authentication. */
 final class GatewayOptions {
-  private static final Logger log = LoggerFactory.getLogger(GatewayOptions.class);
 
   private static final String CLIENT_URL = "http://localhost:2379";
 
@@ -51,6 +48,7 @@ final class GatewayOptions {
             .allowOrigins(flags.list("cors", ""))
             // An explicit http:// URL is the opt-in.
             .allowPlaintextOutsideLoopback()
+            .pingIntervalMin(Durations.of(flags, "grpc-keepalive-min-time", "5s"))
             .auth(auth())
             .limits(limits());
     Stream.of("watch-progress-notify-interval", "experimental-watch-progress-notify-interval")
@@ -60,11 +58,12 @@ final class GatewayOptions {
     if (flags.word("initial-advertise-peer-urls", "").startsWith("https")) {
       builder.peersUseTls();
     }
+    MemberNames.shortened(flags).forEach(builder::fullNameOf);
     if (flags.isOn("console")) {
       builder.console();
     }
     List<URI> metrics = Urls.of(flags, "listen-metrics-urls", "");
-    TlsFlags.checkClients(flags, listen, reported, metrics).forEach(log::warn);
+    TlsFlags.checkClients(flags, listen, reported, metrics).forEach(flags::warn);
     List<URI> encrypted =
         Stream.of(listen, metrics).flatMap(List::stream).filter(Urls::isEncrypted).toList();
     boolean hasTls = addTls(builder, encrypted);
@@ -95,6 +94,9 @@ final class GatewayOptions {
     String kind = flags.word("auth-token", "simple");
     if (!kind.equals("simple") && !kind.startsWith("jwt,")) {
       throw Flags.invalid("auth-token", kind, "simple or jwt,...");
+    }
+    if (!kind.equals("simple")) {
+      flags.warn("--auth-token: tokens are not JWTs here, and only the option ttl has an effect");
     }
     Duration wanted =
         Stream.of(kind.split(","))

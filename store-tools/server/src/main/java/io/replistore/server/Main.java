@@ -28,11 +28,11 @@ public final class Main {
     if (!words.isEmpty() && words.get(0).equals("ctl")) {
       System.exit(Ctl.run(words.subList(1, words.size()), System.getenv(), System.out, System.err));
     }
-    if (words.contains("--help") || words.contains("-h")) {
+    if (words.contains("--help") || words.contains("-help") || words.contains("-h")) {
       System.out.print(HELP);
       return;
     }
-    if (words.contains("--version")) {
+    if (words.contains("--version") || words.contains("-version")) {
       System.out.println("etcd Version: " + EtcdGateway.PROTOCOL_VERSION);
       return;
     }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ final class MemberOptions {
   private static final Logger log = LoggerFactory.getLogger(MemberOptions.class);
   private static final String PEER_URL = "http://localhost:2380";
   private static final String RETENTION = "auto-compaction-retention";
+  private static final List<String> PEER_CLIENT_FILES =
+      List.of("peer-client-cert-file", "peer-client-key-file");
   private static final long ANSWER_BYTES_MAX = 256L << 20;
   private static final int ELECTION_MILLIS = 1000;
   private static final int ELECTION_MILLIS_MIN = 50;
@@ -34,9 +37,13 @@ final class MemberOptions {
   private final Flags flags;
   private final String name;
 
+  /** The member ID, which is the name unless that is too long. */
+  private final String id;
+
   MemberOptions(Flags flags) {
     this.flags = flags;
     this.name = flags.text("name", "default");
+    this.id = MemberNames.id("name", name);
   }
 
   String name() {
@@ -51,6 +58,9 @@ final class MemberOptions {
   RaftStoreConfig config() {
     RaftStoreConfig.Builder builder = builder();
     RaftStoreConfig config = builder.build();
+    if (!id.equals(name)) {
+      log.info("--name is too long for a member ID; logs and the CLI use a short form id={}", id);
+    }
     Optional<String> found = RaftStore.findClusterName(config);
     if (found.isEmpty() && config.neverFounds()) {
       throw new UsageException(
@@ -67,20 +77,18 @@ final class MemberOptions {
 
   /** The configuration from the flags alone, before any peer is contacted. */
   RaftStoreConfig.Builder builder() {
-    List<URI> advertised = Urls.of(flags, "initial-advertise-peer-urls", PEER_URL);
+    List<URI> advertised = advertised();
     List<URI> listening = Urls.of(flags, "listen-peer-urls", PEER_URL);
     URI own = advertised.get(0);
-    URI listen = listening.get(0);
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName(clusterName(flags.text("initial-cluster-token", "etcd-cluster")))
-            .self(name, Urls.address(own))
-            .bindHost(Urls.host(listen))
-            .bindPort(Urls.port(listen))
+            .self(id, Urls.address(own))
             .dataDirectory(dataDirectory())
             .electionTimeout(electionTimeout())
             .limits(limits())
             .autoCompaction(autoCompaction());
+    PeerListeners.bind(builder, listening, Urls.isEncrypted(own));
     CorruptCheckFlags.interval(flags).ifPresent(builder::corruptionCheckInterval);
     long entries = flags.number("snapshot-count", 0);
     if (entries < 0) {
@@ -94,9 +102,24 @@ final class MemberOptions {
     boolean wasMember = RaftStore.findClusterName(builder.build()).isPresent();
     Map<String, URI> cluster = initialCluster(own);
     TlsFlags.checkPeers(flags, listening, advertised, List.copyOf(cluster.values()), wasMember)
-        .forEach(log::warn);
+        .forEach(flags::warn);
     addMembers(builder, own, cluster, wasMember);
     return builder;
+  }
+
+  /**
+   * The advertised URLs, starting with the one in use. Peers take a member's first URL in {@code
+   * --initial-cluster}, where etcd allows another order.
+   */
+  private List<URI> advertised() {
+    List<URI> urls = new ArrayList<>(Urls.of(flags, "initial-advertise-peer-urls", PEER_URL));
+    URI listed = urls.size() > 1 ? initialCluster(urls.get(0)).get(id) : null;
+    if (listed != null
+        && listed.getScheme().equals(urls.get(0).getScheme())
+        && urls.remove(listed)) {
+      urls.add(0, listed);
+    }
+    return urls;
   }
 
   /** etcd allows names that are invalid here. */
@@ -130,7 +153,19 @@ final class MemberOptions {
 
   /** The limit on the bytes of keys and values in a request. */
   static int requestBytesMax(Flags flags) {
-    return flags.number("max-request-bytes", 1536 * 1024, 1, REQUEST_BYTES_MAX);
+    long bytes = flags.number("max-request-bytes", 1536 * 1024);
+    if (bytes < 1) {
+      throw Flags.invalid("max-request-bytes", Long.toString(bytes), "at least 1");
+    }
+    if (bytes > REQUEST_BYTES_MAX) {
+      flags.warn(
+          "--max-request-bytes is "
+              + bytes
+              + ", but requests over "
+              + REQUEST_BYTES_MAX
+              + " bytes are rejected, because they would delay heartbeats");
+    }
+    return (int) Math.min(bytes, REQUEST_BYTES_MAX);
   }
 
   private StoreLimits limits() {
@@ -178,8 +213,14 @@ final class MemberOptions {
       if (parts.length < 2) {
         throw Flags.invalid("initial-cluster", member, "a comma-separated list of name=URL");
       }
-      // A name may be repeated for each of its URLs; here a member has only one.
-      members.putIfAbsent(parts[0], Urls.parse("initial-cluster", parts[1]));
+      URI url = Urls.parse("initial-cluster", parts[1]);
+      URI first = members.putIfAbsent(MemberNames.id("initial-cluster", parts[0]), url);
+      if (first != null && !first.equals(url)) {
+        flags.warn(
+            String.format(
+                "\"%s\" in --initial-cluster is not used, because a member has one peer URL; %s must be reachable at \"%s\"",
+                url, parts[0], first));
+      }
     }
     return members;
   }
@@ -191,9 +232,9 @@ final class MemberOptions {
     if (wasMember) {
       // The member may have moved since, possibly to another member's former address.
       members.values().remove(Urls.address(own));
-      members.put(name, Urls.address(own));
+      members.put(id, Urls.address(own));
     }
-    if (!Urls.address(own).equals(members.get(name))) {
+    if (!Urls.address(own).equals(members.get(id))) {
       throw new UsageException(
           "--initial-cluster must have "
               + name
@@ -207,7 +248,7 @@ final class MemberOptions {
     switch (state) {
       case "new" -> builder.peers(texts(members));
       case "existing" -> {
-        members.remove(name);
+        members.remove(id);
         // So it requests to join, which a gateway grants once a client has added its address.
         builder.join(texts(members)).neverVotes().neverFounds();
       }
@@ -224,6 +265,14 @@ final class MemberOptions {
   private void addTls(RaftStoreConfig.Builder builder, URI own) {
     if (!Urls.isEncrypted(own) || !flags.has("peer-cert-file")) {
       CertificateFiles.requireNone(flags, "peer", "--peer-cert-file and https:// peer URLs");
+      PEER_CLIENT_FILES.stream()
+          .filter(flags::has)
+          .forEach(
+              flag ->
+                  flags.warn(
+                      "--"
+                          + flag
+                          + " has no effect without --peer-cert-file and https:// peer URLs"));
     }
     if (!Urls.isEncrypted(own)) {
       // An explicit http:// URL is the opt-in.
@@ -246,6 +295,15 @@ final class MemberOptions {
       }
     }
     Path authorities = flags.file("peer-trusted-ca-file");
-    builder.tls(CertificateFiles.of(flags, "peer-", authorities, "peer"));
+    TlsConfig tls = CertificateFiles.of(flags, "peer-", authorities, "peer");
+    if (PEER_CLIENT_FILES.stream().allMatch(flags::has)) {
+      tls = tls.connectWith(CertificateFiles.of(flags, "peer-client-", authorities, "peer"));
+    } else if (PEER_CLIENT_FILES.stream().anyMatch(flags::has)) {
+      throw new UsageException(
+          "--peer-client-cert-file and --peer-client-key-file must be set together",
+          "peer-client-cert-file",
+          "peer-client-key-file");
+    }
+    builder.tls(tls);
   }
 }

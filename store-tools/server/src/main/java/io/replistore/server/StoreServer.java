@@ -32,7 +32,7 @@ final class StoreServer implements AutoCloseable {
 
   /** Opens the member and gateway that the flags describe. */
   static StoreServer open(Flags flags) {
-    KnownFlags.ignored(flags).forEach(name -> log.info("--{} has no effect here", name));
+    KnownFlags.warnOfIgnored(flags);
     TlsVersions.restrict(flags);
     MemberOptions member = new MemberOptions(flags);
     GatewayOptions clients = new GatewayOptions(flags);

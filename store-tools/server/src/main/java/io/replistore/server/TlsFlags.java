@@ -33,9 +33,9 @@ final class TlsFlags {
   static List<String> checkPeers(
       Flags flags, List<URI> listen, List<URI> advertised, List<URI> cluster, boolean wasMember) {
     TlsFlags check = new TlsFlags(flags);
-    check.warnOfFurtherUrls(LISTEN_PEER, listen);
     check.warnOfFurtherUrls(ADVERTISE_PEER, advertised);
     URI own = advertised.get(0);
+    check.warnOfOtherPeerScheme(listen, own);
     if (Urls.isEncrypted(own)) {
       check.requireVerification("peer-");
     } else {
@@ -68,9 +68,13 @@ final class TlsFlags {
 
   private void requirePlaintextPeers(
       List<URI> listen, URI own, List<URI> cluster, boolean wasMember) {
-    int port = Urls.port(listen.get(0));
+    List<Integer> plaintext =
+        listen.stream()
+            .filter(url -> url.equals(listen.get(0)) || !Urls.isEncrypted(url))
+            .map(Urls::port)
+            .toList();
     for (URI url : listen) {
-      if (Urls.isEncrypted(url) && Urls.port(url) == port) {
+      if (Urls.isEncrypted(url) && plaintext.contains(Urls.port(url))) {
         throw new UsageException(
             plaintextPeers(LISTEN_PEER, url, own), LISTEN_PEER, ADVERTISE_PEER);
       }
@@ -134,6 +138,19 @@ final class TlsFlags {
   private void warnOfFurtherUrls(String flag, List<URI> urls) {
     if (urls.size() > 1) {
       warnings.add(String.format("only the first URL of --%s is used: \"%s\"", flag, urls.get(0)));
+    }
+  }
+
+  /** All peer connections use the scheme of the advertised URL. */
+  private void warnOfOtherPeerScheme(List<URI> listen, URI own) {
+    String effect = Urls.isEncrypted(own) ? "accepts only TLS" : "is not opened";
+    for (URI url : listen) {
+      if (Urls.isEncrypted(url) != Urls.isEncrypted(own)) {
+        warnings.add(
+            String.format(
+                "\"%s\" in --%s %s, because --%s is \"%s\"",
+                url, LISTEN_PEER, effect, ADVERTISE_PEER, own));
+      }
     }
   }
 

@@ -23,6 +23,9 @@ final class Urls {
   }
 
   static URI parse(String flag, String text) {
+    if (text.matches("(?i)unixs?:.*")) {
+      throw Flags.invalid(flag, text, "http:// or https:// URLs (Unix sockets are not supported)");
+    }
     try {
       URI url = new URI(SCHEME.matcher(text).replaceFirst(Urls::inLowerCase));
       boolean isPlain = url.getRawPath() == null || url.getRawPath().matches("/?");

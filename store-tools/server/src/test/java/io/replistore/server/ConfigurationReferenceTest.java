@@ -68,9 +68,9 @@ class ConfigurationReferenceTest {
   @Test
   void flags_areDocumented() throws Exception {
     ConfigurationReference.assertLists(
-        "## `store-server` flags", flags("USED", "REJECTED", "IGNORED"));
+        "## `store-server` flags", flags("USED", "REJECTED", "IGNORED", "OBSOLETE"));
     ConfigurationReference.assertLists("### Rejected flags", flags("REJECTED"));
-    ConfigurationReference.assertLists("### Ignored flags", flags("IGNORED"));
+    ConfigurationReference.assertLists("### Ignored flags", flags("IGNORED", "OBSOLETE"));
   }
 
   private static List<String> flags(String... groups) throws ReflectiveOperationException {

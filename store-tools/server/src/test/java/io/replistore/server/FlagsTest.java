@@ -357,16 +357,23 @@ class FlagsTest {
   @Test
   void member_numberBeyondALimit_namesFlagValueAndLimit() {
     for (String tooLarge : List.of("8388609", "2147483648")) {
-      assertThatThrownBy(() -> new MemberOptions(flags("--max-request-bytes=" + tooLarge)).config())
-          .isInstanceOf(UsageException.class)
-          .hasMessage("--max-request-bytes must be from 1 to 8388608, but is \"%s\"", tooLarge);
+      Flags flags = flags("--max-request-bytes=" + tooLarge);
+      assertThat(new MemberOptions(flags).config().limits().requestBytesMax()).isEqualTo(8 << 20);
+      assertThat(flags.warnings())
+          .singleElement()
+          .asString()
+          .contains("--max-request-bytes", tooLarge, "8388608");
     }
     Flags largest = flags("--max-request-bytes=8388608", "--snapshot-count=0");
     assertThat(new MemberOptions(largest).config().limits().requestBytesMax()).isEqualTo(8 << 20);
     assertThat(new GatewayOptions(largest).config().limits().requestBytesMax())
         .isGreaterThan(8 << 20);
     for (String flag :
-        List.of("max-txn-ops=0", "election-timeout=70000", "auto-compaction-retention=9000h")) {
+        List.of(
+            "max-txn-ops=0",
+            "max-request-bytes=0",
+            "election-timeout=70000",
+            "auto-compaction-retention=9000h")) {
       assertThatThrownBy(() -> new MemberOptions(flags("--" + flag)).config())
           .isInstanceOf(UsageException.class)
           .hasMessageStartingWith("--" + flag.replaceFirst("=.*", " must be "));

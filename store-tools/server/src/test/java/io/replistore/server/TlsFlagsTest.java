@@ -62,6 +62,7 @@ class TlsFlagsTest {
           peer=https://h:1 own=http://h:1 --peer-auto-tls            | --listen-peer-urls has "https
           peer=https://h:1 own=http://h:1,https://i:1 PEER_FILES     | --listen-peer-urls has "https
           peer=http://0.0.0.0:1,https://h:1 PEER_FILES               | --listen-peer-urls has "https
+          peer=http://h:1,http://0.0.0.0:2,https://h:2               | --listen-peer-urls has "https
           own=http://h:1 cluster=default=https://h:1 PEER_FILES      | --initial-cluster has "https
           own=http://h:1 cluster=default=http://h:1,b=https://i:1    | --initial-cluster has "https
           own=https://h:1                                            | need --peer-cert-file

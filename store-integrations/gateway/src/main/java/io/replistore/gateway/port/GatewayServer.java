@@ -240,7 +240,8 @@ public final class GatewayServer implements AutoCloseable {
         .handshakeTimeout(HANDSHAKE_DAYS, TimeUnit.DAYS)
         .maxInboundMessageSize(limits.requestBytesMax())
         .maxConcurrentCallsPerConnection(limits.connectionCallsMax())
-        .permitKeepAliveTime(5, TimeUnit.SECONDS)
+        .permitKeepAliveTime(
+            TimeUnit.NANOSECONDS.convert(config.pingIntervalMin()), TimeUnit.NANOSECONDS)
         .permitKeepAliveWithoutCalls(true);
   }
 
@@ -261,7 +262,10 @@ public final class GatewayServer implements AutoCloseable {
 
   private MemberUrls urls() {
     return new MemberUrls(
-        this::clientUrls, config.clientUrlsOfOthers(), config.peersUseTls() ? "https" : "http");
+        this::clientUrls,
+        config.clientUrlsOfOthers(),
+        config.fullNames(),
+        config.peersUseTls() ? "https" : "http");
   }
 
   public List<InetSocketAddress> addresses() {

@@ -11,7 +11,6 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.CRL;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,17 +22,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates TLS contexts from keys and trusted certificates. */
 final class Contexts {
-  private static final Logger log = LoggerFactory.getLogger(Contexts.class);
   private static final int SESSION_SECONDS = 1;
   private static final byte[] PROBE = {1, 2, 3};
-  private static final String SERVER = "1.3.6.1.5.5.7.3.1";
-  private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
-  private static final String ANYTHING = "2.5.29.37.0";
 
   private Contexts() {}
 
@@ -104,28 +97,11 @@ final class Contexts {
     for (String alias : Collections.list(keys.aliases())) {
       if (keys.isKeyEntry(alias)) {
         requirePair(keys.getKey(alias, password), keys.getCertificate(alias));
-        noteUsage(keys.getCertificate(alias));
         count++;
       }
     }
     if (count != 1) {
       throw new GeneralSecurityException("expected exactly one private key, found " + count);
-    }
-  }
-
-  /**
-   * Warns about a certificate that is valid only for clients or only for servers. It is not
-   * rejected, because it may work while the member is alone or only accepts connections.
-   */
-  private static void noteUsage(Certificate certificate) throws CertificateParsingException {
-    List<String> usage =
-        certificate instanceof X509Certificate shown ? shown.getExtendedKeyUsage() : null;
-    boolean isForBoth =
-        usage == null || usage.contains(ANYTHING) || usage.containsAll(List.of(SERVER, CLIENT));
-    if (!isForBoth) {
-      log.warn(
-          "other members will reject this member's certificate, because members both accept and open connections; issue it with extendedKeyUsage=serverAuth,clientAuth usage={}",
-          usage);
     }
   }
 

@@ -29,9 +29,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The Cluster service. All calls except the member list block. */
 public final class ClusterCalls {
+  private static final Logger log = LoggerFactory.getLogger(ClusterCalls.class);
+
   private final GatewayContext context;
 
   public ClusterCalls(GatewayContext context) {
@@ -177,6 +181,9 @@ public final class ClusterCalls {
 
   /** A member has only one address here, so the first is used. */
   private static String address(List<String> urls) {
+    if (urls.size() > 1) {
+      log.warn("a member has one peer URL; using only the first of {}", urls);
+    }
     if (!urls.isEmpty()) {
       try {
         URI url = new URI(urls.get(0));
@@ -216,7 +223,7 @@ public final class ClusterCalls {
   private ClusterPb.Member message(Member member, Known known, Cluster cluster) {
     return ClusterPb.Member.newBuilder()
         .setID(context.identity().id(member.id()))
-        .setName(member.id().name())
+        .setName(context.urls().nameOf(member.id(), cluster))
         .addAllPeerURLs(context.urls().ofPeers(member))
         .addAllClientURLs(context.urls().ofClients(member.id(), cluster, known))
         .setIsLearner(!member.voter())

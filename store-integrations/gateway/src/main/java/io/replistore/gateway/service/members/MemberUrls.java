@@ -11,25 +11,39 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client and peer URLs of members. Each gateway publishes its client URLs through its member.
+ * The URLs and names under which members are listed. Each gateway publishes its own through its
+ * member.
  *
  * @param advertised this member's client URLs
  * @param others configured URLs of other members, which override the published ones
+ * @param fullNames configured names that are too long for a member ID
  * @param peerScheme the scheme of peer URLs: {@code http} or {@code https}
  */
 public record MemberUrls(
-    Supplier<List<String>> advertised, Map<MemberId, List<String>> others, String peerScheme) {
+    Supplier<List<String>> advertised,
+    Map<MemberId, List<String>> others,
+    Map<MemberId, String> fullNames,
+    String peerScheme) {
   private static final String ATTRIBUTE = "client-urls";
+  private static final String FULL_NAME = "full-name";
 
-  /** Copies {@code others} if it is mutable. */
+  /** The length of an ID that may stand for a longer name. */
+  private static final int SHORTENED_LENGTH = 64;
+
+  /** Copies the maps if they are mutable. */
   public MemberUrls {
     others = Map.copyOf(others);
+    fullNames = Map.copyOf(fullNames);
   }
 
-  /** Publishes this gateway's client URLs to the other members. */
+  /** Publishes this gateway's client URLs and full name to the other members. */
   public void publish(Cluster cluster) {
     try {
       cluster.setAttribute(ATTRIBUTE, String.join(",", advertised.get()));
+      String name = fullNames.get(cluster.self());
+      if (name != null) {
+        cluster.setAttribute(FULL_NAME, name);
+      }
     } catch (NotPermittedException e) {
       // The gateway serves a view, and may not set member attributes.
     }
@@ -46,6 +60,17 @@ public record MemberUrls(
     List<String> configured = others.get(member);
     List<String> urls = configured == null ? known.clientUrls(member) : configured;
     return urls.isEmpty() ? split(cluster.attributes(member).get(ATTRIBUTE)) : urls;
+  }
+
+  /** The name of {@code member}. It is queried only if its ID may be shortened: it may be down. */
+  public String nameOf(MemberId member, Cluster cluster) {
+    String configured = fullNames.get(member);
+    if (configured != null) {
+      return configured;
+    }
+    return member.name().length() == SHORTENED_LENGTH
+        ? cluster.attributes(member).getOrDefault(FULL_NAME, member.name())
+        : member.name();
   }
 
   /** The URLs in a text that {@link #publish} or a note has; none if there is no text. */

@@ -15,16 +15,23 @@ public final class ContextTls implements Tls {
   private static final Pattern CIPHER_SUITE =
       Pattern.compile("TLS_(ECDHE_(ECDSA|RSA)_WITH_)?(AES|CHACHA20)_\\w*(GCM|POLY1305)_SHA\\d+");
 
-  private final Supplier<SSLContext> contexts;
+  private final Supplier<SSLContext> accepting;
+  private final Supplier<SSLContext> connecting;
 
   /** Asks {@code contexts} for each connection. */
   public ContextTls(Supplier<SSLContext> contexts) {
-    this.contexts = contexts;
+    this(contexts, contexts);
+  }
+
+  /** Uses different contexts for incoming and outgoing connections. */
+  public ContextTls(Supplier<SSLContext> accepting, Supplier<SSLContext> connecting) {
+    this.accepting = accepting;
+    this.connecting = connecting;
   }
 
   @Override
   public SSLEngine toServer(String host, int port) {
-    SSLEngine engine = contexts.get().createSSLEngine(host, port);
+    SSLEngine engine = connecting.get().createSSLEngine(host, port);
     engine.setUseClientMode(true);
     SSLParameters parameters = parameters(engine);
     // The name in the certificate must be that of the host.
@@ -35,7 +42,7 @@ public final class ContextTls implements Tls {
 
   @Override
   public SSLEngine ofClient() {
-    SSLEngine engine = contexts.get().createSSLEngine();
+    SSLEngine engine = accepting.get().createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = parameters(engine);
     parameters.setNeedClientAuth(true);

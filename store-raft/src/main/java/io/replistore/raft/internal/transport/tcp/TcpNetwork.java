@@ -5,6 +5,7 @@ import io.replistore.raft.internal.transport.LocalMember;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.internal.transport.NetworkPort;
 import io.replistore.raft.shaded.netty.buffer.ByteBufAllocator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -16,6 +17,7 @@ public final class TcpNetwork implements Network {
 
   private final TcpLimits limits;
   private final Optional<Tls> tls;
+  private final List<String> alsoBind;
   private final Consumer<String> rejections;
   private final ByteCounts counts = new ByteCounts();
 
@@ -25,12 +27,23 @@ public final class TcpNetwork implements Network {
    * @param tls secures the connections; without it nothing is encrypted
    */
   public TcpNetwork(TcpLimits limits, Optional<Tls> tls) {
-    this(limits, tls, log::warn);
+    this(limits, tls, List.of());
+  }
+
+  /** As above; a port listens on the addresses {@code alsoBind} in addition to its member's. */
+  public TcpNetwork(TcpLimits limits, Optional<Tls> tls, List<String> alsoBind) {
+    this(limits, tls, alsoBind, log::warn);
   }
 
   /** As above; {@code rejections} receives the log lines about rejected connections. */
   TcpNetwork(TcpLimits limits, Optional<Tls> tls, Consumer<String> rejections) {
+    this(limits, tls, List.of(), rejections);
+  }
+
+  private TcpNetwork(
+      TcpLimits limits, Optional<Tls> tls, List<String> alsoBind, Consumer<String> rejections) {
     this.limits = limits;
+    this.alsoBind = alsoBind;
     this.tls = tls;
     this.rejections = rejections;
   }
@@ -45,7 +58,11 @@ public final class TcpNetwork implements Network {
     NettySettings.apply();
     TcpPort port = new TcpPort(local, limits, tls, counts, acceptor, rejections);
     try {
-      port.listen();
+      port.listen(local.bindHost(), local.bindPort());
+      for (String address : alsoBind) {
+        int colon = address.lastIndexOf(':');
+        port.listen(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+      }
       return port;
     } catch (RuntimeException | Error e) {
       port.close();

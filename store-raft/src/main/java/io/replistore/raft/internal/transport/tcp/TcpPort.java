@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** The listening address of one member, and its connections. */
+/** The listening addresses of one member, and its connections. */
 final class TcpPort implements NetworkPort {
   private static final int BACKLOG = 128;
 
@@ -55,9 +55,8 @@ final class TcpPort implements NetworkPort {
     dialer = new Dialer(this, threads);
   }
 
-  void listen() {
-    String host = local.bindHost();
-    InetSocketAddress address = new InetSocketAddress(host, local.bindPort());
+  void listen(String host, int port) {
+    InetSocketAddress address = new InetSocketAddress(host, port);
     if (address.isUnresolved()) {
       throw new InvalidConfigException("bindHost", host, "cannot be resolved");
     }
