@@ -13,6 +13,7 @@
 
   <properties>
     <api.phase>package</api.phase>
+    <bcrypt.version>0.10.2</bcrypt.version>
     <!-- Which etcd recordings are replayed: the first ones of each kind, or all. -->
     <test.recordings>some</test.recordings>
   </properties>
@@ -31,6 +32,12 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <!-- Verifies the passwords of users that were restored from an etcd snapshot. -->
+    <dependency>
+      <groupId>at.favre.lib</groupId>
+      <artifactId>bcrypt</artifactId>
+      <version>${bcrypt.version}</version>
     </dependency>
     <!-- Nullness annotations, for the compiler only: provided keeps them out of a consumer's tree. -->
     <dependency>

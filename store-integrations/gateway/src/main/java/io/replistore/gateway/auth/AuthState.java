@@ -7,7 +7,8 @@ import io.replistore.api.Bytes;
  *
  * @param isOn whether authentication is enabled
  * @param revision the number of changes to users and roles, plus one
- * @param secret signs tokens; replacing it invalidates all of them
+ * @param secret signs tokens; replacing it invalidates all of them. Empty until the first login if
+ *     the users came from etcd
  */
 record AuthState(boolean isOn, long revision, Bytes secret) {
   /** The state of a store that never had users. */

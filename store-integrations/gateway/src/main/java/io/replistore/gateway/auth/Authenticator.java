@@ -1,6 +1,7 @@
 package io.replistore.gateway.auth;
 
 import io.replistore.api.AsyncStore;
+import io.replistore.api.Bytes;
 import io.replistore.api.Header;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
@@ -272,12 +273,17 @@ public final class Authenticator implements AutoCloseable {
     }
     return passwords
         .matches(user.flatMap(User::password).orElse(""), password)
-        .thenApply(
+        .thenCompose(
             isRight -> {
               if (!isRight || user.isEmpty()) {
                 throw EtcdStatus.AUTH_FAILED.exception();
               }
-              return tokens.issue(name, user.get(), now.state().secret());
+              Bytes secret = now.state().secret();
+              return secret.isEmpty()
+                  ? users
+                      .change(UserChanges.addSecret())
+                      .thenCompose(done -> authenticate(name, password))
+                  : CompletableFuture.completedFuture(tokens.issue(name, user.get(), secret));
             });
   }
 

@@ -1,14 +1,20 @@
 package io.replistore.gateway.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -24,6 +30,13 @@ final class Passwords {
 
   /** A dummy hash, so that rejecting an unknown user takes as long as a wrong password. */
   private static final String OF_NOBODY = NAME + ":%d:AAAAAAAAAAAAAAAAAAAAAA==:AAAA";
+
+  /** A hash from an etcd snapshot. The cost is at most 14, as each step doubles the CPU time. */
+  private static final Pattern BCRYPT =
+      Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-4])\\$[./A-Za-z0-9]{53}");
+
+  /** bcrypt ignores the rest of a password. */
+  private static final int BCRYPT_BYTES_MAX = 72;
 
   private final int rounds;
   private final Executor executor;
@@ -61,18 +74,31 @@ final class Passwords {
     if (known.has(hash, password)) {
       return CompletableFuture.completedFuture(true);
     }
-    String[] parts = (hash.isEmpty() ? OF_NOBODY.formatted(rounds) : hash).split(":", -1);
-    byte[] salt = Base64.getDecoder().decode(parts[2]);
-    byte[] expected = Base64.getDecoder().decode(parts[3]);
     return later(
         () -> {
-          byte[] derived = derive(password, salt, Integer.parseInt(parts[1]));
-          boolean isRight = MessageDigest.isEqual(expected, derived);
+          boolean isRight =
+              hash.startsWith("$") ? matchesBcrypt(hash, password) : matchesPbkdf2(hash, password);
           if (isRight) {
             known.add(hash, password);
           }
           return isRight;
         });
+  }
+
+  private boolean matchesPbkdf2(String hash, String password) {
+    String[] parts = (hash.isEmpty() ? OF_NOBODY.formatted(rounds) : hash).split(":", -1);
+    byte[] salt = Base64.getDecoder().decode(parts[2]);
+    byte[] expected = Base64.getDecoder().decode(parts[3]);
+    return MessageDigest.isEqual(expected, derive(password, salt, Integer.parseInt(parts[1])));
+  }
+
+  private static boolean matchesBcrypt(String hash, String password) {
+    byte[] bytes = password.getBytes(UTF_8);
+    byte[] used = Arrays.copyOf(bytes, Math.min(bytes.length, BCRYPT_BYTES_MAX));
+    return BCRYPT.matcher(hash).matches()
+        && BCrypt.verifyer(BCrypt.Version.VERSION_2A, LongPasswordStrategies.none())
+            .verify(used, hash.getBytes(UTF_8))
+            .verified;
   }
 
   private <T> CompletableFuture<T> later(Supplier<T> work) {

@@ -81,6 +81,9 @@ final class Tokens {
   }
 
   private static Optional<Claim> verified(String token, Bytes secret) {
+    if (secret.isEmpty()) {
+      return Optional.empty();
+    }
     int end = token.lastIndexOf('.');
     String text = token.substring(0, Math.max(0, end));
     try {

@@ -24,17 +24,32 @@ public final class UserChanges {
 
   /** Enables authentication, and invalidates all older tokens. */
   public static Edit enable() {
-    byte[] secret = new byte[SECRET_BYTES];
-    RANDOM.nextBytes(secret);
+    Bytes secret = newSecret();
     return users -> {
       User root = users.user(User.ROOT).orElseThrow(EtcdStatus.ROOT_NOT_FOUND::exception);
       if (!root.isRoot()) {
         throw EtcdStatus.ROOT_ROLE_MISSING.exception();
       }
       return new Change(
-          users.isOn() ? users.state() : new AuthState(true, users.revision(), Bytes.of(secret)),
-          List.of());
+          users.isOn() ? users.state() : new AuthState(true, users.revision(), secret), List.of());
     };
+  }
+
+  /** Creates the secret for tokens if there is none, as after a restore of an etcd snapshot. */
+  static Edit addSecret() {
+    Bytes secret = newSecret();
+    return users -> {
+      AuthState state = users.state();
+      boolean isMissing = state.isOn() && state.secret().isEmpty();
+      return new Change(
+          isMissing ? new AuthState(true, state.revision(), secret) : state, List.of());
+    };
+  }
+
+  private static Bytes newSecret() {
+    byte[] secret = new byte[SECRET_BYTES];
+    RANDOM.nextBytes(secret);
+    return Bytes.of(secret);
   }
 
   public static Edit disable() {

@@ -19,6 +19,25 @@ class PasswordsTest {
   }
 
   @Test
+  void bcryptHashOfEtcd_isVerified_withTheFirst72Bytes() {
+    String hash = "$2a$04$PPBPRn2U/qCEvkQmaA8MSeHTS1.RwKAvGHG3kJuo62TU.ZH1XH.mS";
+    assertThat(passwords.matches(hash, "secret").join()).isTrue();
+    assertThat(passwords.matches(hash, "Secret").join()).isFalse();
+    assertThat(passwords.matches(hash, "").join()).isFalse();
+
+    String ofLong = "$2a$04$KukJEuGU5cyslYNJbx4rWeM6qe620lgdQMGjJooLj8v2uyiN4zKzi";
+    assertThat(passwords.matches(ofLong, "p".repeat(72)).join()).isTrue();
+    assertThat(passwords.matches(ofLong, "p".repeat(100)).join()).isTrue();
+    assertThat(passwords.matches(ofLong, "p".repeat(71)).join()).isFalse();
+    assertThat(passwords.matches(ofLong, "p".repeat(71) + "q").join()).isFalse();
+  }
+
+  @Test
+  void bcryptHash_withAnExcessiveCost_matchesNothing() {
+    assertThat(passwords.matches("$2a$31$" + "a".repeat(53), "secret").join()).isFalse();
+  }
+
+  @Test
   void rightPassword_isHashedOnceByEachGateway_wrongOnesEachTime() {
     String hash = passwords.hash("secret").join();
     Passwords elsewhere = ofOneGateway();
