@@ -38,7 +38,8 @@ final class InspectCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "FILE",
-      description = "A backup, a folder of scheduled backups, or a data directory.")
+      description =
+          "A backup, an etcd snapshot, a folder of scheduled backups, or a data directory.")
   private Path file;
 
   @Parameters(
@@ -100,7 +101,26 @@ final class InspectCommand implements Callable<Integer> {
     if (Files.isDirectory(file)) {
       return inspectDirectory();
     }
-    Backup backup = Backup.open(file);
+    return EtcdImport.isSnapshot(file) ? inspectEtcd() : inspect(Backup.open(file));
+  }
+
+  private int inspectEtcd() {
+    if (key != null || listed != null) {
+      try (TemporaryBackup backup = new TemporaryBackup()) {
+        EtcdImport.forReading(file, backup.path());
+        return inspect(Backup.open(backup.path()));
+      }
+    }
+    EtcdContents contents = EtcdImport.verify(file);
+    if (form.json) {
+      out.json(contents);
+    } else {
+      contents.print(file + ": etcd snapshot", out);
+    }
+    return Replistore.DONE;
+  }
+
+  private int inspect(Backup backup) {
     Revision at = revision == null ? backup.header().revision() : Revision.of(revision);
     if (key != null) {
       return printKey(backup.get(key, at), key, at);

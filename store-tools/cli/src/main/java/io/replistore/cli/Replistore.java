@@ -95,6 +95,7 @@ public final class Replistore {
         .addSubcommand(new AssembleCommand(out, errors))
         .addSubcommand(new RestoreCommand(out))
         .addSubcommand(new RecoverCommand(out))
+        .addSubcommand(new ExportCommand(out))
         .registerConverter(Bytes.class, ByteText::parse)
         .setOut(new PrintWriter(to, true, UTF_8))
         .setErr(errors)

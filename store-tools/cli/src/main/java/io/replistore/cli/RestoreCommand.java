@@ -2,7 +2,6 @@ package io.replistore.cli;
 
 import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
-import io.replistore.api.backup.BackupSummary;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.core.Backup;
@@ -24,11 +23,12 @@ import picocli.CommandLine.Parameters;
       "Restores a backup into the empty data directory of a member of a new cluster.",
       "Run this for every initial member, with the same backup and options, then start the"
           + " members. If it fails, run it again: a partially restored directory is never opened.",
-      "Leases restart with their full TTL. Locks, claims and registrations are dropped."
+      "Leases restart with their full TTL. Locks, claims and registrations are dropped.",
+      "Also restores a snapshot of etcd 3.4 to 3.6, with all leases, users and roles."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RestoreCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FILE", description = "The backup.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "The backup or etcd snapshot.")
   private Path file;
 
   @Parameters(
@@ -87,14 +87,32 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String name = cluster == null ? Backup.open(file).header().cluster() : cluster;
-    BackupSummary summary = RaftRecovery.restore(config(name), file, this::options);
-    out.line("restored " + summary.keys() + " keys for member " + self + " of cluster " + name);
+    if (!EtcdImport.isSnapshot(file)) {
+      String name = clusterName(file);
+      print(RaftRecovery.restore(config(name), file, this::options).keys(), name);
+      return Replistore.DONE;
+    }
+    try (TemporaryBackup backup = new TemporaryBackup()) {
+      EtcdContents contents = EtcdImport.forRestore(file, backup.path(), limits());
+      String name = clusterName(backup.path());
+      // Clients of etcd keep their leases, including those without keys.
+      RaftRecovery.restore(config(name), backup.path(), o -> options(o).everything());
+      contents.print(file + ": etcd snapshot", out);
+      print(contents.keys(), name);
+      return Replistore.DONE;
+    }
+  }
+
+  private String clusterName(Path backup) {
+    return cluster == null ? Backup.open(backup).header().cluster() : cluster;
+  }
+
+  private void print(long keys, String name) {
+    out.line("restored " + keys + " keys for member " + self + " of cluster " + name);
     out.line(
         "initial members: "
             + String.join(", ", peers.keySet())
             + "; the member will not start if its configuration lists others");
-    return Replistore.DONE;
   }
 
   private RaftStoreConfig config(String name) {

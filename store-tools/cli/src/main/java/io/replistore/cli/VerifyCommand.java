@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     description = {
       "Checks the integrity of backups.",
-      "Reads each file completely. Also accepts the .changes files of incremental backups.",
+      "Reads each file completely. Also accepts etcd snapshots, and the .changes files of"
+          + " incremental backups.",
       "For a folder of scheduled backups, checks every file and reports gaps between them.",
       "The exit status is 1 if a file is corrupt or missing from a folder."
     })
@@ -47,6 +48,8 @@ final class VerifyCommand implements Callable<Integer> {
   /** What {@code --json} prints. */
   record Verified(String file, BackupSummary summary) {}
 
+  record VerifiedEtcd(String file, EtcdContents etcd) {}
+
   @Override
   public Integer call() {
     return files.stream().mapToInt(this::verify).max().orElse(Replistore.DONE);
@@ -57,7 +60,9 @@ final class VerifyCommand implements Callable<Integer> {
       if (Files.isDirectory(file)) {
         return verifyFolder(file);
       }
-      if (file.toString().endsWith(CHANGES)) {
+      if (EtcdImport.isSnapshot(file)) {
+        printEtcd(file, EtcdImport.verify(file));
+      } else if (file.toString().endsWith(CHANGES)) {
         printChanges(file, Backup.verifyChanges(file));
       } else {
         print(file, Backup.open(file).verify());
@@ -91,6 +96,14 @@ final class VerifyCommand implements Callable<Integer> {
       out.json(new Verified(file.toString(), summary));
     } else {
       print(file, summary, out);
+    }
+  }
+
+  private void printEtcd(Path file, EtcdContents contents) {
+    if (asJson) {
+      out.json(new VerifiedEtcd(file.toString(), contents));
+    } else {
+      contents.print(file + ": valid etcd snapshot", out);
     }
   }
 

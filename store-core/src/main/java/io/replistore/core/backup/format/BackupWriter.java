@@ -16,9 +16,9 @@ public final class BackupWriter implements AutoCloseable {
   private final BlockOutput out;
   private final BlockIndex blockIndex = new BlockIndex();
 
-  private BackupWriter(FileHeader fileHeader, OutputStream out) {
+  private BackupWriter(FileHeader fileHeader, OutputStream out, boolean compresses) {
     this.fileHeader = fileHeader;
-    this.out = new BlockOutput(out);
+    this.out = new BlockOutput(out, compresses);
   }
 
   /**
@@ -35,12 +35,23 @@ public final class BackupWriter implements AutoCloseable {
       OutputStream out,
       boolean hasThreads)
       throws IOException {
-    try (BackupWriter writer = new BackupWriter(fileHeader, out)) {
+    try (BackupWriter writer = new BackupWriter(fileHeader, out, true)) {
       BackupCounts counts =
           hasThreads
               ? writer.writeFromThread(content, check)
               : writer.writeFromHere(content, check);
       return writer.finish(counts);
+    }
+  }
+
+  /**
+   * Writes {@code content} uncompressed, so that the digest is the same on every machine: the
+   * output of zlib differs between implementations.
+   */
+  public static BackupSummary writeReproducibly(
+      FileHeader fileHeader, BackupContent content, OutputStream out) throws IOException {
+    try (BackupWriter writer = new BackupWriter(fileHeader, out, false)) {
+      return writer.finish(writer.writeFromHere(content, () -> {}));
     }
   }
 

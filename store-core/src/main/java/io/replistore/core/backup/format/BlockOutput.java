@@ -11,10 +11,12 @@ final class BlockOutput implements AutoCloseable {
   private final OutputStream out;
   private final MessageDigest digest = Digests.sha256();
   private final BlockCompressor compressor = new BlockCompressor();
+  private final boolean compresses;
   private long position;
 
-  BlockOutput(OutputStream out) {
+  BlockOutput(OutputStream out, boolean compresses) {
     this.out = out;
+    this.compresses = compresses;
   }
 
   long position() {
@@ -29,7 +31,9 @@ final class BlockOutput implements AutoCloseable {
   }
 
   void writeBlock(Block block) throws IOException {
-    block.pack(compressor);
+    if (compresses) {
+      block.pack(compressor);
+    }
     ByteBuffer head = ByteBuffer.allocate(BackupFormat.HEAD_BYTES);
     head.put(block.kind()).put(block.encoding());
     head.putInt(block.length()).putInt(block.storedLength());

@@ -1,0 +1,133 @@
+package io.replistore.cli;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.backup.BackupSummary;
+import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.StorageException;
+import io.replistore.core.backup.BackupFile;
+import io.replistore.core.backup.format.BackedUpLease;
+import io.replistore.core.backup.format.BackupReader;
+import io.replistore.core.backup.format.BackupSource;
+import io.replistore.core.backup.format.KeyVersion;
+import io.replistore.core.backup.format.RevisionFilter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** Converts a backup into an etcd snapshot that is compacted at the backup's revision. */
+final class EtcdExport {
+  /** What gateways record about their members. It has no meaning in another cluster. */
+  private static final Bytes MEMBERS = EtcdUsers.RESERVED.concat(Bytes.utf8("member/"));
+
+  private final BackupReader backup;
+  private final BoltWriter database;
+  private final EtcdUsers users = new EtcdUsers();
+  private final List<String> warnings = new ArrayList<>();
+  private long keys;
+  private long reservedKeys;
+  private long roundedLeases;
+
+  private EtcdExport(BackupReader backup, BoltWriter database) {
+    this.backup = backup;
+    this.database = database;
+  }
+
+  /** Replaces {@code snapshot} atomically, after all of {@code backup} was verified. */
+  static EtcdContents write(Path backup, Path snapshot, boolean disablesAuth) {
+    try (BackupReader reader = BackupReader.open(BackupSource.file(backup));
+        BoltWriter database = new BoltWriter()) {
+      EtcdContents contents = new EtcdExport(reader, database).convert(disablesAuth);
+      return BackupFile.write(
+          snapshot,
+          out -> {
+            database.writeSnapshot(out);
+            return contents;
+          });
+    } catch (IOException e) {
+      throw new StorageException("cannot write " + snapshot, e);
+    }
+  }
+
+  private EtcdContents convert(boolean disablesAuth) {
+    database.bucket(EtcdSchema.LEASES, this::addLeases);
+    database.bucket(EtcdSchema.KEYS, this::addKeys);
+    BackupSummary summary = backup.finish();
+    addUsers(disablesAuth);
+    long revision = summary.revision().value();
+    Bytes at = EtcdSchema.revision(revision, 0);
+    database.bucket(EtcdSchema.META, Map.of(EtcdSchema.COMPACTED, at, EtcdSchema.COMPACTING, at));
+    EtcdSchema.CLUSTER_BUCKETS.forEach(name -> database.bucket(name, Map.of()));
+    warn(summary.versions() - summary.keys(), "older versions and deletes are not exported");
+    warn(reservedKeys, "reserved keys, which begin with 32 bytes of 0xff, are not exported");
+    warn(roundedLeases, "lease TTLs are rounded up to whole seconds");
+    return new EtcdContents(
+        revision,
+        keys,
+        summary.leases(),
+        users.users(),
+        users.roles(),
+        users.isEnabled(),
+        warnings);
+  }
+
+  private void warn(long count, String what) {
+    if (count > 0) {
+      warnings.add(count + " " + what);
+    }
+  }
+
+  private void addLeases(BiConsumer<Bytes, Bytes> bucket) {
+    for (BackedUpLease lease = backup.nextLease(); lease != null; lease = backup.nextLease()) {
+      roundedLeases += lease.ttlMillis() % 1000 == 0 ? 0 : 1;
+      bucket.accept(EtcdSchema.bigEndian(lease.id()), EtcdSchema.encode(lease));
+    }
+  }
+
+  private void addKeys(BiConsumer<Bytes, Bytes> bucket) {
+    long revision = backup.header().revision().value();
+    RevisionFilter present =
+        new RevisionFilter(backup::nextVersion, Bytes.empty(), revision, backup);
+    try (RandomFile records = RandomFile.temporary();
+        DiskSorter sorter = new DiskSorter()) {
+      for (KeyVersion next = present.next(); next != null; next = present.next()) {
+        if (next.key().compareTo(EtcdUsers.RESERVED) < 0) {
+          Bytes record = EtcdSchema.encode(next);
+          ByteBuffer place = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
+          place.putLong(records.append(record.asReadOnlyBuffer())).putInt(record.length());
+          sorter.add(EtcdSchema.revision(next.mod(), next.sub()), Bytes.of(place.array()));
+          keys++;
+        } else if (!users.addKey(next.key(), next.value()) && !next.key().startsWith(MEMBERS)) {
+          reservedKeys++;
+        }
+      }
+      sorter.forEach(
+          (at, data) -> {
+            ByteBuffer place = data.asReadOnlyBuffer();
+            bucket.accept(at, Bytes.copyOf(records.read(place.getLong(), place.getInt())));
+          });
+    }
+  }
+
+  private void addUsers(boolean disablesAuth) {
+    if (disablesAuth && users.isEnabled()) {
+      users.disable();
+      warnings.add("etcd will accept any client until you run 'etcdctl auth enable'");
+    }
+    if (users.locksOutRoot()) {
+      throw new InvalidArgumentException(
+          "--disable-auth",
+          "false",
+          "must be set, because etcd cannot verify the PBKDF2 password of root; then set the"
+              + " passwords in etcd and enable authentication before admitting clients");
+    }
+    for (Bytes name : users.lostPasswords()) {
+      warnings.add(
+          "etcd cannot verify the PBKDF2 password of " + name + "; run 'etcdctl user passwd'");
+    }
+    users.writeTo(database);
+  }
+}
