@@ -62,6 +62,20 @@
       <classifier>testkit</classifier>
       <scope>test</scope>
     </dependency>
+    <!-- Only orders the build: MigrationTest runs the CLI's executable. -->
+    <dependency>
+      <groupId>io.replistore</groupId>
+      <artifactId>store-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- One of the tested clients. -->
     <dependency>
       <groupId>io.etcd</groupId>

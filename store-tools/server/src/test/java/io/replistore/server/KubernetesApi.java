@@ -16,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -60,6 +61,14 @@ final class KubernetesApi implements AutoCloseable {
       "--key-file=" + KEY,
       "--trusted-ca-file=" + AUTHORITY
     };
+  }
+
+  /** The environment in which etcdctl is accepted by such members. */
+  static Map<String, String> environmentOfEtcdctl() {
+    return Map.of(
+        "ETCDCTL_CERT", CERTIFICATE.toString(),
+        "ETCDCTL_KEY", KEY.toString(),
+        "ETCDCTL_CACERT", AUTHORITY.toString());
   }
 
   /**
