@@ -77,9 +77,10 @@ build_archive() {
 }
 
 # Whether systemd waits for this server's readiness, and standard input is free to carry it.
+# With PrivateDevices, that is a null device, but not the same file as /dev/null.
 can_notify() {
   [ -n "${NOTIFY_SOCKET:-}" ] && [ @name@ = store-server ] && [ "${1:-}" != ctl ] &&
-    [ /dev/stdin -ef /dev/null ] && perl -MSocket -e 1 2>/dev/null
+    [ -c /dev/stdin ] && [ ! -t 0 ] && perl -MSocket -e 1 2>/dev/null
 }
 
 archive=$(archive_option 2>/dev/null)

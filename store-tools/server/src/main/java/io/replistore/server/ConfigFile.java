@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -54,9 +55,7 @@ final class ConfigFile {
 
   static ConfigFile read(String file) {
     ConfigFile config = new ConfigFile(new YamlFile(file));
-    for (Node document : config.yaml.documents()) {
-      config.settingsOf(document).forEach(config::add);
-    }
+    config.yaml.root().ifPresent(root -> config.settingsOf(root).forEach(config::add));
     return config;
   }
 
@@ -136,14 +135,21 @@ final class ConfigFile {
   private String joined(SequenceNode list) {
     StringJoiner items = new StringJoiner(",");
     for (Node item : list.getValue()) {
-      // YAML folds an item that is indented too far into the previous one; 0.2.0 did not.
-      boolean isFolded = item.getStartMark().getLine() != item.getEndMark().getLine();
-      items.add(isFolded ? textOf(item).replace(" - ", ",") : textOf(item));
+      items.add(itemOf(list, item));
       if (items.length() > YamlFile.BYTES_MAX) {
         throw wrong(list, "the list exceeds 1 MiB when its aliases are expanded");
       }
     }
     return items.toString();
+  }
+
+  /** As in 0.2.0, {@code [null]} is that word, and an item that is indented too far is an item. */
+  private String itemOf(SequenceNode list, Node item) {
+    if (list.getFlowStyle() == FlowStyle.FLOW && item instanceof ScalarNode word && isEmpty(word)) {
+      return word.getValue();
+    }
+    boolean isFolded = item.getStartMark().getLine() != item.getEndMark().getLine();
+    return isFolded ? textOf(item).replace(" - ", ",") : textOf(item);
   }
 
   private String textOf(Node node) {

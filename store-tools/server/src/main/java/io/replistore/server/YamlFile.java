@@ -9,8 +9,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
@@ -38,8 +37,8 @@ final class YamlFile {
     this.file = file;
   }
 
-  /** The root of each document. */
-  List<Node> documents() {
+  /** Empty if the file has no content. */
+  Optional<Node> root() {
     String text = YamlLeniency.keepBackslashes(text());
     try {
       return parse(text);
@@ -85,17 +84,12 @@ final class YamlFile {
     return new UsageException(file + " is not in UTF-8; save it in that encoding");
   }
 
-  private static List<Node> parse(String text) {
+  private static Optional<Node> parse(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(ALIASES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
     ParserImpl parser = new ParserImpl(new StreamReader(new StringReader(text)), options);
-    Composer composer = new Composer(parser, new Resolver(), options);
-    List<Node> documents = new ArrayList<>();
-    while (composer.checkNode()) {
-      documents.add(composer.getNode());
-    }
-    return documents;
+    return Optional.ofNullable(new Composer(parser, new Resolver(), options).getSingleNode());
   }
 
   private UsageException invalid(YAMLException failure, String text) {

@@ -13,6 +13,8 @@ final class YamlLeniency {
 
   private static final Pattern ANCHOR = Pattern.compile("(?m)^[^#\\n]*[-:,\\[{][ \\t]+&\\w");
 
+  private static final Pattern NO_CONTENT = Pattern.compile("(?:---)?\\s*+(?:#.*)?");
+
   /** A setting or a list item whose value ends in the same line. */
   private static final Pattern ENTRY =
       Pattern.compile(
@@ -22,8 +24,10 @@ final class YamlLeniency {
 
   private static final Pattern ESCAPE = Pattern.compile("(\\\\[\\\\\"])|\\\\");
 
+  private static final Pattern EMPTY = Pattern.compile("|''|\"\"|~|(?i:null)|\\[]|\\{}");
+
   /** A value that YAML reads as 0.2.0 did, or that 0.2.0 rejected. */
-  private static final Pattern UNCHANGED = Pattern.compile("|~|(?i:null)|[\"'|>&*!%@`{\\[].*");
+  private static final Pattern UNCHANGED = Pattern.compile("[\"'|>&*!%@`{\\[].*");
 
   private YamlLeniency() {}
 
@@ -46,8 +50,9 @@ final class YamlLeniency {
   }
 
   /**
-   * For a text that is not YAML: evens out indentation and tabs, and quotes the values. That would
-   * turn aliases into text, so a file with anchors, which 0.2.0 rejected, is left unchanged.
+   * For a text that is not YAML: evens out indentation and tabs, joins the documents, and quotes
+   * the values. That would turn aliases into text, so a file with anchors, which 0.2.0 rejected, is
+   * left unchanged.
    */
   static String repair(String text) {
     if (JSON.matcher(text).lookingAt() || ANCHOR.matcher(text).find()) {
@@ -57,7 +62,7 @@ final class YamlLeniency {
   }
 
   private static String repaired(String line) {
-    if (line.isBlank() || line.strip().startsWith("#")) {
+    if (NO_CONTENT.matcher(line).matches()) {
       return "";
     }
     Matcher entry = ENTRY.matcher(line);
@@ -72,6 +77,9 @@ final class YamlLeniency {
   }
 
   private static String quoted(String value) {
+    if (EMPTY.matcher(value).matches()) {
+      return ""; // List items may follow.
+    }
     if (value.startsWith("[") && value.endsWith("]")) {
       return "'" + value.substring(1, value.length() - 1).replaceAll("[\"']", "") + "'";
     }

@@ -32,6 +32,7 @@ class ConfigFileTest {
         "&self {<<: *self, name: a, cors: 'x,y'}",
         "{\"name\":\"a\",\"cors\":[\"x\",\"y\"]}",
         "{\n\t\"name\": \"\\u0061\",\n\t\"cors\": [\n\t\t\"x\",\n\t\t\"y\"\n\t]\n}\n",
+        "---\nname: a\ncors: x,y\n---\n",
         "\uFEFFname: a\rcors: x,y\r"
       })
   void read_formsOfYamlAndJson_meanTheSame(String text) throws IOException {
@@ -89,7 +90,9 @@ class ConfigFileTest {
     for (var value : values.entrySet()) {
       assertThat(read(value.getKey()).values()).containsOnly(entry("name", value.getValue()));
     }
-    assertThat(read("peer-transport-security:\n   cert-file: c\n key-file: k").values())
+    assertThat(read("cors: [null, a]").values()).containsOnly(entry("cors", "null,a"));
+    assertThat(read("cors: []\n- a").values()).containsOnly(entry("cors", "a"));
+    assertThat(read("peer-transport-security:\n   cert-file: c\n---\n key-file: k").values())
         .containsOnly(entry("peer-cert-file", "c"), entry("peer-key-file", "k"));
   }
 
