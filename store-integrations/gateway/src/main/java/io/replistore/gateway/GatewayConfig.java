@@ -346,9 +346,9 @@ public final class GatewayConfig {
     }
 
     /**
-     * Accepts HTTP/1 requests for these host names too; {@code *} means any. Otherwise the {@code
-     * Host} header must be an IP address, {@code localhost} or the host of a client URL, so that a
-     * web page cannot reach the store through DNS rebinding.
+     * Accepts browser requests for these host names too; {@code *} means any. Otherwise their
+     * {@code Host} header must be an IP address, {@code localhost} or the host of a client URL, so
+     * that a web page cannot reach the store through DNS rebinding.
      */
     public Builder allowHosts(List<String> names) {
       hosts = List.copyOf(names);

@@ -261,7 +261,7 @@ class ClientMemoryTest {
     try (Served served = open(LIMITS.withRequestTimeout(Duration.ofMillis(10)));
         RawGrpc grpc = new RawGrpc(served)) {
       grpc.begin("KV/Put", 100 * MEGABYTE);
-      assertThat(grpc.nextStatus()).contains("exceeds maximum size");
+      assertThat(grpc.nextStatus()).isEqualTo("8 etcdserver: request is too large");
       grpc.begin("KV/Unknown", MEGABYTE);
       assertThat(grpc.nextStatus()).contains("Method not found");
 

@@ -338,4 +338,52 @@ class HttpTest {
       assertThat(allowed.headers().firstValue("access-control-allow-origin")).contains("http://ok");
     }
   }
+
+  private static String named(Served served, String line, String headers, String body)
+      throws IOException {
+    return response(
+        served,
+        "%s HTTP/1.1\r\nHost: shop-etcd:2379\r\nConnection: close\r\n%sContent-Length: %d\r\n\r\n%s"
+            .formatted(line, headers, body.length(), body));
+  }
+
+  @Test
+  void unknownHostName_isServed_exceptToBrowsers() throws Exception {
+    String range = "POST /v3/kv/range";
+    String key = "{\"key\":\"YQ==\"}";
+    String rebound = "Origin: http://shop-etcd:2379\r\n";
+    try (Served served = Served.open()) {
+      for (String page : List.of("/version", "/health", "/metrics", "/livez")) {
+        assertThat(named(served, "GET " + page, "", "")).as(page).startsWith("HTTP/1.1 200 ");
+      }
+      assertThat(named(served, range, "", key)).startsWith("HTTP/1.1 200 ");
+
+      assertThat(
+              List.of(named(served, range, rebound, key), named(served, "GET /console/", "", "")))
+          .allSatisfy(
+              response ->
+                  assertThat(response)
+                      .startsWith("HTTP/1.1 403 ")
+                      .contains("'shop-etcd'", "--host-whitelist"));
+      assertThat(named(served, range, "Origin: null\r\n", key)).startsWith("HTTP/1.1 403 ");
+      assertThat(named(served, "GET /v3/kv/range", "", key)).startsWith("HTTP/1.1 501 ");
+    }
+    try (Served served = Served.open(options -> options.allowHosts(List.of("shop-etcd")))) {
+      assertThat(named(served, range, rebound, key)).startsWith("HTTP/1.1 200 ");
+    }
+  }
+
+  @Test
+  void base64WithLineBreaks_isAccepted_textKeepsThem() throws Exception {
+    try (Served served = Served.open()) {
+      String put = "{\"key\": \"YQ==\\n\", \"value\":\"YWJj\\r\\nZGVm\\n\"}";
+      String txn = "{\"success\":[{\"requestPut\":" + put + "}]}";
+      assertThat(served.post("/v3/kv/txn", txn).statusCode()).isEqualTo(200);
+      assertThat(served.post("/v3/kv/range", "{\"key\":\"YQ==\",\"range_end\":\"Yg==\\n\"}").body())
+          .contains("\"value\":\"YWJjZGVm\"");
+
+      served.post("/v3/auth/role/add", "{\"name\":\"a\\nb\"}");
+      assertThat(served.post("/v3/auth/role/list", "{}").body()).contains("a\\nb");
+    }
+  }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Header;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.gateway.shaded.etcd.HealthGrpc;
 import io.replistore.gateway.shaded.etcd.HealthPb.HealthCheckRequest;
@@ -159,6 +160,27 @@ class LeaderTest {
         assertRejected(
             () -> moveLeader(served, "stranger"),
             "FAILED_PRECONDITION: etcdserver: bad leader transferee");
+      }
+    }
+  }
+
+  @Test
+  void watch_afterAnElection_reportsTheNewTerm() {
+    try (TestCluster cluster = calmCluster()) {
+      TestMember member = cluster.followers().get(0);
+      try (Served served = served(member, Duration.ofMinutes(1))) {
+        Received<WatchRequest, WatchResponse> client = watch(served.channel());
+        served.put("k", "before");
+        long before = client.await(r -> r.getEventsCount() > 0).getHeader().getRaftTerm();
+
+        member.store().cluster().transferLeadership(member.store().cluster().self());
+        Header put = member.store().kv().put("k", "after").header();
+
+        WatchResponse event =
+            client.await(r -> r.getHeader().getRevision() == put.revision().value());
+        assertThat(event.getHeader().getRaftTerm())
+            .isEqualTo(put.term().value())
+            .isGreaterThan(before);
       }
     }
   }

@@ -167,6 +167,28 @@ class MemberAddTest {
     }
   }
 
+  @Test
+  void added_anotherInstanceAskedToJoinAndStopped_doesNotTakeItsPlace() {
+    try (TestCluster cluster = TestCluster.open(o -> o.size(1));
+        EtcdGateway gateway = gateway(cluster.leader())) {
+      String behindTheName = members(cluster).get(0).address().replaceFirst("^[^.]+", "");
+      ManagedChannel channel = Served.channel(gateway);
+      long id = add(gateway, "d" + behindTheName);
+      TestMember stranger = cluster.join("x", options -> options.neverVotes());
+      await().until(() -> !waiting(cluster).isEmpty());
+      stranger.kill();
+      await().until(() -> waiting(cluster).isEmpty());
+      assertThat(listed(channel, "x")).isEmpty();
+
+      cluster.join("d", options -> options.neverVotes());
+
+      await().until(() -> listed(channel, "d").isPresent());
+      assertThat(listed(channel, "d")).map(ClusterPb.Member::getID).contains(id);
+      assertThat(members(cluster)).hasSize(2);
+      channel.shutdownNow();
+    }
+  }
+
   private static List<MemberId> waiting(TestCluster cluster) {
     return cluster.leader().store().cluster().membership().arrangement().waiting();
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.Bytes;
+import io.replistore.api.ReplicatedStore;
 import io.replistore.gateway.shaded.etcd.KVGrpc;
 import io.replistore.gateway.shaded.etcd.KvPb.RangeRequest;
 import io.replistore.gateway.shaded.etcd.LockGrpc;
@@ -12,10 +14,18 @@ import io.replistore.gateway.shaded.etcd.WatchGrpc;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchCreateRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchRequest;
 import io.replistore.gateway.shaded.etcd.WatchPb.WatchResponse;
+import io.replistore.gateway.translate.ReservedKeys;
+import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The figures that dashboards made for etcd look for. */
 class MetricsTest {
@@ -46,6 +56,10 @@ class MetricsTest {
         "etcd_mvcc_db_total_size_in_bytes",
         "etcd_mvcc_db_total_size_in_use_in_bytes",
         "etcd_server_quota_backend_bytes",
+        "etcd_server_slow_apply_total",
+        "etcd_server_read_indexes_failed_total",
+        "etcd_mvcc_range_total",
+        "etcd_mvcc_txn_total",
         "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"+Inf\"}",
         "etcd_disk_backend_commit_duration_seconds_bucket{le=\"+Inf\"}",
         "etcd_network_client_grpc_received_bytes_total",
@@ -142,10 +156,12 @@ class MetricsTest {
       assertThat(value(served, "grpc_server_started_total{" + WATCH)).hasValue(1);
       String canceled = "grpc_server_handled_total{grpc_code=\"Canceled\"," + WATCH;
       assertThat(value(served, canceled)).isEmpty();
+      assertThat(value(served, "etcd_debugging_mvcc_watch_stream_total")).hasValue(1);
 
       client.cancel();
 
       await().until(() -> value(served, canceled).orElse(0) == 1);
+      assertThat(value(served, "etcd_debugging_mvcc_watch_stream_total")).hasValue(0);
     }
   }
 
@@ -161,6 +177,52 @@ class MetricsTest {
 
       assertThat(value(served, "etcd_network_client_grpc_sent_bytes_total").orElse(0))
           .isBetween(10_000.0, 11_000.0);
+    }
+  }
+
+  @Test
+  void keys_areThoseThatClientsSee() throws Exception {
+    try (Served served = Served.open()) {
+      served.put("a", "1");
+      served.put("a", "2");
+      served.put("b", "1");
+      served.store().kv().put(ReservedKeys.of("other"), Bytes.utf8("hidden"));
+      assertThat(value(served, "etcd_debugging_mvcc_keys_total")).hasValue(2);
+
+      served.store().kv().delete("a");
+      assertThat(value(served, "etcd_debugging_mvcc_keys_total")).hasValue(1);
+    }
+  }
+
+  private static ReplicatedStore onDisk(Path directory) throws IOException {
+    String address;
+    try (ServerSocket free = new ServerSocket(0)) {
+      address = "127.0.0.1:" + free.getLocalPort();
+    }
+    return RaftStore.open(
+        RaftStoreConfig.builder()
+            .clusterName("metrics")
+            .self("a", address)
+            .peers("a=" + address)
+            .dataDirectory(directory)
+            .build());
+  }
+
+  @Test
+  @Tag("heavy")
+  void size_afterCompaction_isWhatTheQuotaCounts(@TempDir Path directory) throws Exception {
+    try (Served served = Served.open(onDisk(directory), options -> options)) {
+      for (int i = 0; i < 10; i++) {
+        served.put("k", "v".repeat(100_000));
+      }
+      served.store().kv().compact(served.store().status().revision());
+
+      long counted = served.store().status().liveBytes();
+      assertThat(counted).isBetween(100_000L, 110_000L);
+      assertThat(value(served, "etcd_mvcc_db_total_size_in_bytes")).hasValue((double) counted);
+      assertThat(served.post("/v3/maintenance/status", "{}").body())
+          .contains("\"dbSize\":\"" + counted + "\"");
+      assertThat(value(served, "replistore_storage_size_bytes")).isPresent();
     }
   }
 }

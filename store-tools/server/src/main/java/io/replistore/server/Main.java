@@ -55,8 +55,7 @@ public final class Main {
     Thread ready = new Thread(() -> reportReadiness(server, systemd), "ready");
     ready.setDaemon(true); // A removed member would wait for a leader forever.
     ready.start();
-    shutdown.await(
-        () -> server.store().status().failure(), RemovalWatch.watch(server.store().cluster()));
+    shutdown.await(() -> server.store().status().failure(), RemovalWatch.watch(server.store()));
   }
 
   private static StoreServer open(Flags flags) {

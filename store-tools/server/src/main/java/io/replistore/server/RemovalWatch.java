@@ -1,12 +1,15 @@
 package io.replistore.server;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.StoreClosedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -19,49 +22,69 @@ import java.util.stream.Collectors;
 final class RemovalWatch implements BooleanSupplier {
   private static final String ATTRIBUTE = "members";
 
-  /** A new leader may not have applied this member's addition yet. */
+  /** The published list includes all changes up to this log index. */
+  private static final String INDEX = "members-index";
+
+  /** A list that is older than this member's state may only lack its addition so far. */
   private static final int CHECKS = 5;
 
+  private final ReplicatedStore store;
   private final Cluster cluster;
   private int checks;
 
-  private RemovalWatch(Cluster cluster) {
-    this.cluster = cluster;
+  private RemovalWatch(ReplicatedStore store) {
+    this.store = store;
+    this.cluster = store.cluster();
   }
 
-  /** Publishes the members of {@code cluster} while it is open. */
-  static RemovalWatch watch(Cluster cluster) {
-    RemovalWatch removal = new RemovalWatch(cluster);
-    cluster.addMembershipListener(removal::report);
-    removal.report(cluster.members());
+  /** Publishes the members of {@code store} while it is open. */
+  static RemovalWatch watch(ReplicatedStore store) {
+    RemovalWatch removal = new RemovalWatch(store);
+    store.cluster().addMembershipListener(members -> removal.report());
+    removal.report();
     return removal;
   }
 
-  private void report(List<Member> members) {
+  private synchronized void report() {
     try {
+      // In this order, so that the list is never older than the index.
+      long index = store.status().appliedIndex();
       cluster.setAttribute(
           ATTRIBUTE,
-          members.stream().map(member -> member.id().name()).collect(Collectors.joining(",")));
+          cluster.members().stream()
+              .map(member -> member.id().name())
+              .collect(Collectors.joining(",")));
+      cluster.setAttribute(INDEX, Long.toString(index));
     } catch (InvalidArgumentException e) {
       cluster.setAttribute(ATTRIBUTE, ""); // too many to publish
+    } catch (StoreClosedException e) {
+      // A closed member responds to no peer.
     }
   }
 
   /** Whether this member was removed. Call it about once a second, always from the same thread. */
   @Override
   public boolean getAsBoolean() {
-    checks = cluster.leader().isEmpty() && isLeftOut() ? checks + 1 : 0;
-    return checks >= CHECKS;
+    Optional<Map<String, String>> published =
+        cluster.leader().isEmpty() && isListed(cluster.members())
+            ? leader().map(cluster::attributes).filter(this::leavesOutSelf)
+            : Optional.empty();
+    checks = published.isPresent() ? checks + 1 : 0;
+    return checks >= CHECKS || published.filter(this::isUpToDate).isPresent();
   }
 
-  private boolean isLeftOut() {
-    MemberId self = cluster.self();
-    return cluster.members().stream().anyMatch(member -> member.id().equals(self))
-        && leader()
-            .map(leader -> cluster.attributes(leader).getOrDefault(ATTRIBUTE, ""))
-            .filter(members -> !members.isEmpty())
-            .filter(members -> !List.of(members.split(",")).contains(self.name()))
-            .isPresent();
+  private boolean isListed(List<Member> members) {
+    return members.stream().anyMatch(member -> member.id().equals(cluster.self()));
+  }
+
+  private boolean leavesOutSelf(Map<String, String> published) {
+    String members = published.getOrDefault(ATTRIBUTE, "");
+    return !members.isEmpty() && !List.of(members.split(",")).contains(cluster.self().name());
+  }
+
+  private boolean isUpToDate(Map<String, String> published) {
+    String index = published.get(INDEX);
+    return index != null && Long.parseLong(index) >= store.status().appliedIndex();
   }
 
   /** The member that reports itself as leader. */

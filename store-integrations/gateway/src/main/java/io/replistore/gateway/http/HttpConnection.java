@@ -82,11 +82,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<Request> {
   private void route(Exchange exchange, Request request) {
     String path = exchange.path();
     Status rejection = request.rejection();
+    Optional<String> foreign =
+        originCheck.rejection(request.headers(), path, isEncrypted || json == null);
     if (request.decoderResult().isFailure()) {
       HttpResponseStatus problem = problem(request.decoderResult().cause());
       exchange.respond(problem.code(), "text/plain", problem.reasonPhrase() + "\n");
-    } else if (!originCheck.admits(request.headers(), isEncrypted || json == null)) {
-      exchange.fail(Status.PERMISSION_DENIED.withDescription("this host or origin is not allowed"));
+    } else if (foreign.isPresent()) {
+      exchange.fail(Status.PERMISSION_DENIED.withDescription(foreign.get()));
     } else if (EtcdStatus.TOO_LARGE.status().equals(rejection)) {
       exchange.respond(413, "application/json", ErrorText.of(EtcdStatus.TOO_LARGE.status()));
     } else if (rejection != null) {

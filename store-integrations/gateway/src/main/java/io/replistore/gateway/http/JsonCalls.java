@@ -146,7 +146,7 @@ public final class JsonCalls {
     Message.Builder request =
         Objects.requireNonNull(marshaller.getMessagePrototype()).newBuilderForType();
     try {
-      PARSER.merge(body, request);
+      PARSER.merge(WrappedBase64.unwrap(body, request.getDescriptorForType()), request);
     } catch (InvalidProtocolBufferException e) {
       throw Status.INVALID_ARGUMENT
           .withDescription("the request is not valid JSON for this call: " + e.getMessage())

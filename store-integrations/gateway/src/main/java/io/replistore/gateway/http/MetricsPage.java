@@ -11,8 +11,10 @@ import io.replistore.api.cluster.StoreStatus;
 import io.replistore.gateway.service.CallCounts;
 import io.replistore.gateway.service.Caller;
 import io.replistore.gateway.service.Versions;
+import io.replistore.gateway.shaded.etcd.WatchGrpc;
 import io.replistore.gateway.shaded.grpc.MethodDescriptor;
 import io.replistore.gateway.translate.ErrorMapping;
+import io.replistore.gateway.translate.EtcdIds;
 import io.replistore.gateway.translate.GrpcCodeNames;
 import io.replistore.gateway.translate.Outcomes;
 import java.time.Duration;
@@ -31,6 +33,8 @@ public final class MetricsPage {
   private final CallCounts calls;
   private final Clients clients;
   private final StoreLatencies times;
+  private final KeyCount keys;
+  private final EtcdIds identity;
   private final Executor blocking;
 
   /**
@@ -48,12 +52,22 @@ public final class MetricsPage {
    *
    * @param calls call counts
    * @param times store latencies
+   * @param keys counts the keys
+   * @param identity provides this member's ID
    * @param blocking runs file access
    */
-  public MetricsPage(CallCounts calls, Clients clients, StoreLatencies times, Executor blocking) {
+  public MetricsPage(
+      CallCounts calls,
+      Clients clients,
+      StoreLatencies times,
+      KeyCount keys,
+      EtcdIds identity,
+      Executor blocking) {
     this.calls = calls;
     this.clients = clients;
     this.times = times;
+    this.keys = keys;
+    this.identity = identity;
     this.blocking = blocking;
   }
 
@@ -71,7 +85,11 @@ public final class MetricsPage {
 
   private String text(ReplicatedStore store) {
     MetricsText text = new MetricsText();
-    addStatus(text, store.status());
+    StoreStatus status = store.status();
+    addStatus(text, status);
+    keys.at(status.revision())
+        .ifPresent(count -> text.gauge("etcd_debugging_mvcc_keys_total", count));
+    text.labelled("etcd_server_id", "gauge", "server_id", Long.toHexString(identity.selfId()), 1);
     addMetrics(text, store.metrics());
     text.gauge("etcd_debugging_mvcc_slow_watcher_total", store.monitoring().watchersBehind());
     text.counter("etcd_mvcc_put_total", store.monitoring().puts());
@@ -118,9 +136,9 @@ public final class MetricsPage {
     text.gauge("etcd_server_is_learner", status.role() == Role.LEARNER ? 1 : 0);
     text.gauge("etcd_server_quota_backend_bytes", status.quotaBytes());
     text.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", status.liveBytes());
-    text.gauge(
-        "etcd_mvcc_db_total_size_in_bytes",
-        Math.max(status.liveBytes(), status.storageBytes().orElse(0)));
+    // Alerts divide this by the quota, so it is what the quota counts, and not the size on disk.
+    text.gauge("etcd_mvcc_db_total_size_in_bytes", status.liveBytes());
+    status.storageBytes().ifPresent(bytes -> text.gauge("replistore_storage_size_bytes", bytes));
     text.gauge("etcd_debugging_mvcc_current_revision", status.revision().value());
     text.gauge(
         "etcd_debugging_mvcc_compact_revision",
@@ -146,6 +164,7 @@ public final class MetricsPage {
   private void addCalls(MetricsText text) {
     // Read the finished calls first, so that they never exceed the started ones.
     var ended = calls.ended();
+    text.gauge("etcd_debugging_mvcc_watch_stream_total", calls.running(WatchGrpc.getWatchMethod()));
     text.type("grpc_server_started_total", "counter");
     calls
         .begun()

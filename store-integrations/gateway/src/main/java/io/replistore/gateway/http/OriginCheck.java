@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,14 +55,25 @@ public final class OriginCheck {
   }
 
   /**
-   * Whether a request is allowed.
+   * Why a request is rejected; empty if it is allowed. The host name matters only where a web page
+   * could reach data: in the console, and in API calls, which are POST requests and therefore have
+   * an origin if a browser sends them. Other clients may use any name, such as that of a service.
    *
    * @param anyHost whether any host name is accepted: over TLS a browser detects a foreign name,
    *     and on ports that expose no data it is harmless
    */
-  boolean admits(HttpHeaders headers, boolean anyHost) {
+  Optional<String> rejection(HttpHeaders headers, String path, boolean anyHost) {
     String host = headers.get(HttpHeaderNames.HOST, "");
-    return (anyHost || admitsHost(host)) && admitsOrigin(headers.get(HttpHeaderNames.ORIGIN), host);
+    String origin = headers.get(HttpHeaderNames.ORIGIN);
+    if (!anyHost && (origin != null || ConsolePages.has(path)) && !admitsHost(host)) {
+      return Optional.of(
+          "host '%s' is not allowed for browsers; add it to allowHosts (--host-whitelist)"
+              .formatted(withoutPort(host)));
+    }
+    return admitsOrigin(origin, host)
+        ? Optional.empty()
+        : Optional.of(
+            "origin '%s' is not allowed; add it to allowOrigins (--cors)".formatted(origin));
   }
 
   private boolean admitsHost(String given) {

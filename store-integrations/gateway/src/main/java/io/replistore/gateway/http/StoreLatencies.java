@@ -15,16 +15,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Latencies of log sync, apply and peer round trips, which are the first things to check on a slow
- * store, and failure counts.
+ * store, and counts of requests and failures.
  */
 public final class StoreLatencies implements TimingListener {
   private static final double[] DISK_BOUNDS = doubling(0.001, 14);
   private static final double[] NETWORK_BOUNDS = doubling(0.0001, 16);
 
+  /** etcd's threshold. */
+  private static final long SLOW_APPLY_NANOS = 100_000_000;
+
   private final EtcdIds identity;
   private final Histogram syncs = new Histogram(DISK_BOUNDS);
   private final Histogram applies = new Histogram(DISK_BOUNDS);
   private final LongAdder failedChanges = new LongAdder();
+  private final LongAdder failedReads = new LongAdder();
+  private final LongAdder slowApplies = new LongAdder();
+  private final LongAdder ranges = new LongAdder();
+  private final LongAdder transactions = new LongAdder();
   private final Map<MemberId, Peer> peers = new ConcurrentHashMap<>();
 
   /** Statistics of the connection to a peer. */
@@ -53,6 +60,14 @@ public final class StoreLatencies implements TimingListener {
     if (failure != null && isProposed(operation) && isOfProposal(failure)) {
       failedChanges.increment();
     }
+    if (operation == Operation.TXN) {
+      transactions.increment();
+    } else if (operation == Operation.GET || operation == Operation.RANGE) {
+      ranges.increment();
+      if (failure instanceof NoLeaderException || failure instanceof DeadlineExceededException) {
+        failedReads.increment();
+      }
+    }
   }
 
   private static boolean isProposed(Operation operation) {
@@ -75,6 +90,9 @@ public final class StoreLatencies implements TimingListener {
       syncs.add(nanos);
     } else if (step == LogStep.APPLY) {
       applies.add(nanos);
+      if (nanos > SLOW_APPLY_NANOS) {
+        slowApplies.increment();
+      }
     }
   }
 
@@ -92,6 +110,10 @@ public final class StoreLatencies implements TimingListener {
     text.histogram("etcd_disk_wal_fsync_duration_seconds", syncs);
     text.histogram("etcd_disk_backend_commit_duration_seconds", applies);
     text.counter("etcd_server_proposals_failed_total", failedChanges.sum());
+    text.counter("etcd_server_read_indexes_failed_total", failedReads.sum());
+    text.counter("etcd_server_slow_apply_total", slowApplies.sum());
+    text.counter("etcd_mvcc_range_total", ranges.sum());
+    text.counter("etcd_mvcc_txn_total", transactions.sum());
     text.type("etcd_network_peer_sent_failures_total", "counter");
     peers.forEach(
         (member, peer) ->

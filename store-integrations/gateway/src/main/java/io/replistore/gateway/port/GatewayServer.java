@@ -12,6 +12,7 @@ import io.replistore.gateway.http.ConsolePages;
 import io.replistore.gateway.http.HealthPages;
 import io.replistore.gateway.http.HttpCalls;
 import io.replistore.gateway.http.JsonCalls;
+import io.replistore.gateway.http.KeyCount;
 import io.replistore.gateway.http.MetricsPage;
 import io.replistore.gateway.http.OriginCheck;
 import io.replistore.gateway.http.Pages;
@@ -24,6 +25,7 @@ import io.replistore.gateway.service.Call;
 import io.replistore.gateway.service.CallCounts;
 import io.replistore.gateway.service.CallLimiter;
 import io.replistore.gateway.service.CallerFactory;
+import io.replistore.gateway.service.CurrentTerm;
 import io.replistore.gateway.service.GatewayContext;
 import io.replistore.gateway.service.LeaderAbsence;
 import io.replistore.gateway.service.flow.ConnectionResources;
@@ -131,6 +133,7 @@ public final class GatewayServer implements AutoCloseable {
     GatewayContext context =
         new GatewayContext(
             identity,
+            new CurrentTerm(store),
             threads.blocking(),
             threads.backups(),
             config.progressInterval(),
@@ -175,6 +178,8 @@ public final class GatewayServer implements AutoCloseable {
                     new MetricsPage.Clients(
                         connections::get, traffic::receivedBytes, traffic::sentBytes),
                     times,
+                    new KeyCount(store),
+                    identity,
                     threads.blocking()),
                 config.hasConsole() ? Optional.of(console(store, context)) : Optional.empty()),
             originCheck,

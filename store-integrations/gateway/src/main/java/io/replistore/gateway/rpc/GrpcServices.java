@@ -9,6 +9,7 @@ import io.replistore.gateway.service.flow.SendBudget;
 import io.replistore.gateway.shaded.google.protobuf.Message;
 import io.replistore.gateway.shaded.grpc.ServerCallHandler;
 import io.replistore.gateway.shaded.grpc.ServerServiceDefinition;
+import io.replistore.gateway.shaded.grpc.StatusRuntimeException;
 import io.replistore.gateway.shaded.grpc.stub.ServerCallStreamObserver;
 import io.replistore.gateway.shaded.grpc.stub.ServerCalls;
 import io.replistore.gateway.shaded.grpc.stub.StreamObserver;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Exposes the calls as gRPC services. */
 public final class GrpcServices {
@@ -47,17 +49,17 @@ public final class GrpcServices {
   private <Q extends Message, A extends Message> void add(
       ServerServiceDefinition.Builder service, Call<Q, A> call) {
     if (call instanceof Call.Single<Q, A> single) {
-      service.addMethod(call.method(), single(single));
+      service.addMethod(RequestParser.in(call.method()), single(single));
     } else if (call instanceof Call.Streamed<Q, A> streamed) {
-      service.addMethod(call.method(), streamed(streamed));
+      service.addMethod(RequestParser.in(call.method()), streamed(streamed));
     }
   }
 
-  private <Q extends Message, A extends Message> ServerCallHandler<Q, A> single(
+  private <Q extends Message, A extends Message> ServerCallHandler<Supplier<Q>, A> single(
       Call.Single<Q, A> call) {
     return (transport, headers) -> {
       Caller caller = callers.of(transport, headers);
-      ServerCallHandler<Q, A> handler =
+      ServerCallHandler<Supplier<Q>, A> handler =
           ServerCalls.asyncUnaryCall(
               (request, client) ->
                   respond(call, request, caller, (ServerCallStreamObserver<A>) client));
@@ -66,7 +68,17 @@ public final class GrpcServices {
   }
 
   private <Q extends Message, A extends Message> void respond(
-      Call.Single<Q, A> call, Q request, Caller caller, ServerCallStreamObserver<A> client) {
+      Call.Single<Q, A> call,
+      Supplier<Q> parsed,
+      Caller caller,
+      ServerCallStreamObserver<A> client) {
+    Q request;
+    try {
+      request = parsed.get();
+    } catch (StatusRuntimeException e) {
+      client.onError(e);
+      return;
+    }
     CompletableFuture<A> response = limiter.respond(call, request, caller);
     PendingResponse pending = new PendingResponse(response);
     SendBudget.Share share = budget.share();
@@ -91,18 +103,18 @@ public final class GrpcServices {
         });
   }
 
-  private <Q extends Message, A extends Message> ServerCallHandler<Q, A> streamed(
+  private <Q extends Message, A extends Message> ServerCallHandler<Supplier<Q>, A> streamed(
       Call.Streamed<Q, A> call) {
     return (transport, headers) -> {
       Caller caller = callers.of(transport, headers);
-      ServerCallHandler<Q, A> handler =
+      ServerCallHandler<Supplier<Q>, A> handler =
           ServerCalls.asyncBidiStreamingCall(
               client -> open(call, caller, (ServerCallStreamObserver<A>) client));
       return handler.startCall(transport, headers);
     };
   }
 
-  private <Q extends Message, A extends Message> StreamObserver<Q> open(
+  private <Q extends Message, A extends Message> StreamObserver<Supplier<Q>> open(
       Call.Streamed<Q, A> call, Caller caller, ServerCallStreamObserver<A> client) {
     ResponseQueue<A> responses = new ResponseQueue<>(new ClientSink<>(client), budget);
     client.disableAutoRequest();

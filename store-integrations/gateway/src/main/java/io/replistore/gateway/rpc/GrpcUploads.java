@@ -115,10 +115,16 @@ public final class GrpcUploads extends Http2FrameListenerDecorator {
       throws Http2Exception {
     Http2Stream stream = grpc.connection().stream(id);
     Upload upload = stream == null ? null : stream.getProperty(key);
-    if (upload != null && upload.isUnary && isLast) {
-      forget(upload.stream); // The call begins now, and reserves for itself.
-    } else if (upload != null) {
+    if (upload != null) {
       upload.messages.read(data);
+      if (upload.messages.hasOversized()) {
+        // gRPC would reject it too, but with its own text and a stack trace in the log.
+        reject(context, upload.stream, EtcdStatus.MESSAGE_TOO_LARGE.status());
+        return data.readableBytes() + padding;
+      }
+      if (upload.isUnary && isLast) {
+        forget(upload.stream); // The call begins now, and reserves for itself.
+      }
     }
     int consumed = super.onDataRead(context, id, data, padding, isLast);
     // Only now is it known what gRPC has kept, which is one frame too much at most.

@@ -13,8 +13,9 @@ final class MessageSizes {
   private long missing;
   private long count;
   private long total;
+  private boolean hasOversized;
 
-  /** A message above {@code bytesMax} counts as empty: gRPC rejects it by its prefix. */
+  /** A message above {@code bytesMax} counts as empty: it is rejected by its prefix. */
   MessageSizes(int bytesMax) {
     this.bytesMax = bytesMax;
   }
@@ -39,12 +40,18 @@ final class MessageSizes {
       prefixRead = 0;
       missing = length;
       count++;
+      hasOversized |= length > bytesMax;
       total += counted();
     }
   }
 
   private long counted() {
     return length > bytesMax ? 0 : length;
+  }
+
+  /** Whether a message has declared a size above the limit. */
+  boolean hasOversized() {
+    return hasOversized;
   }
 
   /** How many messages have begun. */

@@ -71,6 +71,17 @@ public final class CallCounts {
     return sums(ended);
   }
 
+  /** The number of calls of {@code method} that are in progress. */
+  public long running(MethodDescriptor<?, ?> method) {
+    // Read the finished calls first, so that they never exceed the started ones.
+    long finished =
+        ended.entrySet().stream()
+            .filter(count -> count.getKey().method().equals(method))
+            .mapToLong(count -> count.getValue().sum())
+            .sum();
+    return begun().getOrDefault(method, 0L) - finished;
+  }
+
   /** The latencies of finished calls. */
   public Map<MethodDescriptor<?, ?>, Histogram> times() {
     return Map.copyOf(times);

@@ -2,6 +2,7 @@ package io.replistore.gateway.service;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.Header;
+import io.replistore.api.Term;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.kv.GetResult;
 import io.replistore.gateway.auth.Authenticator;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The context that all calls share.
  *
  * @param identity the cluster and member IDs
+ * @param term the current Raft term; cheap enough for each watch event
  * @param blocking runs blocking calls; may reject tasks
  * @param backups runs calls that last as long as a client reads; may reject tasks
  * @param progressInterval the idle time after which a watch sends a progress notification
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GatewayContext(
     EtcdIds identity,
+    Supplier<Term> term,
     Executor blocking,
     Executor backups,
     Duration progressInterval,

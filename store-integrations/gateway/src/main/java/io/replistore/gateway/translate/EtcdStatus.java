@@ -24,6 +24,10 @@ public enum EtcdStatus {
   TOO_MANY_OPERATIONS(Status.INVALID_ARGUMENT, "etcdserver: too many operations in txn request"),
   /** A request has too many bytes. */
   TOO_LARGE(Status.INVALID_ARGUMENT, "etcdserver: request is too large"),
+  /** A gRPC message is rejected unread. The code is the one that etcd's gRPC library returns. */
+  MESSAGE_TOO_LARGE(Status.RESOURCE_EXHAUSTED, "etcdserver: request is too large"),
+  /** A gRPC message cannot be parsed. */
+  MESSAGE_MALFORMED(Status.INTERNAL, "the request is not a valid protobuf message for this call"),
   /** The revision has been compacted. */
   COMPACTED(Status.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted"),
   /** The revision is in the future. */

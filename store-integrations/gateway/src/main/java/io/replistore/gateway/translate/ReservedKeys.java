@@ -26,6 +26,11 @@ public final class ReservedKeys {
     return FIRST.concat(Bytes.utf8(path));
   }
 
+  /** All keys that are visible to clients. */
+  public static KeyRange allOthers() {
+    return KeyRange.closedOpen(Bytes.of((byte) 0), FIRST);
+  }
+
   /**
    * The part of {@code range} that is visible to clients.
    *

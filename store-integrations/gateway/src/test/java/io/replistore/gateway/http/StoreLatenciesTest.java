@@ -3,6 +3,7 @@ package io.replistore.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.TimingListener.LogStep;
 import io.replistore.api.cluster.TimingListener.Operation;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
@@ -50,5 +51,21 @@ class StoreLatenciesTest {
     times.onRequest(Operation.PUT, new NoLeaderException(), 1);
     times.onRequest(Operation.TXN, new IndeterminateException("lost"), 1);
     assertThat(text().lines()).contains("etcd_server_proposals_failed_total 2");
+  }
+
+  @Test
+  void requestsAndSlowApplies_areCounted() {
+    times.onRequest(Operation.GET, null, 1);
+    times.onRequest(Operation.RANGE, new NoLeaderException(), 1);
+    times.onRequest(Operation.TXN, null, 1);
+    times.onLogStep(LogStep.APPLY, Duration.ofMillis(99).toNanos());
+    times.onLogStep(LogStep.APPLY, Duration.ofMillis(101).toNanos());
+
+    assertThat(text().lines())
+        .contains(
+            "etcd_mvcc_range_total 2",
+            "etcd_server_read_indexes_failed_total 1",
+            "etcd_mvcc_txn_total 1",
+            "etcd_server_slow_apply_total 1");
   }
 }

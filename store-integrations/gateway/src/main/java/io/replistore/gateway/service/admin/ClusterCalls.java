@@ -26,6 +26,7 @@ import io.replistore.gateway.translate.EtcdStatus;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -206,9 +207,14 @@ public final class ClusterCalls {
 
   private List<ClusterPb.Member> messages(List<Member> members, Known known, Caller caller) {
     Cluster cluster = caller.store().cluster();
+    // Until an instance is confirmed at the announced address, the invitation stands for it.
+    Optional<String> announced = known.invited().map(Invitation::address);
     // Several members may be queried for their client URLs, and an unreachable one is slow.
     List<ClusterPb.Member> there =
-        members.parallelStream().map(member -> message(member, known, cluster)).toList();
+        members.parallelStream()
+            .filter(member -> member.voter() || !announced.equals(Optional.of(member.address())))
+            .map(member -> message(member, known, cluster))
+            .toList();
     return Stream.concat(there.stream(), known.invited().stream().map(this::message)).toList();
   }
 

@@ -110,7 +110,8 @@ public final class MaintenanceCalls {
         .setHeader(context.identity().header(status.revision(), status.term()))
         .setVersion(Versions.SERVER)
         .setStorageVersion(Versions.CLUSTER)
-        .setDbSize(Math.max(inUse, status.storageBytes().orElse(0)))
+        // Tools compare it with the quota, and defragment while it exceeds the size in use.
+        .setDbSize(inUse)
         .setDbSizeInUse(inUse)
         .setDbSizeQuota(status.quotaBytes())
         .setLeader(status.leader().map(context.identity()::id).orElse(0L))

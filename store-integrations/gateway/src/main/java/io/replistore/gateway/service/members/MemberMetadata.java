@@ -154,6 +154,10 @@ public final class MemberMetadata {
     }
   }
 
+  boolean hasNumber(MemberId member, long number) {
+    return Long.valueOf(number).equals(read(o -> o).numbers().get(member));
+  }
+
   /** Gives a member the ID that it was announced with. */
   void putNumber(MemberId member, long number) {
     if (identity.id(member) == number) {

@@ -2,12 +2,14 @@ package io.replistore.gateway.service.members;
 
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Member;
+import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.MemberExistsException;
 import io.replistore.api.error.MemberNotFoundException;
 import io.replistore.api.error.NotLearnerException;
 import io.replistore.api.error.StoreException;
 import io.replistore.gateway.service.flow.DelayedExecutor;
+import io.replistore.gateway.service.members.MemberMetadata.Known;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.security.SecureRandom;
 import java.util.List;
@@ -81,9 +83,13 @@ public final class PendingMembers {
   }
 
   private static void requireFree(String address, Cluster cluster) {
-    if (cluster.members().stream().anyMatch(member -> member.address().equals(address))) {
+    if (isTaken(address, cluster)) {
       throw EtcdStatus.MEMBER_URLS_TAKEN.exception();
     }
+  }
+
+  private static boolean isTaken(String address, Cluster cluster) {
+    return cluster.members().stream().anyMatch(member -> member.address().equals(address));
   }
 
   /** Changes an announced member's address; false if there is none. */
@@ -140,7 +146,7 @@ public final class PendingMembers {
             .findFirst();
     try {
       if (there.isPresent()) {
-        add(there.get(), true, invitation, cluster);
+        boolean unused = settle(there.get(), invitation, cluster);
       } else {
         addOneOf(cluster.membership().arrangement().waiting(), invitation, cluster);
       }
@@ -153,8 +159,10 @@ public final class PendingMembers {
   private void addOneOf(List<MemberId> waiting, Invitation invitation, Cluster cluster) {
     for (MemberId member : waiting) {
       try {
-        add(member, false, invitation, cluster);
-        return;
+        add(member, invitation, cluster);
+        if (isTaken(invitation.address(), cluster)) {
+          return;
+        }
       } catch (MemberExistsException e) {
         if (e.existing().address().equals(invitation.address())) {
           return; // another gateway was faster
@@ -164,21 +172,80 @@ public final class PendingMembers {
     }
   }
 
-  private void add(MemberId member, boolean isThere, Invitation invitation, Cluster cluster) {
+  private void add(MemberId member, Invitation invitation, Cluster cluster) {
     // First, so that the member is never seen with another ID.
     metadata.putNumber(member, invitation.id());
-    if (!isThere) {
-      cluster.membership().addLearner(member, invitation.address());
+    cluster.membership().addLearner(member, invitation.address());
+    confirm(member, invitation, cluster);
+  }
+
+  /** Continues even if the invitation is withdrawn, because the member must then be removed. */
+  private void confirm(MemberId member, Invitation invitation, Cluster cluster) {
+    try {
+      if (settle(member, invitation, cluster)) {
+        return;
+      }
+    } catch (StoreException e) {
+      log.debug("cannot confirm the announced member yet", e);
+    }
+    delayed.in(POLL_MILLIS, () -> confirm(member, invitation, cluster));
+  }
+
+  /**
+   * Keeps a member only if it responds: the leader remembers a join request for a while, and
+   * accepts any address for an instance that has stopped since.
+   *
+   * @return false if the leader has not probed the member yet
+   */
+  private boolean settle(MemberId member, Invitation invitation, Cluster cluster) {
+    Optional<MemberHealth> health =
+        cluster.health().members().stream()
+            .filter(one -> one.member().id().equals(member))
+            .findFirst();
+    // On a follower, the health is from the leader's last round; attributes are requested now.
+    if (health.flatMap(MemberHealth::report).isPresent() || !cluster.attributes(member).isEmpty()) {
+      accept(member, invitation, cluster);
+    } else if (health.flatMap(MemberHealth::lastError).isPresent()) {
+      dismiss(member, invitation, cluster);
+    } else {
+      return cluster.membership().list().stream().noneMatch(one -> one.id().equals(member));
+    }
+    return true;
+  }
+
+  private void accept(MemberId member, Invitation invitation, Cluster cluster) {
+    boolean isAddedForIt = metadata.hasNumber(member, invitation.id());
+    if (!isAddedForIt && open(invitation.id()).isPresent()) {
+      metadata.putNumber(member, invitation.id());
     }
     if (metadata.accept(invitation)) {
       log.info("announced member joined member={} address={}", member, invitation.address());
       if (!invitation.isLearner()) {
         delayed.in(POLL_MILLIS, () -> promote(member, cluster));
       }
-    } else if (!isThere && metadata.read(o -> o).isWithdrawn(invitation)) {
+    } else if (isAddedForIt && metadata.read(o -> o).isWithdrawn(invitation)) {
       // The client that withdrew it has seen the member as removed.
-      List<Member> unused = cluster.membership().forget(member);
+      forget(member, cluster);
     }
+  }
+
+  /** Leaves a member alone that the application has added, or that another gateway has accepted. */
+  private void dismiss(MemberId member, Invitation invitation, Cluster cluster) {
+    Known known = metadata.read(o -> o);
+    boolean isUnaccepted =
+        known.invited().equals(Optional.of(invitation)) || known.isWithdrawn(invitation);
+    if (isUnaccepted && metadata.hasNumber(member, invitation.id())) {
+      log.info(
+          "ignoring a join request: member={} does not respond at address={}",
+          member,
+          invitation.address());
+      forget(member, cluster);
+    }
+  }
+
+  private void forget(MemberId member, Cluster cluster) {
+    List<Member> unused = cluster.membership().forget(member);
+    metadata.remove(member);
   }
 
   /** Promotes a member as soon as it has caught up, across leader changes. */

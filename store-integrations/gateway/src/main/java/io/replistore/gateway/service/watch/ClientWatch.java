@@ -3,7 +3,6 @@ package io.replistore.gateway.service.watch;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.StoredList;
-import io.replistore.api.Term;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -39,7 +38,6 @@ final class ClientWatch {
 
   private final GatewayContext context;
   private final ResponseQueue<WatchResponse> responses;
-  private final Term term;
   private final long id;
   private final BooleanSupplier isFull;
   private final Function<Revision, CompletableFuture<Boolean>> authorization;
@@ -55,7 +53,6 @@ final class ClientWatch {
   /**
    * Prepares a watch.
    *
-   * @param term the Raft term in which it was created
    * @param isFull whether the stream currently accepts no more responses
    * @param authorization completes if the client may read the events up to a revision
    * @param onEnd notified when the watch ends for any reason; possibly twice
@@ -63,14 +60,12 @@ final class ClientWatch {
   ClientWatch(
       GatewayContext context,
       ResponseQueue<WatchResponse> responses,
-      Term term,
       long id,
       BooleanSupplier isFull,
       Function<Revision, CompletableFuture<Boolean>> authorization,
       Consumer<ClientWatch> onEnd) {
     this.context = context;
     this.responses = responses;
-    this.term = term;
     this.id = id;
     this.isFull = isFull;
     this.authorization = authorization;
@@ -181,7 +176,9 @@ final class ClientWatch {
   }
 
   private WatchResponse addressed(WatchResponse.Builder response, Revision revision) {
-    return response.setWatchId(id).setHeader(context.identity().header(revision, term)).build();
+    // Patroni treats a term below the highest that it has seen as a stale member.
+    ResponseHeader header = context.identity().header(revision, context.term().get());
+    return response.setWatchId(id).setHeader(header).build();
   }
 
   private synchronized boolean isOver() {

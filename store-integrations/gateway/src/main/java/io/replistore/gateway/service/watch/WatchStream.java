@@ -128,7 +128,6 @@ public final class WatchStream implements Call.Requests<WatchRequest> {
         new ClientWatch(
             context,
             responses,
-            now.term(),
             id,
             () -> isFull,
             permit::confirm,

@@ -38,6 +38,7 @@ class ClientWatchTest {
   private static final GatewayContext HOME =
       new GatewayContext(
           new EtcdIds("cluster", MemberId.of("a")),
+          () -> new Term(1),
           Runnable::run,
           Runnable::run,
           Duration.ofMinutes(1),
@@ -66,8 +67,7 @@ class ClientWatchTest {
       ReplicatedStore store,
       ResponseQueue<WatchResponse> responses,
       WatchCreateRequest.Builder request) {
-    new ClientWatch(
-            HOME, responses, new Term(1), 7, () -> false, revision -> Permit.GRANTED, ended -> {})
+    new ClientWatch(HOME, responses, 7, () -> false, revision -> Permit.GRANTED, ended -> {})
         .open(
             store,
             request
