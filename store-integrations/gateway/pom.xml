@@ -13,7 +13,7 @@
 
   <properties>
     <api.phase>package</api.phase>
-    <bcrypt.version>0.10.2</bcrypt.version>
+    <password4j.version>1.8.4</password4j.version>
     <!-- Which etcd recordings are replayed: the first ones of each kind, or all. -->
     <test.recordings>some</test.recordings>
   </properties>
@@ -33,11 +33,18 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Verifies the passwords of users that were restored from an etcd snapshot. -->
+    <!-- Verifies the bcrypt passwords of users that were restored from an etcd snapshot. -->
     <dependency>
-      <groupId>at.favre.lib</groupId>
-      <artifactId>bcrypt</artifactId>
-      <version>${bcrypt.version}</version>
+      <groupId>com.password4j</groupId>
+      <artifactId>password4j</artifactId>
+      <version>${password4j.version}</version>
+      <exclusions>
+        <!-- Declared above, in a newer version. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Nullness annotations, for the compiler only: provided keeps them out of a consumer's tree. -->
     <dependency>

@@ -2,8 +2,7 @@ package io.replistore.gateway.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import at.favre.lib.crypto.bcrypt.BCrypt;
-import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
+import com.password4j.BcryptFunction;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -96,9 +95,7 @@ final class Passwords {
     byte[] bytes = password.getBytes(UTF_8);
     byte[] used = Arrays.copyOf(bytes, Math.min(bytes.length, BCRYPT_BYTES_MAX));
     return BCRYPT.matcher(hash).matches()
-        && BCrypt.verifyer(BCrypt.Version.VERSION_2A, LongPasswordStrategies.none())
-            .verify(used, hash.getBytes(UTF_8))
-            .verified;
+        && BcryptFunction.getInstanceFromHash(hash).check(used, hash.getBytes(UTF_8));
   }
 
   private <T> CompletableFuture<T> later(Supplier<T> work) {

@@ -24,6 +24,7 @@ class PasswordsTest {
     assertThat(passwords.matches(hash, "secret").join()).isTrue();
     assertThat(passwords.matches(hash, "Secret").join()).isFalse();
     assertThat(passwords.matches(hash, "").join()).isFalse();
+    assertThat(passwords.matches(hash, "s\u00e9cret").join()).isFalse();
 
     String ofLong = "$2a$04$KukJEuGU5cyslYNJbx4rWeM6qe620lgdQMGjJooLj8v2uyiN4zKzi";
     assertThat(passwords.matches(ofLong, "p".repeat(72)).join()).isTrue();
