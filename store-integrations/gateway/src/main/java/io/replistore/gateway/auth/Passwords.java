@@ -94,8 +94,12 @@ final class Passwords {
   private static boolean matchesBcrypt(String hash, String password) {
     byte[] bytes = password.getBytes(UTF_8);
     byte[] used = Arrays.copyOf(bytes, Math.min(bytes.length, BCRYPT_BYTES_MAX));
-    return BCRYPT.matcher(hash).matches()
-        && BcryptFunction.getInstanceFromHash(hash).check(used, hash.getBytes(UTF_8));
+    if (!BCRYPT.matcher(hash).matches()) {
+      return false;
+    }
+    // etcd writes "2a" but computes 2b. The library's 2a differs for non-ASCII passwords.
+    String as2b = "$2b" + hash.substring(3);
+    return BcryptFunction.getInstanceFromHash(as2b).check(used, as2b.getBytes(UTF_8));
   }
 
   private <T> CompletableFuture<T> later(Supplier<T> work) {

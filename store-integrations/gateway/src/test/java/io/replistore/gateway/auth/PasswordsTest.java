@@ -34,6 +34,16 @@ class PasswordsTest {
   }
 
   @Test
+  void bcryptHashOfEtcd_ofANonAsciiPassword_isVerified() {
+    String hash = "$2a$04$puXqKXI3gPmS26OY7a6BBulIhJ.TPMhV4qNWABcN2YufERi0lsuxO";
+    assertThat(passwords.matches(hash, "p\u00e4ssw\u00f6rd\u20ac").join()).isTrue();
+    assertThat(passwords.matches(hash, "p\u00e4ssw\u00f6rd").join()).isFalse();
+
+    String cutInACharacter = "$2a$04$eXK/YJ3Ghx6WSzTECRaw0.yt361UDH/zNBrblEu5CaHdCuR7Qjb6u";
+    assertThat(passwords.matches(cutInACharacter, "p".repeat(71) + "\u00e4-tail").join()).isTrue();
+  }
+
+  @Test
   void bcryptHash_withAnExcessiveCost_matchesNothing() {
     assertThat(passwords.matches("$2a$31$" + "a".repeat(53), "secret").join()).isFalse();
   }
