@@ -60,8 +60,9 @@
     <caffeine.version>3.2.4</caffeine.version>
     <!-- Inside store-raft-kernel only, relocated. -->
     <hessian.version>3.5.6</hessian.version>
-    <!-- Compile time only. -->
+    <!-- For store-server, and the tests of the Kubernetes example. -->
     <snakeyaml.version>2.7</snakeyaml.version>
+    <!-- Compile time only. -->
     <jspecify.version>1.0.0</jspecify.version>
     <!-- Error Prone 2.42.0 is the last one that runs on JDK 17, and NullAway 0.13 the last line
          that works with it. -->

@@ -120,7 +120,7 @@ final class EtcdExport {
     if (users.locksOutRoot()) {
       throw new InvalidArgumentException(
           "--disable-auth",
-          "false",
+          "not set",
           "must be set, because etcd cannot verify the PBKDF2 password of root; then set the"
               + " passwords in etcd and enable authentication before admitting clients");
     }

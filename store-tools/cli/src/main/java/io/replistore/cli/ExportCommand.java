@@ -29,7 +29,7 @@ final class ExportCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "The snapshot to write. An existing file is replaced atomically.")
+      description = "The snapshot to write. It must not exist yet.")
   private Path file;
 
   @Option(
@@ -47,6 +47,10 @@ final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (Files.exists(file)) {
+      // It may be the source, or the snapshot that is kept for a rollback.
+      throw new InvalidArgumentException("FILE", file.toString(), "must not exist yet");
+    }
     if (!Files.isDirectory(source)) {
       export(source);
     } else if (FolderReport.hasBackups(source)) {

@@ -4,9 +4,12 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.error.InvalidArgumentException;
+import io.replistore.api.error.StorageException;
 import io.replistore.core.Backup;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -97,9 +100,20 @@ final class RestoreCommand implements Callable<Integer> {
       String name = clusterName(backup.path());
       // Clients of etcd keep their leases, including those without keys.
       RaftRecovery.restore(config(name), backup.path(), o -> options(o).everything());
+      keepEtcdOut();
       contents.print(file + ": etcd snapshot", out);
       print(contents.keys(), name);
       return Replistore.DONE;
+    }
+  }
+
+  /** As store-server does when it starts: etcd exits if it cannot create this subdirectory. */
+  private void keepEtcdOut() {
+    Path member = directory.resolve("member");
+    try {
+      Files.writeString(member, "This file stops etcd from serving an empty store here.\n");
+    } catch (IOException e) {
+      throw new StorageException("the data is restored, but " + member + " cannot be written", e);
     }
   }
 

@@ -126,6 +126,7 @@ class EtcdSnapshotTest {
     Path original = resource("snapshot-3.5");
     Path exported = root.resolve("exported.db");
     assertThat(restore(original).out()).contains(CONTENTS, "restored 23 keys");
+    assertThat(root.resolve("data/member")).as("keeps etcd out").isRegularFile();
 
     assertThat(CommandRun.of("export", root.resolve("data"), exported).out())
         .contains("23 keys", "2 leases, 3 users, 1 roles; authentication enabled")
@@ -136,6 +137,16 @@ class EtcdSnapshotTest {
     assertThat(after.subList(0, 23)).isEqualTo(before.subList(0, 23));
     assertThat(after.stream().map(KeyValue::value))
         .containsExactlyElementsOf(before.stream().map(KeyValue::value).toList());
+  }
+
+  @Test
+  void export_overAnExistingFile_isRejected() throws IOException {
+    Path snapshot = resource("snapshot-3.5");
+    byte[] before = Files.readAllBytes(snapshot);
+
+    assertThat(CommandRun.of("export", backupOf(snapshot), snapshot).status()).isEqualTo(2);
+
+    assertThat(snapshot).hasBinaryContent(before);
   }
 
   @Test
