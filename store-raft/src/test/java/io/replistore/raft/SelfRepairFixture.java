@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -64,9 +65,13 @@ abstract class SelfRepairFixture {
   }
 
   void flipBit(String pattern) throws IOException {
+    flipBit(pattern, length -> length / 3);
+  }
+
+  void flipBit(String pattern, IntUnaryOperator positionOfLength) throws IOException {
     Path file = largest(pattern);
     byte[] bytes = Files.readAllBytes(file);
-    bytes[bytes.length / 3] ^= 4;
+    bytes[positionOfLength.applyAsInt(bytes.length)] ^= 4;
     Files.write(file, bytes);
   }
 

@@ -93,7 +93,8 @@ class SelfRepairTcpTest extends SelfRepairFixture {
             () -> DurableFiles.deleteTree(cluster.directory("c").resolve("log")),
             () -> flipBit("state/.*sst"),
             () -> flipBit("state/.*CURRENT"),
-            () -> flipBit("snapshot/snapshot_.*meta"));
+            // The metadata's checksum. The list of files is only checked when they are read.
+            () -> flipBit("snapshot/snapshot_.*meta", length -> length - 1));
     try {
       for (Harm harm : harms) {
         ReplicatedStore running = store;
