@@ -12,6 +12,7 @@ import io.replistore.core.backup.ArchiveFile;
 import io.replistore.core.backup.BackupName;
 import io.replistore.core.backup.CheckedFiles;
 import io.replistore.core.engine.state.ClusterState;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import java.io.IOException;
@@ -54,6 +55,11 @@ final class BackupJob implements ScheduledBackups {
   /** Lets the task that requested the check finish before the next one starts. */
   private static final Duration WAKE_DELAY = Duration.ofMillis(10);
 
+  /** A new cluster gets its ID within moments; one with members of release 0.1.0 gets none. */
+  private static final Duration ID_WAIT_MAX = Duration.ofSeconds(10);
+
+  private static final Duration ID_POLL_INTERVAL = Duration.ofMillis(100);
+
   private final BackupCreator creator;
   private final ClusterState cluster;
   private final Ticker ticker;
@@ -78,6 +84,7 @@ final class BackupJob implements ScheduledBackups {
   private @Nullable CompletableFuture<Void> check;
 
   private long checkDeadlineNanos;
+  private long idDeadlineNanos;
   private volatile Ticker.@Nullable Timer next;
   private volatile boolean isClosed;
 
@@ -155,6 +162,11 @@ final class BackupJob implements ScheduledBackups {
       if (!progress.isInCharge()) {
         takeCharge();
       }
+      if (cluster.version() == ClusterVersion.V0_1 && ticker.nanos() - idDeadlineNanos < 0) {
+        // A backup without the ID would look like one of another cluster, and block a restore.
+        ticker.schedule(ID_POLL_INTERVAL, this::wake);
+        return;
+      }
       if (creator.dataCheck().isDisputed()) {
         // Retention would replace the last backups that are known to be correct.
         check = null;
@@ -223,6 +235,7 @@ final class BackupJob implements ScheduledBackups {
   private void takeCharge() throws IOException {
     hasFailed = false;
     long now = ticker.nanos();
+    idDeadlineNanos = now + ID_WAIT_MAX.toNanos();
     progress = progress.inCharge(now, Optional.empty(), Duration.ZERO, schedule.every());
     List<ArchiveFile> files = ownFiles.list();
     changes.resumeAfter(files);

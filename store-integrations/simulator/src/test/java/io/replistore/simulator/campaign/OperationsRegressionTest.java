@@ -8,6 +8,8 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.core.BackupArchive;
+import io.replistore.core.BackupFolder;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -87,6 +89,27 @@ class OperationsRegressionTest {
         }
       }
     }
+  }
+
+  @Test
+  void scheduledBackups_fromTheFirstMoment_allHaveTheClusterId(Simulation simulation) {
+    BackupFolder folder =
+        new BackupFolder(simulation.process("backups", process -> {}).disk().directory());
+    SimulatedCluster cluster =
+        simulation.cluster(
+            o ->
+                o.application(
+                    store -> {
+                      var unused =
+                          store
+                              .maintenance()
+                              .scheduleBackups(folder, s -> s.every(Duration.ofMillis(20)));
+                      store.kv().put("k", "v");
+                    }));
+    simulation.sleep(Duration.ofMillis(500));
+
+    String name = cluster.leader().store().cluster().name();
+    assertThat(new BackupArchive(folder, name).clusters()).hasSize(1);
   }
 
   @Test
