@@ -42,7 +42,9 @@ public final class DamagedDirectory {
 
   private static final List<String> PARTS = List.of("log", "meta", "snapshot", "state");
 
-  private static final String FIRST_FILES = "IDENTITY(\\.tmp)?|LOCK(\\.jvm)?|state/db.*";
+  /** {@code member} is the file with which store-server keeps etcd out. */
+  private static final String FIRST_FILES =
+      "IDENTITY(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|member";
 
   /** The free space that the new copy needs, as a multiple of the old one. */
   private static final int HEADROOM = 2;

@@ -132,6 +132,10 @@ class DamagedDirectoryTest {
     DamagedDirectory directory = new DamagedDirectory(config("a"));
     assertThat(directory.isOfMember()).isTrue();
 
+    Files.createFile(root.resolve("state/LOCK"));
+    Files.createFile(root.resolve("member"));
+    assertThat(directory.isOfMember()).isTrue();
+
     Files.writeString(root.resolve("notes.txt"), "another program's");
     assertThat(directory.isOfMember()).isFalse();
   }
