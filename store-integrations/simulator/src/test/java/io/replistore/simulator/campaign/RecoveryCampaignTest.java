@@ -68,6 +68,8 @@ class RecoveryCampaignTest {
     isIdle = true;
     simulation.note("the load ends");
     cluster.injectFaults(IDLE, kinds);
+    // A connection that a fault has stalled is only replaced after 1 s of silence and a 5 s ping.
+    simulation.sleep(Duration.ofSeconds(7));
 
     for (SimulatedMember member : cluster.members()) {
       ledger.verify(member.store());
