@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.replistore</groupId>
   <artifactId>replistore</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Replistore</name>
   <description>etcd's data model inside your JVM: an embeddable, replicated, multi-version key-value store.</description>
@@ -128,10 +128,11 @@
     <exec.executable>java</exec.executable>
     <exec.mainClass>io.replistore.examples.Demo</exec.mainClass>
     <!-- A module with a public API keeps each release's API in src/released, and sets api.phase
-         to package, where it is compared or recorded. A module newer than 0.1.0 also sets
-         api.phase.0.1.0 to none. -->
+         to package, where it is compared or recorded. A module that a release did not have
+         sets api.phase.<the last such release> to none. -->
     <api.phase>none</api.phase>
-    <api.phase.0.1.0>${api.phase}</api.phase.0.1.0>
+    <api.phase.0.2.0>${api.phase}</api.phase.0.2.0>
+    <api.phase.0.1.0>${api.phase.0.2.0}</api.phase.0.1.0>
     <!-- The tags of tests that the default build leaves out; see CONTRIBUTING.md. -->
     <test.excluded>slow,heavy</test.excluded>
     <!-- The log level of tests; -Dtest.log.level=debug shows more. -->
@@ -568,6 +569,7 @@
                 <include>io.replistore.server.Main</include>
                 <include>io.replistore.jackson</include>
                 <include>io.replistore.junit5</include>
+                <include>io.replistore.simulator</include>
                 <include>io.replistore.micrometer</include>
                 <include>io.replistore.shedlock</include>
                 <include>io.replistore.spring</include>
@@ -598,7 +600,7 @@
             </execution>
             <execution>
               <id>api-0.2.0</id>
-              <phase>${api.phase}</phase>
+              <phase>${api.phase.0.2.0}</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
@@ -606,6 +608,20 @@
                 <oldVersion>
                   <file>
                     <path>${project.basedir}/src/released/${project.artifactId}-0.2.0-api.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
+            <execution>
+              <id>api-0.3.0</id>
+              <phase>${api.phase}</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${project.basedir}/src/released/${project.artifactId}-0.3.0-api.jar</path>
                   </file>
                 </oldVersion>
               </configuration>

@@ -4,13 +4,15 @@
   <parent>
     <groupId>io.replistore</groupId>
     <artifactId>store-integrations</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>store-simulator</artifactId>
   <name>Replistore :: store-simulator</name>
   <description>Deterministic simulation of a cluster and its application, for JUnit tests.</description>
 
   <properties>
+    <api.phase>package</api.phase>
+    <api.phase.0.2.0>none</api.phase.0.2.0>
     <module.name>io.replistore.simulator</module.name>
     <asm.version>9.9.1</asm.version>
   </properties>

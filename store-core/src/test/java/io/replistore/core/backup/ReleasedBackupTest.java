@@ -27,7 +27,7 @@ class ReleasedBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup-1", "backup-0.2.0"})
+  @ValueSource(strings = {"backup-1", "backup-0.2.0", "backup-0.3.0"})
   void backup_ofEachFormat_isRead(String name) throws Exception {
     Backup backup = Backup.open(copied(name));
 
@@ -40,7 +40,7 @@ class ReleasedBackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "backup-0.2.0-scheduled")
+  @ValueSource(strings = {"backup-0.2.0-scheduled", "backup-0.3.0-scheduled"})
   void assemble_scheduledBackupOfARelease_includesItsChanges(String name) throws Exception {
     Path folder = Path.of(getClass().getResource("/released/" + name).toURI());
     Path assembled = directory.resolve("assembled");

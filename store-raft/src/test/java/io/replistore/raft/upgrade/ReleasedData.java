@@ -1,10 +1,16 @@
 package io.replistore.raft.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.AsyncStore;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.WriteCondition;
 import io.replistore.api.codec.Codec;
+import io.replistore.api.error.ConditionFailedException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.lease.Lease;
@@ -17,13 +23,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
  * Fills the three members of a cluster on disk, and says what is in it. The main method makes the
- * data that a release leaves to the tests of later ones, so this class compiles and runs with each
- * of them; docs/reference/compatibility.md tells how.
+ * data that a release leaves to the tests of later ones; see docs/reference/compatibility.md.
  */
 public final class ReleasedData {
   static final LeaseId LEASE = LeaseId.of(4711);
@@ -45,6 +51,7 @@ public final class ReleasedData {
     try (TestCluster cluster = open(directory)) {
       ReplicatedStore store = cluster.leader().store();
       fill(store);
+      writeConditionally(store);
       replaceADisk(cluster);
       cluster.awaitConverged();
       Files.write(directory.resolve("content.txt"), content(store, revisions(store)));
@@ -94,6 +101,18 @@ public final class ReleasedData {
     store.coordination().queue("work").add("second");
     store.coordination().keySpace(TYPED, Codec.utf8(), Codec.int64()).put("a", 99L);
     store.coordination().topic("news", Codec.utf8()).publish("hello");
+  }
+
+  /**
+   * Leaves the commands of format 3 in the log: one that is committed, and one that is rejected.
+   */
+  private static void writeConditionally(ReplicatedStore store) {
+    WriteCondition absent =
+        new WriteCondition(List.of(Compare.notExists("/once")), List.of(), List.of());
+    AsyncStore once = await().until(() -> store.async().when(absent), Optional::isPresent).get();
+    once.kv().put("/once", "committed").join();
+    assertThatThrownBy(once.kv().put("/once", "rejected")::join)
+        .hasCauseInstanceOf(ConditionFailedException.class);
   }
 
   /** The newest one, and two of the past. */

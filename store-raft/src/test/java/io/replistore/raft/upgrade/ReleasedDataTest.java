@@ -23,7 +23,7 @@ class ReleasedDataTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
   void open_dataOfARelease_isWholeAndContinues(String version) throws IOException {
     unpack(version);
     List<String> written = Files.readAllLines(directory.resolve("content.txt"));
