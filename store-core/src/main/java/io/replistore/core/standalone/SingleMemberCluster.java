@@ -226,7 +226,7 @@ final class SingleMemberCluster implements ClusterState {
   }
 
   private static void report(Runnable call) {
-    ListenerCall.run("a listener of the cluster", call);
+    ListenerCall.run("a cluster listener", call);
   }
 
   private record FixedMembership(List<Member> list) implements Membership {

@@ -1,17 +1,17 @@
 package io.replistore.examples;
 
+import static io.replistore.examples.Repository.CODE_BLOCK;
+import static io.replistore.examples.Repository.ROOT;
+import static io.replistore.examples.Repository.filesEndingWith;
+import static io.replistore.examples.Repository.prose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,9 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * file, so it compiles, and each relative link resolves, including its anchor.
  */
 class DocumentationTest {
-  private static final Path ROOT = Path.of("../..");
-  private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules");
-  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *```$");
   private static final Pattern LOCAL_LINK =
       Pattern.compile("]\\((?!https?:|mailto:)([^)#]*)(?:#([^)]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -96,10 +93,6 @@ class DocumentationTest {
         .toList();
   }
 
-  private static String prose(String markdown) {
-    return CODE_BLOCK.matcher(markdown).replaceAll("");
-  }
-
   private static List<String> javaBlocks(String markdown) {
     return CODE_BLOCK
         .matcher(markdown)
@@ -107,35 +100,6 @@ class DocumentationTest {
         .filter(block -> block.group(1).equals("java"))
         .map(block -> withoutIndentation(block.group(2)))
         .toList();
-  }
-
-  /** Never enters build output, which modules that are built in parallel change meanwhile. */
-  private static List<Path> filesEndingWith(String suffix) throws IOException {
-    List<Path> found = new ArrayList<>();
-    Files.walkFileTree(
-        ROOT,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) {
-            return isSkipped(directory) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes unused) {
-            if (file.toString().endsWith(suffix)) {
-              found.add(file);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return found.stream().sorted().toList();
-  }
-
-  /** Hidden directories belong to tools, such as Git or a Maven cache inside the checkout. */
-  private static boolean isSkipped(Path directory) {
-    String name = directory.getFileName().toString();
-    boolean isHidden = name.startsWith(".") && !directory.equals(ROOT);
-    return isHidden || SKIPPED_DIRECTORIES.contains(name);
   }
 
   private static String withoutIndentation(String text) {
