@@ -8,6 +8,8 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.simulator.Simulated;
+import io.replistore.simulator.Simulation;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +37,22 @@ class ClonedVolumesTest extends ClonedVolumesFixture {
     assertThatThrownBy(() -> open(cloneOf(0)))
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContainingAll("is a copy", "CLONED");
+  }
+
+  /** The clone check needs the member table, which few writes alone would never flush. */
+  @Test
+  void clone_ofARunningMemberThatWasNeverClosed_isRejected(Simulation simulation)
+      throws IOException {
+    for (int i = 0; i < NAMES.size(); i++) {
+      open(config(root.resolve("running"), i, PRODUCTION));
+    }
+    stores.get(0).kv().put("price", "10");
+    simulation.sleep(Duration.ofSeconds(3));
+    TestFiles.copyAll(root.resolve("running"), root.resolve("copies"));
+
+    ReplicatedStore clone = open(config(root.resolve("copies"), 0, CLONES));
+
+    awaitRejection(clone, "member a runs at " + PRODUCTION.get(0));
   }
 
   @Test

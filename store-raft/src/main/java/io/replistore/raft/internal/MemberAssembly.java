@@ -424,6 +424,7 @@ final class MemberAssembly implements AutoCloseable {
         loaded.skipApplied(state.machine().appliedIndex(), state.machine().appliedTerm());
     loaded.awaitCommits();
     snapshots.onLoaded(loaded, skipped);
+    loaded.replayMemberChanges();
   }
 
   private StoreException rejection() {

@@ -35,6 +35,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
 
   void onStarted(JRaftNode node) {
     started = node;
+    node.onTable(context.config()); // it may have applied entries while it started
     whenStarted.complete(node);
   }
 

@@ -63,6 +63,7 @@ public final class LocalState implements AutoCloseable {
   private final Quota quota;
   private final QuotaAlarm quotaAlarm;
   private final StoredAges ages;
+  private final MemberTableFlush tableFlush;
   private final List<Runnable> observers = new CopyOnWriteArrayList<>();
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
@@ -131,6 +132,8 @@ public final class LocalState implements AutoCloseable {
           new MvccStateMachine(
               self, store, leases, compactor, leaseListener, responses.changeBytesMax());
       this.ages = new StoredAges(store, ticker, threads.compaction());
+      this.tableFlush = new MemberTableFlush(store, ticker, threads.compaction());
+      Runnable unused = machine.members().addListener(table -> tableFlush.schedule());
       compactor.start();
     } catch (RuntimeException | Error e) {
       store.close();
@@ -453,6 +456,7 @@ public final class LocalState implements AutoCloseable {
     serving.abort(new StoreClosedException());
     gate.fail(new StoreClosedException());
     ages.stop();
+    tableFlush.stop();
     compactor.stop();
     certificates.close();
     hub.close();

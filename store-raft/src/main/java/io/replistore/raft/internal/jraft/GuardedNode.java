@@ -74,6 +74,17 @@ public final class GuardedNode extends NodeImpl {
     this.isVoter = isVoter;
   }
 
+  /**
+   * jraft starts no election timer on a node that starts as a learner, not even when it is
+   * promoted. It may be the only member that can win an election from the moment its log has the
+   * promotion. The timer starts no election before that.
+   */
+  void startLearnerElectionTimer() {
+    if (!isLeader(false) && logManager().getLastLogIndex() > 0) {
+      electionTimer().start();
+    }
+  }
+
   @Override
   protected long learnerTimeoutMs() {
     return getOptions().getElectionTimeoutMs() + Heartbeats.learnerMillis(heartbeatInterval());
@@ -265,9 +276,33 @@ public final class GuardedNode extends NodeImpl {
    */
   @Override
   public Message handlePreVoteRequest(RequestVoteRequest request) {
-    return isLeader(false)
-        ? rejection(request)
-        : unlessLogFails(() -> super.handlePreVoteRequest(request));
+    return isLeader(false) ? rejection(request) : unlessLogFails(() -> preVote(request));
+  }
+
+  /**
+   * jraft rejects a candidate that is not a voter in this node's configuration. If the candidate's
+   * log is newer, that configuration may be outdated, and only a leader could update it.
+   */
+  private Message preVote(RequestVoteRequest request) {
+    Message reply = super.handlePreVoteRequest(request);
+    return reply instanceof RequestVoteResponse response
+            && !response.getGranted()
+            && !response.hasErrorResponse()
+            && request.getTerm() >= response.getTerm()
+            && getLeaderId() == null
+            && isBehind(request)
+        ? response.toBuilder().setGranted(true).build()
+        : reply;
+  }
+
+  /** False for an empty log: a node that never received an entry has not become a voter. */
+  private boolean isBehind(RequestVoteRequest candidate) {
+    LogId own = logManager().getLastLogId(false);
+    return own.getIndex() > 0 && lastLogId(candidate).compareTo(own) > 0;
+  }
+
+  private static LogId lastLogId(RequestVoteRequest candidate) {
+    return new LogId(candidate.getLastLogIndex(), candidate.getLastLogTerm());
   }
 
   /**
@@ -299,8 +334,7 @@ public final class GuardedNode extends NodeImpl {
   /** The node's vote in a new term: the candidate, if its log is sufficiently up to date. */
   private PeerId choice(RequestVoteRequest request) {
     PeerId candidate = new PeerId();
-    LogId last = new LogId(request.getLastLogIndex(), request.getLastLogTerm());
-    return last.compareTo(logManager().getLastLogId(false)) >= 0
+    return lastLogId(request).compareTo(logManager().getLastLogId(false)) >= 0
             && candidate.parse(request.getServerId())
         ? candidate
         : PeerId.emptyPeer();

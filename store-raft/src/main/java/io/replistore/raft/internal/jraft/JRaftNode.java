@@ -116,6 +116,7 @@ public final class JRaftNode implements AutoCloseable {
         throw notStarted(config, null);
       }
       started.parts = NodeProgress.of(node);
+      node.startLearnerElectionTimer();
       endIdleCallbackThreads(node);
       isReady = true;
       return started;
@@ -198,19 +199,6 @@ public final class JRaftNode implements AutoCloseable {
   public void onTable(RaftStoreConfig config) {
     JRaftOptions.share(node.getRaftOptions(), config, members);
     node.setVoter(members.isVoter());
-    if (members.isVoter()) {
-      onVoter();
-    }
-  }
-
-  /**
-   * Starts the election timer when this member has become a voter. jraft only starts it for nodes
-   * that are voters at startup, and when a leader steps down.
-   */
-  private void onVoter() {
-    if (!isLeading()) {
-      node.electionTimer().start();
-    }
   }
 
   /** Whether the node considers itself the leader. The state machine learns of changes later. */

@@ -9,6 +9,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.core.FSMCallerImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.IteratorImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.NodeImpl;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
@@ -82,6 +83,33 @@ public record NodeProgress(
     BallotBoxOptions options = ballots.options();
     options.setLastCommittedIndex(appliedIndex());
     boolean unused = ballots.init(options);
+  }
+
+  /**
+   * Makes a starting node apply the membership changes that its log proves committed. A crash can
+   * roll the member table back behind the Raft configuration, and a candidate cannot request the
+   * votes of members that its table lacks, so this cannot wait for a leader.
+   */
+  public void replayMemberChanges() {
+    boolean unused = ballots.setLastCommittedIndex(committedConfigurationIndex());
+  }
+
+  /**
+   * The newest unapplied configuration entry that is followed by another one of the same term, or
+   * else the applied index. A leader appends a configuration entry only after its previous one has
+   * committed. A member enters the table at least one configuration before it becomes a voter.
+   */
+  private long committedConfigurationIndex() {
+    long applied = appliedIndex();
+    LogId later = log.getConfiguration(lastIndex()).getId();
+    while (later.getIndex() > applied) {
+      LogId earlier = log.getConfiguration(later.getIndex() - 1).getId();
+      if (earlier.getTerm() == later.getTerm()) {
+        return Math.max(applied, earlier.getIndex());
+      }
+      later = earlier;
+    }
+    return applied;
   }
 
   /**
