@@ -62,7 +62,8 @@ class RestoredClusterTest {
 
     Header second = restoreAndPut("second");
 
-    assertThat(second.revision().value()).isBetween(first.revision().value() + 1, 1L << 53);
+    assertThat(second.revision().value())
+        .isBetween(first.revision().value() + 1, 99_999_999_999_999L);
     assertThat(second.term()).isGreaterThan(first.term());
   }
 

@@ -45,7 +45,7 @@ public record RestoreOptions(
   /**
    * Also continues at a revision above {@code known}. Pass the highest revision that you know of if
    * the cluster that you are replacing was itself restored, and the clock was ahead then or is
-   * behind now.
+   * behind now, or if an earlier release restored it after this backup was taken.
    */
   public RestoreOptions beyond(Revision known) {
     return new RestoreOptions(atRevision, withHeld, Optional.of(known));

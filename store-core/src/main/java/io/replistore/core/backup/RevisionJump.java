@@ -36,12 +36,17 @@ public final class RevisionJump {
    * @param last the highest revision that is known to have been issued
    */
   public static void defer(OrderedStorage storage, long last) {
-    long provisional = JumpTarget.provisional(last);
+    StoreMeta pending =
+        metaOf(storage).restoredAt(JumpTarget.provisional(last), JumpTarget.scaleFor(last));
     try (StorageBatch batch = storage.newBatch()) {
-      batch.put(
-          Table.META, StoreMeta.key(), metaOf(storage).restoredAt(provisional, true).encode());
+      batch.put(Table.META, StoreMeta.key(), pending.encode());
       storage.commit(batch);
     }
+  }
+
+  /** Whether a cluster that is restored after revision {@code last} has revisions of 16 digits. */
+  public static boolean isLong(long last) {
+    return JumpTarget.scaleFor(last) == StoreMeta.Jump.LONG;
   }
 
   private static StoreMeta metaOf(OrderedStorage storage) {
@@ -64,7 +69,9 @@ public final class RevisionJump {
    */
   public static long make(OrderedStorage storage, long index, long term, long firstTerm) {
     StoreMeta old = metaOf(storage);
-    long revision = JumpTarget.at(firstTerm, old.revision());
+    // The lost members may already have made a jump that is pending here.
+    StoreMeta.Jump scale = old.isJumpPending() ? old.jump() : JumpTarget.scaleFor(old.revision());
+    long revision = JumpTarget.at(scale, firstTerm, old.revision());
     try (StorageSnapshot snapshot = storage.snapshot()) {
       renewLeases(storage, snapshot, index);
       try (StorageBatch batch = storage.newBatch()) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.api.Revision;
 import io.replistore.api.error.CorruptionException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,8 +25,8 @@ import java.util.Optional;
  * @param size the data size
  * @param alarmQuotaBytes the quota that was exceeded, while the {@code NO_SPACE} alarm is raised;
  *     otherwise 0
- * @param isJumpPending whether this is a restored state whose revision jumps before the first
- *     command. Stored as version 2, so that releases that would not jump reject it
+ * @param jump how the revision of a restored state jumps before the first command. Stored as the
+ *     version, so that releases that would jump differently, or not at all, reject it
  */
 public record StoreMeta(
     long appliedIndex,
@@ -35,7 +36,15 @@ public record StoreMeta(
     long compactedRevision,
     StoreSize size,
     long alarmQuotaBytes,
-    boolean isJumpPending) {
+    Jump jump) {
+  /** A pending revision jump; see {@code JumpTarget}. In the order of their versions, from 1. */
+  public enum Jump {
+    NONE,
+    /** To a revision of 16 digits. Since release 0.3.0. */
+    LONG,
+    /** To a revision of 14 digits. Since release 0.4.0. */
+    SHORT
+  }
 
   /** An empty store: its revision is 1, as in etcd. */
   public static final StoreMeta EMPTY = new StoreMeta(0, 0, 1, -1, -1, StoreSize.EMPTY, 0);
@@ -43,7 +52,7 @@ public record StoreMeta(
   private static final byte[] KEY = "state".getBytes(UTF_8);
   private static final int LENGTH = 1 + 9 * 8;
 
-  private static final byte JUMP_PENDING_VERSION = 2;
+  private static final List<Jump> JUMP_BY_VERSION = List.of(Jump.values());
 
   /** The metadata of a store without a pending revision jump. */
   public StoreMeta(
@@ -62,7 +71,7 @@ public record StoreMeta(
         compactedRevision,
         size,
         alarmQuotaBytes,
-        false);
+        Jump.NONE);
   }
 
   public static byte[] key() {
@@ -71,7 +80,7 @@ public record StoreMeta(
 
   public byte[] encode() {
     byte[] value = new byte[LENGTH];
-    value[0] = isJumpPending ? JUMP_PENDING_VERSION : Layout.VERSION;
+    value[0] = (byte) (JUMP_BY_VERSION.indexOf(jump) + 1);
     BigEndian.putLong(value, 1, appliedIndex);
     BigEndian.putLong(value, 9, appliedTerm);
     BigEndian.putLong(value, 17, revision);
@@ -85,7 +94,7 @@ public record StoreMeta(
   }
 
   public static StoreMeta decode(byte[] value) {
-    int version = Layout.versionOf(value, JUMP_PENDING_VERSION, "the store metadata");
+    int version = Layout.versionOf(value, (byte) JUMP_BY_VERSION.size(), "the store metadata");
     Layout.checkExactLength(value, LENGTH, "the store metadata");
     StoreMeta meta =
         new StoreMeta(
@@ -99,7 +108,7 @@ public record StoreMeta(
                 BigEndian.getLong(value, 49),
                 BigEndian.getLong(value, 57)),
             BigEndian.getLong(value, 65),
-            version == JUMP_PENDING_VERSION);
+            JUMP_BY_VERSION.get(version - 1));
     if (!meta.isPossible()) {
       throw new CorruptionException("the store metadata is inconsistent: " + meta);
     }
@@ -116,13 +125,13 @@ public record StoreMeta(
         compacted,
         size,
         alarmQuotaBytes,
-        isJumpPending);
+        jump);
   }
 
   /** A copy at {@code next}, for a restored store, which has no history to compact. */
-  public StoreMeta restoredAt(long next, boolean isPending) {
+  public StoreMeta restoredAt(long next, Jump pending) {
     return new StoreMeta(
-        appliedIndex, appliedTerm, next, next, next, size, alarmQuotaBytes, isPending);
+        appliedIndex, appliedTerm, next, next, next, size, alarmQuotaBytes, pending);
   }
 
   /**
@@ -132,6 +141,10 @@ public record StoreMeta(
   public StoreMeta goingOnAt(long later, long index, long term) {
     StoreSize present = size.withCompacted(size.supersededBytes());
     return new StoreMeta(index, term, later, later, compactedRevision, present, alarmQuotaBytes);
+  }
+
+  public boolean isJumpPending() {
+    return jump != Jump.NONE;
   }
 
   private boolean isPossible() {

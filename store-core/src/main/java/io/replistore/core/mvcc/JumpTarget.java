@@ -1,30 +1,54 @@
 package io.replistore.core.mvcc;
 
+import io.replistore.core.codec.StoreMeta.Jump;
+
 /**
  * Chooses the revision at which a restored or recovered cluster continues.
  *
  * <p>It is unknown how far the old cluster advanced beyond the surviving state, or whether that
  * state was restored before. Only the clock outlives a cluster, so the new one starts its Raft
- * terms at the Unix time in seconds, and its revisions at one million times its first term. No
- * cluster elects or writes fast enough to overtake the clock, and revisions stay below 2⁵³ until
- * the year 2255.
+ * terms at the Unix time in seconds, and derives its revision from its first term, on one of two
+ * scales:
+ *
+ * <ul>
+ *   <li>{@link Jump#SHORT}: 2⁴⁴ plus 100,000 per second since 2025. That stays below 10¹⁴ until
+ *       2051; Lua's JSON library rounds larger numbers. A slower scale would last longer, but a
+ *       busy cluster could overtake it.
+ *   <li>{@link Jump#LONG}: one million per second since 1970, which has 16 digits. Release 0.3.0
+ *       always uses it, so data that has reached this scale must stay on it.
+ * </ul>
+ *
+ * <p>Members compute the target independently, so neither formula may ever change.
  */
 public final class JumpTarget {
-  private static final int SHIFT = 44;
-  private static final long REVISIONS_PER_SECOND = 1_000_000;
+  /** The lowest revision on the long scale: the year 2005. */
+  private static final long LONG_MIN = 1L << 50;
 
-  /** The year 2005. Lower revisions do not come from a correct clock. */
-  private static final long CLOCK_REVISION_MIN = 1L << 50;
+  private static final int SHIFT = 44;
+  private static final long LONG_PER_SECOND = 1_000_000;
+  private static final long SHORT_PER_SECOND = 100_000;
+
+  /** 2025-01-01T00:00:00Z. */
+  private static final long SHORT_EPOCH_SECOND = 1_735_689_600;
 
   private JumpTarget() {}
 
+  /** The scale for data whose highest known revision is {@code last}. */
+  public static Jump scaleFor(long last) {
+    return last < LONG_MIN ? Jump.SHORT : Jump.LONG;
+  }
+
   /**
-   * The revision after {@code last} in a cluster whose first term is {@code term}. If the clock
-   * that chose the term is evidently behind, this is {@link #withoutClock}.
+   * The revision after {@code last} in a cluster whose first term is {@code term}. Data that is
+   * ahead of the clock gets further multiples of 2⁴⁴.
    */
-  public static long at(long term, long last) {
-    long byClock = Math.multiplyExact(term, REVISIONS_PER_SECOND);
-    return byClock > Math.max(last, CLOCK_REVISION_MIN) ? byClock : withoutClock(last);
+  public static long at(Jump scale, long term, long last) {
+    if (scale == Jump.LONG) {
+      long byClock = Math.multiplyExact(term, LONG_PER_SECOND);
+      return byClock > Math.max(last, LONG_MIN) ? byClock : withoutClock(last);
+    }
+    long byClock = Math.multiplyExact(Math.max(0, term - SHORT_EPOCH_SECOND), SHORT_PER_SECOND);
+    return Math.addExact(byClock, withoutClock(Math.max(0, last - byClock)));
   }
 
   /** The next multiple of 2⁴⁴ after {@code last}. */
@@ -37,8 +61,8 @@ public final class JumpTarget {
    * from by chance, but below the clock's.
    */
   public static long provisional(long last) {
-    return last < CLOCK_REVISION_MIN
-        ? withoutClock(last)
-        : Math.addExact(last, REVISIONS_PER_SECOND);
+    return scaleFor(last) == Jump.LONG
+        ? Math.addExact(last, LONG_PER_SECOND)
+        : Math.max(withoutClock(0), last + SHORT_PER_SECOND / 10);
   }
 }

@@ -288,7 +288,7 @@ public final class MvccStore implements AutoCloseable {
 
   /** Completes the pending revision jump of a restored store. Apply thread only. */
   public void jumpTo(long revision) {
-    changeMeta(meta -> meta.restoredAt(revision, false));
+    changeMeta(meta -> meta.restoredAt(revision, StoreMeta.Jump.NONE));
     listener.onJump(revision);
   }
 

@@ -344,7 +344,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
             base.meta().compactedRevision(),
             size.size(),
             alarmQuotaBytes,
-            base.meta().isJumpPending());
+            base.meta().jump());
     store.commit(batch.last(), meta, changes, events);
   }
 

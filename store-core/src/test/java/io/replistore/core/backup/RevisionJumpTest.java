@@ -10,9 +10,12 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.lease.Lease;
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.codec.StoreMeta.Jump;
 import io.replistore.core.mvcc.JumpTarget;
 import io.replistore.core.standalone.LocalStore;
 import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.Table;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -21,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data of a member that goes on as that of another cluster. */
 class RevisionJumpTest {
@@ -45,18 +50,55 @@ class RevisionJumpTest {
     assertThat(RevisionJump.after(JUMP)).isEqualTo(2 * JUMP);
   }
 
-  @Test
-  void at_correctClock_isTheTimeInMicrosecondsAndFitsADouble() {
-    long term = Instant.parse("2250-01-01T00:00:00Z").getEpochSecond();
+  /** The revision of a cluster that is restored at {@code time} after revision {@code last}. */
+  private static long restored(long last, String time) {
+    InMemoryStorage storage = new InMemoryStorage();
+    RevisionJump.defer(storage, last);
+    StoreMeta pending = StoreMeta.decode(storage.get(Table.META, StoreMeta.key()));
+    return JumpTarget.at(pending.jump(), Instant.parse(time).getEpochSecond(), pending.revision());
+  }
 
-    assertThat(JumpTarget.at(term, 7)).isEqualTo(term * 1_000_000).isLessThan(1L << 53);
-    assertThat(JumpTarget.at(term + 1, term * 1_000_000 + 7)).isEqualTo((term + 1) * 1_000_000);
+  @Test
+  void restore_correctClock_hasAtMost14DigitsThrough2050() {
+    assertThat(restored(7, "2025-01-01T00:00:01Z")).isEqualTo(JUMP + 100_000);
+    assertThat(restored(7, "2051-01-01T00:00:00Z")).isLessThan(100_000_000_000_000L);
+  }
+
+  @Test
+  void restore_olderBackupAfterANewerOne_continuesAboveBoth() {
+    long first = restored(7, "2027-01-01T00:00:00Z");
+    long second = restored(first + 50_000, "2027-01-01T00:00:01Z");
+    long third = restored(7, "2027-01-01T00:00:02Z");
+
+    assertThat(List.of(second, third)).containsExactly(first + 100_000, first + 200_000);
+  }
+
+  /** Release 0.2.0 continued at the next multiple with each restore. */
+  @ParameterizedTest
+  @ValueSource(longs = {JUMP + 7, 2 * JUMP + 7, 5 * JUMP + 7, 2 * JUMP - 7})
+  void restore_sameBackupOfAHighRevisionTwice_increasesAndHas14Digits(long last) {
+    long first = restored(last, "2027-01-01T00:00:00Z");
+
+    assertThat(first).isBetween(last + 1_000_000_000, 100_000_000_000_000L);
+    assertThat(restored(last, "2027-01-01T00:00:01Z")).isEqualTo(first + 100_000);
+  }
+
+  @Test
+  void restore_revisionOf16Digits_isTheTimeInMicrosecondsAndFitsADouble() {
+    assertThat(restored(1_790_000_000_000_007L, "2250-01-01T00:00:00Z"))
+        .isEqualTo(Instant.parse("2250-01-01T00:00:00Z").getEpochSecond() * 1_000_000)
+        .isLessThan(1L << 53);
+  }
+
+  @Test
+  void at_jumpLeftPendingByRelease030_agreesWithThatRelease() {
+    assertThat(JumpTarget.at(Jump.LONG, 1_790_000_000, JUMP)).isEqualTo(1_790_000_000_000_000L);
   }
 
   @Test
   void at_clockIsBehind_isTheNextMultiple() {
-    assertThat(JumpTarget.at(60, 7)).isEqualTo(JUMP);
-    assertThat(JumpTarget.at(1_700_000_000, 102 * JUMP + 7)).isEqualTo(103 * JUMP);
+    assertThat(JumpTarget.at(Jump.SHORT, 60, 7)).isEqualTo(JUMP);
+    assertThat(JumpTarget.at(Jump.LONG, 1_700_000_000, 102 * JUMP + 7)).isEqualTo(103 * JUMP);
   }
 
   @Test

@@ -38,19 +38,20 @@ class StoreMetaTest {
         .isInstanceOf(CorruptionException.class);
   }
 
-  @Test
-  void encode_jumpIsPending_hasAVersionThatOlderReleasesReject() {
-    StoreMeta pending = StoreMeta.EMPTY.restoredAt(9, true);
+  @ParameterizedTest
+  @CsvSource({"LONG, 2", "SHORT, 3"})
+  void encode_jumpIsPending_hasAVersionThatOlderReleasesReject(StoreMeta.Jump jump, byte version) {
+    StoreMeta pending = StoreMeta.EMPTY.restoredAt(9, jump);
 
-    assertThat(pending.encode()[0]).isEqualTo((byte) 2);
+    assertThat(pending.encode()[0]).isEqualTo(version);
     assertThat(StoreMeta.decode(pending.encode())).isEqualTo(pending);
   }
 
   @Test
   void decode_newerLayout_isRejected() {
-    assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes("03" + VALUE.substring(2) + "0000")))
+    assertThatThrownBy(() -> StoreMeta.decode(Hex.bytes("04" + VALUE.substring(2) + "0000")))
         .isInstanceOf(UnsupportedFormatException.class)
-        .hasMessageContaining("format version 3");
+        .hasMessageContaining("format version 4");
   }
 
   @ParameterizedTest

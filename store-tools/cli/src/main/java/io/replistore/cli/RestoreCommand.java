@@ -73,7 +73,9 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--beyond",
       paramLabel = "N",
-      description = "Continue above this revision. Needed only if a clock is or was wrong.")
+      description =
+          "Continue above this revision. Needed if a clock is or was wrong, or an earlier"
+              + " release has restored the cluster since the backup.")
   private @Nullable Long beyond;
 
   @Option(

@@ -56,8 +56,7 @@ public final class BackupRestore {
           BackupSummary summary =
               new StateRestorer(options, config.limits())
                   .load(BackupSource.file(backup), state, index, term);
-          long known = options.beyond().orElse(Revision.ZERO).value();
-          RevisionJump.defer(state, Math.max(summary.revision().value(), known));
+          RevisionJump.defer(state, lastIssued(summary, options));
           return summary;
         },
         summary ->
@@ -87,13 +86,18 @@ public final class BackupRestore {
         .toList();
   }
 
+  private static long lastIssued(BackupSummary summary, RestoreOptions options) {
+    return Math.max(summary.revision().value(), options.beyond().orElse(Revision.ZERO).value());
+  }
+
   /**
    * Identifies the restored content; it must be the same on all initial members. The prefix keeps
-   * them apart from members that 0.2.0 restored, whose revision does not jump by the clock.
+   * them apart from members that an earlier release restored, if their revision jumps differently.
    */
   private static long baseOf(BackupSummary summary, RestoreOptions options) {
+    String prefix = RevisionJump.isLong(lastIssued(summary, options)) ? "clock" : "short clock";
     String all =
-        "clock" + summary.digest() + options.atRevision() + options.withHeld() + options.beyond();
+        prefix + summary.digest() + options.atRevision() + options.withHeld() + options.beyond();
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));
       return ByteBuffer.wrap(digest).getLong() | 1;
