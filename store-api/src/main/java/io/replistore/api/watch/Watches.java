@@ -29,7 +29,8 @@ public interface Watches {
   /**
    * Watches {@code range}. Does not block, and needs no quorum. The listener may be called before
    * this returns. If the start in the options is already compacted, this does not throw; instead,
-   * the first and last signal of the watcher is {@link WatchSignal.Compacted}.
+   * the first and last signal of the watcher is {@link WatchSignal.Compacted}. The same holds while
+   * this member repairs itself; the signal then comes when the repair has ended.
    *
    * @throws InvalidRangeException if {@code range} is empty
    * @throws OverloadedException if this member already has {@link

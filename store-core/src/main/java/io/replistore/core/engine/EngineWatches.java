@@ -58,13 +58,14 @@ final class EngineWatches implements Watches, AutoCloseable {
             callbacks,
             state.threads().background(),
             state.ticker(),
-            state.memory());
+            state.memory(),
+            state.serving()::epoch);
   }
 
   @Override
   public Watcher watch(
       KeyRange range, UnaryOperator<WatchOptions> options, WatchListener listener) {
-    state.serving().check();
+    state.serving().checkNotStopped();
     return settled(state.hub().register(range, options.apply(WatchOptions.DEFAULT), listener));
   }
 
@@ -159,7 +160,7 @@ final class EngineWatches implements Watches, AutoCloseable {
 
   @Override
   public LiveView view(KeyRange range, UnaryOperator<ViewOptions> options) {
-    state.serving().check();
+    state.serving().checkNotStopped();
     if (range.isEmpty()) {
       throw new InvalidRangeException(range.start(), range.start());
     }

@@ -151,7 +151,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.ticker(),
                 state.limits(),
                 state.ages(),
-                state.memory()));
+                state.memory(),
+                state.serving()::epoch));
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =

@@ -55,6 +55,17 @@ public final class RevisionAges {
     }
   }
 
+  /** Forgets the revisions above {@code newest}, which a repair has discarded. */
+  public void limitTo(long newest) {
+    lock.lock();
+    try {
+      samples.removeIf(sample -> sample.revision > newest);
+      append(new Sample(ticker.nanos(), newest));
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void append(Sample sample) {
     if (samples.isEmpty() || sample.revision > samples.get(samples.size() - 1).revision) {
       samples.add(sample);

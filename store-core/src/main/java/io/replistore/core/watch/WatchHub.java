@@ -16,6 +16,8 @@ import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Ticker;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -230,7 +232,8 @@ public final class WatchHub implements AutoCloseable {
   /**
    * The history cannot be trusted, so every watcher's owner must list again. The library's handlers
    * get {@link WatchSignal.Compacted} now, because they retry. The application's watchers are
-   * silent until {@link #releaseHeld}. Any thread; does not block.
+   * silent until {@link #releaseHeld}, and so are those registered meanwhile. Any thread; does not
+   * block.
    */
   public void invalidate() {
     lock.runAsStore(
@@ -241,10 +244,24 @@ public final class WatchHub implements AutoCloseable {
     lanes.dispatch();
   }
 
-  /** Reads succeed again: ends the invalidated watchers with {@link WatchSignal.Compacted}. */
-  public void releaseHeld() {
-    lock.runAsStore(() -> registry.endHeld(watcher -> true));
+  /**
+   * Ends the invalidated watchers with {@link WatchSignal.Compacted} if {@code resume} succeeds,
+   * and returns its result.
+   *
+   * @param resume lets reads succeed again. It runs under the hub's lock, so that a watcher that is
+   *     registered after such a read is not held
+   */
+  public boolean releaseHeld(BooleanSupplier resume) {
+    AtomicBoolean isResumed = new AtomicBoolean();
+    lock.runAsStore(
+        () -> {
+          if (resume.getAsBoolean()) {
+            isResumed.set(true);
+            registry.release();
+          }
+        });
     lanes.dispatch();
+    return isResumed.get();
   }
 
   /** Continues at the end of a history that has replaced the invalidated one. */

@@ -35,6 +35,9 @@ final class WatcherRegistry {
   /** The watchers that get a progress signal once the head has moved. */
   private final Set<HubWatcher> toQuery = new LinkedHashSet<>();
 
+  /** Whether the history is being replaced, so that new watchers are held too. */
+  private boolean isHolding;
+
   private int liveCount;
   private int previousCount;
 
@@ -92,7 +95,9 @@ final class WatcherRegistry {
   void add(HubWatcher watcher, long current) {
     watchers.add(watcher);
     count(watcher, 1);
-    if (watcher.next() > current + 1) {
+    if (isHolding) {
+      watcher.hold(head);
+    } else if (watcher.next() > current + 1) {
       parked.add(watcher, watcher.next());
     } else if (watcher.next() > current) {
       sync(watcher);
@@ -251,6 +256,7 @@ final class WatcherRegistry {
 
   /** Cuts all watchers off from commits and from the history. */
   void holdAll() {
+    isHolding = true;
     for (HubWatcher watcher : List.copyOf(watchers)) {
       if (!watcher.isEnding()) {
         index.remove(watcher);
@@ -265,9 +271,17 @@ final class WatcherRegistry {
     for (HubWatcher watcher : List.copyOf(watchers)) {
       if (watcher.isHeld() && matches.test(watcher)) {
         Revision needed = Revision.of(watcher.next());
-        end(watcher, new WatchSignal.Compacted(needed, needed));
+        // Clients resume at the compact revision, and the new history may be shorter.
+        Revision resumable = Revision.of(Math.min(needed.value(), head + 1));
+        end(watcher, new WatchSignal.Compacted(needed, resumable));
       }
     }
+  }
+
+  /** Ends all held watchers, and serves new ones again. */
+  void release() {
+    isHolding = false;
+    endHeld(watcher -> true);
   }
 
   /** Holds all watchers and moves the head back to {@code revision}. */

@@ -18,6 +18,6 @@ public final class TestContexts {
   public static RecipeContext of(Executor listeners, Executor own, Ticker ticker) {
     RevisionAges ages = new RevisionAges(ticker, () -> {});
     return new RecipeContext(
-        listeners, own, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap());
+        listeners, own, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap(), () -> 0);
   }
 }

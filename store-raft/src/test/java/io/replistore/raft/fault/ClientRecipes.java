@@ -53,7 +53,7 @@ final class ClientRecipes {
     } catch (NoSuchMethodException e) {
       RevisionAges ages = new RevisionAges(ticker, () -> {});
       return new RecipeContext(
-          listeners, listeners, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap());
+          listeners, listeners, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap(), () -> 0);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

@@ -34,7 +34,7 @@ public final class BackupJobs implements AutoCloseable {
   }
 
   public ScheduledBackups start(BackupTarget target, BackupSchedule schedule) {
-    state.serving().check();
+    state.serving().checkNotStopped();
     BackupJob job =
         state.threads().dispatcher().hasThreads()
             ? withThread(target, schedule)

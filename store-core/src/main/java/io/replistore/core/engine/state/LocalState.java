@@ -416,11 +416,9 @@ public final class LocalState implements AutoCloseable {
 
   /** Serves again once the data is replaced. Returns false if this member has failed meanwhile. */
   public boolean resume() {
-    boolean isServing = serving.resume(store.revision());
-    if (isServing) {
-      hub.releaseHeld();
-    }
-    return isServing;
+    long revision = store.revision();
+    ages().limitTo(revision);
+    return hub.releaseHeld(() -> serving.resume(revision));
   }
 
   /**

@@ -28,6 +28,7 @@ public final class ServingState {
   private volatile long readableFrom;
 
   private volatile long repairs;
+  private volatile long epoch;
   private volatile Runnable gate = () -> {};
 
   ServingState() {}
@@ -79,6 +80,7 @@ public final class ServingState {
       return false;
     }
     readableFrom = Long.MAX_VALUE;
+    epoch = epoch + 1;
     repair =
         new UnavailableException(
             "this member is replacing its damaged data; retry, or use another member", damage);
@@ -119,6 +121,15 @@ public final class ServingState {
     return repairs;
   }
 
+  /**
+   * Increases when a repair begins. The discarded data may have differed from the cluster's, so
+   * revisions of different epochs must not be compared: the new data can have a lower revision, or
+   * other content at the same one.
+   */
+  public long epoch() {
+    return epoch;
+  }
+
   /** Why requests are rejected; null if they are served. */
   public @Nullable StoreException reason() {
     StoreException cause = failure;
@@ -138,6 +149,18 @@ public final class ServingState {
     StoreException rejection = rejection();
     if (rejection != null) {
       throw rejection;
+    }
+  }
+
+  /** Like {@link #check}, for background work that can wait for the end of a repair. */
+  public void checkNotStopped() {
+    admit();
+    StoreException cause;
+    synchronized (this) {
+      cause = repair == null ? failure : null;
+    }
+    if (cause != null) {
+      throw Rethrown.here(cause);
     }
   }
 

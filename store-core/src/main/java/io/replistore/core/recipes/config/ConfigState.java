@@ -8,14 +8,18 @@ import java.util.Optional;
 /**
  * The state of a configuration view.
  *
+ * @param number counts the states of a view. Revisions cannot order them: a repair may lower them
  * @param revision the revision of the newest content that was accepted or rejected
  * @param valid the last valid configuration
  * @param rejected why the newest content is invalid; empty if it is valid
  */
 record ConfigState<T>(
-    Revision revision, Optional<ValidContent<T>> valid, Optional<ConfigRejection> rejected) {
+    long number,
+    Revision revision,
+    Optional<ValidContent<T>> valid,
+    Optional<ConfigRejection> rejected) {
   static <T> ConfigState<T> nothing() {
-    return new ConfigState<>(Revision.ZERO, Optional.empty(), Optional.empty());
+    return new ConfigState<>(0, Revision.ZERO, Optional.empty(), Optional.empty());
   }
 
   Optional<ConfigVersion<T>> current() {
@@ -24,7 +28,7 @@ record ConfigState<T>(
 
   /** This state, but with the configuration object of {@code before} if the two are equal. */
   ConfigState<T> reusing(ConfigState<T> before) {
-    return new ConfigState<>(revision, valid.map(before::reuse), rejected);
+    return new ConfigState<>(number, revision, valid.map(before::reuse), rejected);
   }
 
   private ValidContent<T> reuse(ValidContent<T> next) {

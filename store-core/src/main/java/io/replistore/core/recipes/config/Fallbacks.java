@@ -94,7 +94,7 @@ final class Fallbacks {
     }
 
     boolean supersedes(Update other) {
-      return state.revision().isAfter(other.state.revision());
+      return state.number() > other.state.number();
     }
 
     CompletableFuture<Void> attempt() {

@@ -25,6 +25,10 @@ record LastValid<T>(KeyValueStore kv, Bytes prefix, ConfigReader<T> reader, Fall
    * @param isLive whether {@code known} was current, and not just this member's data at startup
    */
   Optional<ValidContent<T>> before(Revision rejected, ConfigState<T> known, boolean isLive) {
+    if (!rejected.isAfter(known.revision()) && known.valid().isPresent()) {
+      // A repair has discarded the history of the known state, so that is only the last resort.
+      return before(rejected, ConfigState.nothing(), false).or(known::valid);
+    }
     List<ValidContent<T>> found = new ArrayList<>();
     boolean hasGap = !searchHistory(rejected, known.revision(), found);
     // A new member starts without data. That is no evidence that the defaults were ever in effect.

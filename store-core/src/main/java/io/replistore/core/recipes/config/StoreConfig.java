@@ -2,6 +2,7 @@ package io.replistore.core.recipes.config;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
+import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.cluster.Subscription;
@@ -20,9 +21,12 @@ import io.replistore.api.view.LiveView;
 import io.replistore.api.view.ViewListener;
 import io.replistore.api.view.ViewSnapshot;
 import io.replistore.api.view.ViewUpdate;
+import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.session.RecipeContext;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A configuration on top of a live view. Several threads may find new content, and each passes it
- * to the reader; the newest revision wins. Listeners are notified only from the listener of the
- * live view, which keeps their calls in order.
+ * to the reader; the newest content wins. Listeners are notified only from the listener of the live
+ * view, which keeps their calls in order.
  */
 public final class StoreConfig<T> implements ConfigView<T> {
   private static final Logger log = LoggerFactory.getLogger(StoreConfig.class);
@@ -52,6 +56,9 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   /** Written with the lock held. The reader is called without the lock. */
   private volatile ConfigState<T> known = ConfigState.nothing();
+
+  /** What {@link #known} has accepted or rejected. */
+  private volatile ConfigContent knownContent = new ConfigContent(new TreeMap<>());
 
   /** Whether {@link #known} comes from the live view, and not from the local data at startup. */
   private volatile boolean isLive;
@@ -82,8 +89,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
     this.lastValid = new LastValid<>(store.kv(), prefix, reader, fallbacks);
     this.monitored = monitored;
     KeyRange range = KeyRange.prefix(prefix);
-    RangeResult local = store.kv().range(range, o -> o.serializable());
-    this.known = evaluate(ConfigContent.of(prefix, local.keyValues()), local.revision());
+    readLocal(store, range);
     logRejection(known);
     this.listeners = new ConfigListeners<>(context.listeners());
     listeners.begin(known);
@@ -93,34 +99,60 @@ public final class StoreConfig<T> implements ConfigView<T> {
     view.addListener(new Following());
   }
 
-  private ConfigState<T> evaluate(ConfigContent content, Revision revision) {
+  /** Evaluates this member's data. During a repair it has none, like a new member. */
+  private void readLocal(ReplicatedStore store, KeyRange range) {
+    List<KeyValue> entries = List.of();
+    Revision revision = Revision.ZERO;
+    try {
+      RangeResult local = store.kv().range(range, o -> o.serializable());
+      entries = local.keyValues();
+      revision = local.revision();
+    } catch (UnavailableException e) {
+      if (!RequestFailures.hasNoResponse(e)) {
+        throw e;
+      }
+    }
+    knownContent = ConfigContent.of(prefix, entries);
+    known = evaluate(knownContent, revision, known, false);
+  }
+
+  private ConfigState<T> evaluate(
+      ConfigContent content, Revision revision, ConfigState<T> before, boolean wasLive) {
+    long number = before.number() + 1;
     try {
       ConfigVersion<T> version = new ConfigVersion<>(content.readBy(reader), revision);
       return new ConfigState<>(
-          revision, Optional.of(new ValidContent<>(version, content)), Optional.empty());
+          number, revision, Optional.of(new ValidContent<>(version, content)), Optional.empty());
     } catch (RuntimeException e) {
-      boolean wasLive = isLive; // read before the state, which is written first
-      ConfigState<T> before = known;
       return new ConfigState<>(
+          number,
           revision,
           content.isEmpty() ? before.valid() : lastValid.before(revision, before, wasLive),
           Optional.of(new ConfigRejection(revision, e)));
     }
   }
 
-  /** Accepts or rejects {@code snapshot}, unless newer content has been read already. */
-  private void process(ViewSnapshot snapshot) {
-    ConfigContent content = ConfigContent.of(prefix, snapshot);
+  /**
+   * Accepts or rejects the view's current content, unless it has none yet or that was done already.
+   * The snapshot is read after the state that it replaces, so it is never the older of the two.
+   */
+  private void process() {
     while (true) {
+      boolean wasLive = isLive; // read before the state, which is written first
       ConfigState<T> before = known;
-      boolean isNewer = snapshot.revision().isAfter(before.revision());
-      if (!isNewer && (isLive || snapshot.revision().isBefore(before.revision()))) {
+      ViewSnapshot snapshot = view.snapshot();
+      ConfigContent content = ConfigContent.of(prefix, snapshot);
+      boolean isNewer =
+          !snapshot.revision().equals(before.revision()) || !content.equals(knownContent);
+      if ((!isNewer && isLive) || snapshot.revision().equals(Revision.ZERO)) {
         return;
       }
       ConfigState<T> next =
-          isNewer ? evaluate(content, snapshot.revision()).reusing(before) : before;
+          isNewer
+              ? evaluate(content, snapshot.revision(), before, wasLive).reusing(before)
+              : before;
       CompletableFuture<Void> saving = new CompletableFuture<>();
-      if (install(before, next, saving)) {
+      if (install(before, next, content, saving)) {
         if (isNewer) {
           logRejection(next);
         }
@@ -134,20 +166,24 @@ public final class StoreConfig<T> implements ConfigView<T> {
   /** Replaces the state; false if another thread has done so since {@code before} was read. */
   @SuppressWarnings("ReferenceEquality")
   private boolean install(
-      ConfigState<T> before, ConfigState<T> next, CompletableFuture<Void> saving) {
+      ConfigState<T> before,
+      ConfigState<T> next,
+      ConfigContent content,
+      CompletableFuture<Void> saving) {
     synchronized (lock) {
       if (known != before || (isLive && next == before)) {
         return false;
       }
       saved = next.rejected().isPresent() ? saving : CompletableFuture.completedFuture(null);
+      knownContent = content;
       known = next;
       isLive = true;
       return true;
     }
   }
 
-  private CompletableFuture<Void> processAndSave(ViewSnapshot snapshot) {
-    process(snapshot);
+  private CompletableFuture<Void> processAndSave() {
+    process();
     return saved;
   }
 
@@ -170,21 +206,21 @@ public final class StoreConfig<T> implements ConfigView<T> {
   private final class Following implements ViewListener {
     @Override
     public void onChanged(ViewUpdate update) {
-      follow(update.after());
+      follow();
     }
 
     @Override
     public void onReady(ViewSnapshot snapshot) {
-      follow(snapshot); // onChanged is not called for empty content
+      follow(); // onChanged is not called for empty content
     }
 
     @Override
     public void onRelisted(ViewSnapshot snapshot) {
-      process(snapshot);
+      process();
     }
 
-    private void follow(ViewSnapshot snapshot) {
-      process(snapshot);
+    private void follow() {
+      process();
       listeners.report(known);
     }
 
@@ -226,12 +262,12 @@ public final class StoreConfig<T> implements ConfigView<T> {
 
   @Override
   public CompletableFuture<Void> ready() {
-    return view.ready().thenCompose(this::processAndSave);
+    return view.ready().thenCompose(reached -> processAndSave());
   }
 
   @Override
   public CompletableFuture<Void> await(Revision revision) {
-    return view.await(revision).thenCompose(this::processAndSave);
+    return view.await(revision).thenCompose(reached -> processAndSave());
   }
 
   @Override

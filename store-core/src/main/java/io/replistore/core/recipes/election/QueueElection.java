@@ -99,6 +99,12 @@ public record QueueElection(String name, SessionSource sessions, RecipeKeys keys
       report(snapshot);
     }
 
+    /** After a repair, an older candidate may appear. */
+    @Override
+    public void onRelisted(ViewSnapshot snapshot) {
+      report(snapshot);
+    }
+
     @Override
     public void onClosed(@Nullable StoreException failure) {
       listener.onClosed(failure);

@@ -40,9 +40,17 @@ final class HeldClaims {
     return held.isEmpty();
   }
 
-  /** Checks all claims against a fresh listing. */
-  List<Runnable> afterReading() {
-    return held.values().stream().filter(this::isMissing).map(this::missing).toList();
+  /**
+   * Checks all claims against a fresh listing.
+   *
+   * @param isRepaired whether the claims are from before a repair, so that none is too recent for
+   *     the listing, whatever its revision
+   */
+  List<Runnable> afterReading(boolean isRepaired) {
+    return held.values().stream()
+        .filter(claim -> isRepaired ? !isListed(claim) : isMissing(claim))
+        .map(this::missing)
+        .toList();
   }
 
   /**
@@ -55,10 +63,13 @@ final class HeldClaims {
   }
 
   private boolean isMissing(StoreClaim claim) {
-    KeyValue there = index.claim(claim.mark());
-    boolean isThere = there != null && there.createRevision().equals(claim.since());
     // A very recent claim may not have reached the index yet.
-    return !isThere && claim.since().isBefore(index.revision());
+    return !isListed(claim) && claim.since().isBefore(index.revision());
+  }
+
+  private boolean isListed(StoreClaim claim) {
+    KeyValue there = index.claim(claim.mark());
+    return there != null && there.createRevision().equals(claim.since());
   }
 
   /** Detects ended claims. A completion removes the item in the same revision. */

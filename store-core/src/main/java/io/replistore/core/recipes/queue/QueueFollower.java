@@ -50,10 +50,14 @@ final class QueueFollower {
   /** A listing that the previous thread had no time to finish. Guarded by {@link #reading}. */
   private @Nullable QueueScan unfinished;
 
+  /** The epoch in which the last listing was started. Guarded by {@link #reading}. */
+  private long scanEpoch;
+
   private final QueueMonitor monitor;
   // Guarded by the monitor, down to "closed"; the watcher is also read without it.
   private int consumers;
   private long reads;
+  private long listedEpoch;
   private boolean isFollowing;
   private volatile @Nullable Watcher watcher;
   private boolean closed;
@@ -234,7 +238,9 @@ final class QueueFollower {
 
   /** Resumes an unfinished listing, or starts a new one. */
   private boolean readOn(RequestTimeouts timing) {
-    QueueScan begun = unfinished;
+    long epoch = storage.sessions().context().epoch().getAsLong();
+    QueueScan begun = epoch == scanEpoch ? unfinished : null;
+    scanEpoch = epoch;
     unfinished = null; // start over after a failure
     try {
       QueueScan current = begun == null ? newScan(newest(timing)) : begun;
@@ -280,11 +286,16 @@ final class QueueFollower {
     Watcher last = watcher;
     monitor.change(
         () -> {
+          boolean isRepaired = listedEpoch != scanEpoch;
+          listedEpoch = scanEpoch;
+          if (isRepaired) {
+            monitor.index().forgetSettled();
+          }
           monitor.index().reset(read, now);
           isFollowing = true;
           watcher = null;
           reads++;
-          return monitor.held().afterReading();
+          return monitor.held().afterReading(isRepaired);
         });
     if (last != null) {
       last.close(); // it may already have ended

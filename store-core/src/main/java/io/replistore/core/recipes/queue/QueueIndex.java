@@ -106,6 +106,12 @@ final class QueueIndex {
     moveTo(now);
   }
 
+  /** Stops hiding items until a revision, because a repair has discarded that revision. */
+  void forgetSettled() {
+    settled.clear();
+    nextSettled.clear();
+  }
+
   /** Whether all known items are taken, but there may be more. */
   boolean isUsedUp() {
     return free.isEmpty() && firstLeftOut != null;

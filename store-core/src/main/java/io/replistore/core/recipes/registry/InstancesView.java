@@ -49,7 +49,7 @@ final class InstancesView implements ServiceView {
   public List<ServiceInstance> instances() {
     ViewSnapshot snapshot = view.snapshot();
     Decoded known = decoded;
-    if (known == null || !known.snapshot().revision().equals(snapshot.revision())) {
+    if (known == null || !known.snapshot().equals(snapshot)) {
       known = new Decoded(snapshot, decode(snapshot, known));
       decoded = known;
     }

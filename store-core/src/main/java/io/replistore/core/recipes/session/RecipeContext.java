@@ -5,6 +5,7 @@ import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * What recipes need besides a store.
@@ -15,6 +16,7 @@ import java.util.concurrent.Executor;
  * @param limits the limits of the store
  * @param ages the ages of the store's revisions
  * @param memory the memory budget of the store
+ * @param epoch increases when a repair begins; revisions of different epochs are not comparable
  */
 public record RecipeContext(
     Executor listeners,
@@ -22,4 +24,5 @@ public record RecipeContext(
     Ticker ticker,
     StoreLimits limits,
     RevisionAges ages,
-    MemoryBudget memory) {}
+    MemoryBudget memory,
+    LongSupplier epoch) {}

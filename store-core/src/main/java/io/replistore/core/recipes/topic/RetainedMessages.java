@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A snapshot of the messages that a topic retains from a given revision on. The keys are held in
@@ -77,6 +79,13 @@ final class RetainedMessages {
   /** The revision at which the messages were listed. */
   Revision at() {
     return at;
+  }
+
+  /** The revision of the newest message before {@code end}, whether retained or removed. */
+  Optional<Revision> newestBefore(Revision end) {
+    return Stream.concat(Stream.of(trimmed), left.stream().map(Position::revision))
+        .filter(revision -> revision.isAfter(Revision.ZERO) && revision.isBefore(end))
+        .max(Comparator.naturalOrder());
   }
 
   boolean isEmpty() {

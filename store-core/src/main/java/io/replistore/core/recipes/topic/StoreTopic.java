@@ -3,6 +3,7 @@ package io.replistore.core.recipes.topic;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.LimitExceededException;
@@ -95,9 +96,9 @@ public final class StoreTopic<T> implements Topic<T> {
   public TopicSubscription subscribe(TopicStart start, TopicListener<T> listener) {
     TopicFeed<T> feed =
         new TopicFeed<>(store, keys, codec, context, Objects.requireNonNull(listener, "listener"));
-    Revision seen = store.status().revision(); // also checks that the store is open
+    StoreStatus unused = store.status(); // checks that the store is open
     if (start instanceof TopicStart.Now) {
-      feed.startAt(seen.next());
+      feed.startNow();
     } else if (start instanceof TopicStart.From from) {
       feed.startAt(from.revision());
     } else if (start instanceof TopicStart.Oldest) {

@@ -25,6 +25,7 @@ import io.replistore.core.threads.ListenerCall;
 import io.replistore.core.threads.Tasks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,17 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
    */
   private boolean wantsAll = true;
 
+  /** The epoch that {@link #next} belongs to. Written by the delivering thread. */
+  private long epoch;
+
+  /** Whether it starts "now", but began during a repair, when that revision was unknown. */
+  private boolean lacksStart;
+
+  private ResumePoint.@Nullable LastMessage last;
+
+  /** A gap that a repair has caused. It is reported once the listing succeeds. */
+  private Optional<TopicGap> unreported = Optional.empty();
+
   /** Whether the last call was made. Written by the thread that delivers. */
   private boolean ended;
 
@@ -72,12 +84,24 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     this.context = context;
     this.listener = listener;
     this.next = Revision.ZERO;
+    this.epoch = context.epoch().getAsLong();
     this.listWatch = new ListWatch(store::watch, keys.messages(), context.ticker(), this);
   }
 
   void startAtOldest() {
     wantsAll = false;
     listWatch.start();
+  }
+
+  void startNow() {
+    try {
+      next = store.kv().get(keys.trimmed(), o -> o.serializable()).revision().next();
+    } catch (UnavailableException e) {
+      lacksStart = true;
+      listWatch.start();
+      return;
+    }
+    startAt(next);
   }
 
   void startAt(Revision revision) {
@@ -149,11 +173,16 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   private void deliverKept(CompletableFuture<WatchOptions> listed) {
     RetainedMessages kept;
     try {
+      if (needsResumePoint()) {
+        resumeAfterRepair();
+      }
       kept = RetainedMessages.find(store, keys, next);
     } catch (CompactedException | UnavailableException e) {
       listAgain(e, listed);
       return;
     }
+    unreported.ifPresent(listener::onGap);
+    unreported = Optional.empty();
     if (kept.isTrimmed() && !kept.trimmed().isBefore(next)) {
       TopicGap gap = new TopicGap(next, kept.trimmed());
       next = kept.trimmed().next();
@@ -165,6 +194,19 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     deliverPiece(kept, listed);
   }
 
+  private boolean needsResumePoint() {
+    return lacksStart || epoch != context.epoch().getAsLong();
+  }
+
+  private void resumeAfterRepair() {
+    long current = context.epoch().getAsLong();
+    ResumePoint point = ResumePoint.find(store, keys, last, lacksStart ? null : next);
+    epoch = current;
+    lacksStart = false;
+    next = point.next();
+    unreported = point.gap();
+  }
+
   private void listAgain(StoreException failure, CompletableFuture<WatchOptions> listed) {
     if (failure instanceof CompactedException) {
       submit(() -> deliverKept(listed)); // no backoff: the member is healthy
@@ -174,6 +216,10 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
   }
 
   private void deliverPiece(RetainedMessages kept, CompletableFuture<WatchOptions> listed) {
+    if (needsResumePoint()) {
+      deliverKept(listed);
+      return;
+    }
     if (kept.isEmpty()) {
       next = kept.at().isBefore(next) ? next : kept.at().next();
       listed.complete(fromNext());
@@ -205,6 +251,8 @@ final class TopicFeed<T> implements TopicSubscription, ListWatch.Handler {
     if (!messages.isEmpty()) {
       listener.onMessages(new TopicBatch<>(messages, covered));
     }
+    KeyValue newest = entries.get(entries.size() - 1);
+    last = new ResumePoint.LastMessage(newest.key(), newest.createRevision());
     next = covered.next();
   }
 

@@ -42,6 +42,7 @@ public final class RangeView implements LiveView {
   private final Object lock = new Object();
   // Guarded by lock, down to "waiters"; the contents are read without it.
   private volatile ViewState contents = ViewState.NONE;
+  private long listedEpoch;
   private final RevisionWaiters waiters;
 
   /** A view that does nothing before {@link #start}; {@code onEnd} is called when it has ended. */
@@ -50,6 +51,7 @@ public final class RangeView implements LiveView {
     this.context = context;
     this.range = range;
     this.onEnd = onEnd;
+    this.listedEpoch = context.epoch().getAsLong();
     RangeLister lister = new RangeLister(context, range, options, this::snapshot);
     ViewUpdater updater = new ViewUpdater(this, lister, options, context.memory());
     this.listWatch = new ListWatch(context::watches, range, context.ticker(), updater);
@@ -62,7 +64,11 @@ public final class RangeView implements LiveView {
   }
 
   void onListed(TreeSnapshot listed) {
-    change(now -> now.listed(listed));
+    change(
+        now -> {
+          listedEpoch = context.epoch().getAsLong();
+          return now.listed(listed);
+        });
     ready.complete(listed);
   }
 
@@ -74,10 +80,17 @@ public final class RangeView implements LiveView {
         return;
       }
       contents = change.apply(contents);
-      notifyWaiters = waiters.reached(contents.snapshot());
+      notifyWaiters = isDiscarded() ? () -> {} : waiters.reached(contents.snapshot());
     }
     notifyWaiters.run();
     listeners.forEach(ViewNotifier::signal);
+  }
+
+  /**
+   * Whether a repair has discarded the data of the snapshot, whose revision then proves nothing.
+   */
+  private boolean isDiscarded() {
+    return listedEpoch != context.epoch().getAsLong();
   }
 
   /** Ends the view, because of {@code failure} if that is not null. Any thread. */
@@ -146,7 +159,7 @@ public final class RangeView implements LiveView {
   public CompletableFuture<ViewSnapshot> await(Revision revision) {
     CompletableFuture<ViewSnapshot> waiter = new CompletableFuture<>();
     synchronized (lock) {
-      if (!contents.snapshot().revision().isBefore(revision)) {
+      if (!contents.snapshot().revision().isBefore(revision) && !isDiscarded()) {
         return CompletableFuture.completedFuture(contents.snapshot());
       }
       if (contents.isClosed()) {

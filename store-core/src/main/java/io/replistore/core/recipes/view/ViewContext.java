@@ -6,6 +6,7 @@ import io.replistore.api.watch.Watches;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * The parts of the store that a view uses.
@@ -18,6 +19,7 @@ import java.util.concurrent.Executor;
  * @param background runs the listings
  * @param ticker schedules retries
  * @param memory limits the size of a view
+ * @param epoch increases when a repair begins; revisions of different epochs are not comparable
  */
 public record ViewContext(
     KeyValueStore reads,
@@ -27,4 +29,5 @@ public record ViewContext(
     Executor callbacks,
     Executor background,
     Ticker ticker,
-    MemoryBudget memory) {}
+    MemoryBudget memory,
+    LongSupplier epoch) {}

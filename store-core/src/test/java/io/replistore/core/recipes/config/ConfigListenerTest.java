@@ -156,7 +156,8 @@ class ConfigListenerTest implements ConfigListener<Limits> {
                 callbacks::add,
                 background::add,
                 ticker,
-                MemoryBudget.onHeap()),
+                MemoryBudget.onHeap(),
+                () -> 0),
             KeyRange.prefix("/config/"),
             ViewOptions.DEFAULT,
             ended -> {});

@@ -48,7 +48,8 @@ class RangeViewRetryTest {
               Runnable::run,
               Runnable::run,
               ticker,
-              MemoryBudget.onHeap()),
+              MemoryBudget.onHeap(),
+              () -> 0),
           KeyRange.prefix("/a/"),
           ViewOptions.DEFAULT,
           ended::add);
@@ -188,7 +189,8 @@ class RangeViewRetryTest {
             Runnable::run,
             background,
             ticker,
-            MemoryBudget.onHeap()),
+            MemoryBudget.onHeap(),
+            () -> 0),
         KeyRange.prefix("/a/"),
         ViewOptions.DEFAULT,
         ended::add);

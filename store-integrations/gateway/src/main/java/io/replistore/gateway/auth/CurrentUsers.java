@@ -3,10 +3,12 @@ package io.replistore.gateway.auth;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.Revision;
 import io.replistore.api.kv.GetResult;
+import io.replistore.api.view.LiveView;
 import io.replistore.gateway.translate.EtcdStatus;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Returns users that are provably up to date. The view of the users lags behind its member, and the
@@ -21,9 +23,10 @@ public final class CurrentUsers {
   private final ScheduledExecutorService timer;
 
   /** The last reading of the state. It spares all requests at that revision another one. */
-  private volatile Reading last = new Reading(0, Revision.ZERO);
+  private volatile @Nullable Reading last;
 
-  private record Reading(long stateRevision, Revision at) {}
+  /** The state at {@code at} was that of {@code users}. */
+  private record Reading(Users users, Revision at) {}
 
   CurrentUsers(
       UserStore users,
@@ -50,11 +53,11 @@ public final class CurrentUsers {
 
   /** With every change up to {@code revision}, which this member has applied. */
   public CompletableFuture<Users> through(Revision revision) {
+    boolean isLive = isLive();
     Users known = users.now();
     Reading read = last;
-    boolean isCurrent =
-        !known.asOf().isBefore(revision)
-            || (read.stateRevision() == known.stateRevision() && !read.at().isBefore(revision));
+    Revision confirmed = read != null && read.users().equals(known) ? read.at() : known.asOf();
+    boolean isCurrent = isLive && !confirmed.isBefore(revision);
     return isCurrent
         ? CompletableFuture.completedFuture(known)
         : direct
@@ -63,12 +66,21 @@ public final class CurrentUsers {
             .thenCompose(this::matching);
   }
 
+  /** A view that is listing again may be from before a repair, with a revision that is too high. */
+  private boolean isLive() {
+    return users.view().state() == LiveView.State.LIVE;
+  }
+
   private CompletableFuture<Users> matching(GetResult state) {
     Revision at = state.header().revision();
     long written = state.find().map(entry -> entry.modRevision().value()).orElse(0L);
-    last = new Reading(written, at);
+    boolean isLive = isLive();
     Users known = users.now();
-    if (known.stateRevision() == written || !known.asOf().isBefore(at)) {
+    if (isLive && !known.asOf().isBefore(at)) {
+      return CompletableFuture.completedFuture(known);
+    }
+    if (known.stateRevision() == written) {
+      last = new Reading(known, at);
       return CompletableFuture.completedFuture(known);
     }
     // The view needs a leader to start, and without auth local reads must work without one.

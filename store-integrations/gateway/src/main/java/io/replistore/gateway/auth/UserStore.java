@@ -55,7 +55,7 @@ public final class UserStore implements AutoCloseable {
     this.watches = store.watch();
     this.store = store.async(executor);
     this.view = watches.view(Users.RANGE);
-    this.newest = new Users(view.snapshot(), AuthState.NEW);
+    this.newest = new Users(view.snapshot());
   }
 
   LiveView view() {
@@ -82,7 +82,7 @@ public final class UserStore implements AutoCloseable {
   private synchronized Users renewed() {
     ViewSnapshot snapshot = view.snapshot();
     if (!newest.isAsNewAs(snapshot)) {
-      newest = new Users(snapshot, newest.state());
+      newest = newest.followedBy(snapshot);
     }
     return newest;
   }

@@ -27,8 +27,15 @@ public final class Users {
   private final long stateRevision;
   private final Revision asOf;
 
+  /** Increases when a repair of the member has replaced the history that {@link #asOf} is from. */
+  private final long epoch;
+
   /** Caches earlier lookups. */
   private final Map<String, Access> access = new ConcurrentHashMap<>();
+
+  Users(ViewSnapshot entries) {
+    this(entries, AuthState.NEW, 0);
+  }
 
   /**
    * The users in {@code entries}.
@@ -36,7 +43,8 @@ public final class Users {
    * @param before the previous state. It is kept if authentication was enabled: no gateway ever
    *     deletes it, so the keys were deleted externally, which must not disable authentication.
    */
-  Users(ViewSnapshot entries, AuthState before) {
+  private Users(ViewSnapshot entries, AuthState before, long epoch) {
+    this.epoch = epoch;
     this.entries = entries;
     this.state =
         entries
@@ -47,16 +55,31 @@ public final class Users {
     this.asOf = entries.revision();
   }
 
-  private Users(ViewSnapshot entries, AuthState state, long stateRevision, Revision asOf) {
-    this.entries = entries;
+  private Users(Users base, AuthState state, long stateRevision, Revision asOf) {
+    this.entries = base.entries;
+    this.epoch = base.epoch;
     this.state = state;
     this.stateRevision = stateRevision;
     this.asOf = asOf;
   }
 
+  /** The users in {@code snapshot}, which the view has reached after these. */
+  Users followedBy(ViewSnapshot snapshot) {
+    boolean isReplaced =
+        snapshot.revision().isBefore(asOf)
+            || (snapshot.revision().equals(asOf)
+                && !snapshot.stream().toList().equals(entries.stream().toList()));
+    return new Users(snapshot, state, isReplaced ? epoch + 1 : epoch);
+  }
+
+  /** Whether these were read before {@code other}. */
+  public boolean isOlderThan(Users other) {
+    return epoch == other.epoch ? asOf.isBefore(other.asOf) : epoch < other.epoch;
+  }
+
   /** With a newer state that disables auth. Only for authorizing: users and roles are outdated. */
   Users disabled(AuthState newer, long writtenAt, Revision readAt) {
-    return new Users(entries, newer, writtenAt, readAt);
+    return new Users(this, newer, writtenAt, readAt);
   }
 
   /** The revision of the store that these users were read at. */
@@ -66,7 +89,7 @@ public final class Users {
 
   /** Whether no auth change lies between this and {@code other}: each one rewrites the state. */
   public boolean isSameAs(Users other) {
-    return stateRevision == other.stateRevision;
+    return stateRevision == other.stateRevision && epoch == other.epoch;
   }
 
   /** Holds in a transaction if no auth change was committed after these users. */
@@ -92,7 +115,8 @@ public final class Users {
 
   /** Always true of a view that is still to read the users for the first time. */
   boolean isAsNewAs(ViewSnapshot snapshot) {
-    return !entries.revision().isBefore(snapshot.revision());
+    // Not by revision: a repair can lower it, or change the content at the same one.
+    return entries.equals(snapshot) || snapshot.revision().equals(Revision.ZERO);
   }
 
   AuthState state() {

@@ -95,8 +95,7 @@ public final class Permit implements AutoCloseable {
 
   private synchronized CompletableFuture<Boolean> apply(Users users) {
     Grant before = grant;
-    Users newest =
-        before != null && users.asOf().isBefore(before.users().asOf()) ? before.users() : users;
+    Users newest = before != null && users.isOlderThan(before.users()) ? before.users() : users;
     Access access =
         before == null
             ? authenticator.access(newest, caller.token(), caller.certificates())
