@@ -48,6 +48,11 @@ class RestoredClusterTest {
     await().until(() -> Instant.now().getEpochSecond() > seconds);
   }
 
+  private static long revisionAt(long epochSecond) {
+    long since2025 = epochSecond - Instant.parse("2025-01-01T00:00:00Z").getEpochSecond();
+    return (1L << 44) + since2025 * 100_000;
+  }
+
   private Header restoreAndPut(String name) {
     try (TcpCluster cluster = cluster(name, 1)) {
       RaftRecovery.restore(cluster.config("a").build(), backup);
@@ -131,11 +136,11 @@ class RestoredClusterTest {
       ReplicatedStore a = cluster.start("a");
       List<WatchSignal> current = new CopyOnWriteArrayList<>();
       List<WatchSignal> resumed = new CopyOnWriteArrayList<>();
-      Revision ofAnEarlierRestore = Revision.of((began - 60) * 1_000_000);
+      Revision ofAnEarlierRestore = Revision.of(revisionAt(began - 60));
       a.watch().watch(KeyRange.all(), o -> o, current::add);
       a.watch().watch(KeyRange.all(), o -> o.from(ofAnEarlierRestore), resumed::add);
       cluster.start("b");
-      await().until(() -> a.status().revision().value() > began * 1_000_000);
+      await().until(() -> a.status().revision().value() > revisionAt(began));
       Revision written = put(a).revision();
 
       RaftRecovery.restore(cluster.config("c").build(), backup);
