@@ -104,8 +104,8 @@ public final class RaftRecovery {
    * <p>The new cluster starts with the member in {@code config} alone. The other members rejoin
    * under their names when they are opened with empty directories.
    *
-   * <p>Another member counts as lost only if it responds without data, or nothing listens at its
-   * address. See also {@link RaftStoreConfig.Builder#forceNewCluster}.
+   * <p>Another member counts as lost only if it responds without data or as damaged, or nothing
+   * listens at its address. See also {@link RaftStoreConfig.Builder#forceNewCluster}.
    *
    * @param config the configuration of the new member; its data directory must be empty, or be
    *     {@code left}, whose old content is then kept in the subdirectory {@code before-recovery}

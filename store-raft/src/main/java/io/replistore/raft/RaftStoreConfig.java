@@ -480,8 +480,8 @@ public final class RaftStoreConfig {
      * Recovers from the permanent loss of a majority when this member is opened, as {@link
      * RaftRecovery#foundAnew(RaftStoreConfig, Path)} does. <b>Writes that only the lost members had
      * are gone.</b> The option is safe to set on all members and to leave set: it is ignored on
-     * other members, once the cluster has recovered or regained its quorum, and while a majority
-     * may have its data.
+     * other members, once the cluster has recovered or regained its quorum, and unless a majority
+     * of the voters responds without data. Opening waits up to 15 s for these responses.
      *
      * @param point {@code member:clusterId:lastIndex}, as the surviving member reports it in its
      *     log and in {@code NoLeaderException}

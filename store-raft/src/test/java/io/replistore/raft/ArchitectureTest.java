@@ -38,7 +38,7 @@ class ArchitectureTest {
           entry("tls", Set.of()),
           entry("transport", Set.of()),
           entry("context", Set.of("wire")),
-          entry("clones", Set.of("context", "wire")),
+          entry("clones", Set.of("context", "bootstrap", "wire")),
           entry("bootstrap", Set.of("context", "wire")),
           entry("propose", Set.of("context", "wire")),
           entry("corruption", Set.of("context", "wire")),

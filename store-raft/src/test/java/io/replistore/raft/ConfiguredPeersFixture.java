@@ -33,7 +33,11 @@ abstract class ConfiguredPeersFixture {
   }
 
   RaftStoreConfig.Builder withPeers(RaftStoreConfig.Builder config) {
-    return config.peers(peer(0), peer(1), peer(2));
+    return leftSet().setOn(config.peers(peer(0), peer(1), peer(2)), root);
+  }
+
+  LeftSetOption leftSet() {
+    return LeftSetOption.NONE;
   }
 
   ReplicatedStore start(int number, UnaryOperator<RaftStoreConfig.Builder> options) {

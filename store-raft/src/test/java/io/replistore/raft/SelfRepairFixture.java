@@ -42,8 +42,12 @@ abstract class SelfRepairFixture {
     cluster.stop("c");
   }
 
+  LeftSetOption leftSet() {
+    return LeftSetOption.NONE;
+  }
+
   ReplicatedStore start(RaftStoreConfig.Builder config) {
-    ReplicatedStore store = RaftStore.open(config.build());
+    ReplicatedStore store = RaftStore.open(leftSet().setOn(config, root).build());
     opened.add(store);
     return store;
   }

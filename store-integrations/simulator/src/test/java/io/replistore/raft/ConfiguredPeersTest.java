@@ -12,13 +12,26 @@ import io.replistore.simulator.Simulated;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An instance that has run alone is restarted with {@code peers}. */
 @Simulated(seeds = 1)
 @Tag("heavy")
+@ParameterizedClass
+@EnumSource(LeftSetOption.class)
 class ConfiguredPeersTest extends ConfiguredPeersFixture {
+  @Parameter LeftSetOption option;
+
+  @Override
+  LeftSetOption leftSet() {
+    return option;
+  }
+
   @Test
   void peersAdded_newInstancesStartBesideTheOldConfiguration_theyWaitAndAreAdded() {
     ReplicatedStore old = startAlone(0);
@@ -49,9 +62,34 @@ class ConfiguredPeersTest extends ConfiguredPeersFixture {
   }
 
   @Test
-  void twoOfThreePeers_writeOnOneOfThem_bootstrapsForIt() {
+  void peersAdded_originalStartsBetweenTheirDecisionAndTheirElection_growsWithTheData() {
+    startAlone(0).close();
+    // A long timeout keeps the first election away.
+    UnaryOperator<RaftStoreConfig.Builder> slow =
+        config -> withPeers(config).electionTimeout(Duration.ofSeconds(2));
+    ReplicatedStore second = start(1, slow);
+    ReplicatedStore third = start(2, slow);
+    await()
+        .during(Duration.ofMillis(10_200))
+        .atMost(Duration.ofSeconds(20))
+        .until(() -> second.cluster().leader().isEmpty());
+
+    start(0, this::withPeers);
+
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> third.cluster().isReady() && voters(third) == 3);
+    awaitData(second, "n0");
+  }
+
+  @Test
+  void twoOfThreePeers_writeOnOneOfThem_bootstrapsForItUnlessForbidden() {
     ReplicatedStore second = start(1, this::withPeers);
     ReplicatedStore third = start(2, this::withPeers);
+    if (option == LeftSetOption.NEVER_FOUNDS) {
+      assertThatThrownBy(() -> second.kv().put("by", "n1")).hasMessageContaining("[n0]");
+      return;
+    }
 
     // Shorter than the wait of a majority without requests.
     second.kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(8)));

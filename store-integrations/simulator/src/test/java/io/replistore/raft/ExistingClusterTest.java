@@ -16,13 +16,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Empty initial members do not bootstrap beside a cluster that none of them belongs to. */
 @Simulated(seeds = 1)
 @Tag("heavy")
+@ParameterizedClass
+@EnumSource(LeftSetOption.class)
 class ExistingClusterTest {
+  @Parameter LeftSetOption option;
   private final List<Integer> ports = TcpCluster.freePorts(3);
   private final List<ReplicatedStore> open = new ArrayList<>();
+
+  private boolean hasCluster;
 
   @TempDir Path root;
 
@@ -47,13 +55,15 @@ class ExistingClusterTest {
             .self("n" + number, address(number))
             .patience(Duration.ofSeconds(1))
             .dataDirectory(root.resolve("directory" + open.size()));
-    ReplicatedStore store = RaftStore.open(options.apply(config).build());
+    RaftStoreConfig.Builder own = options.apply(config);
+    ReplicatedStore store = RaftStore.open((hasCluster ? option.setOn(own, root) : own).build());
     open.add(store);
     return store;
   }
 
-  private static void awaitPut(ReplicatedStore store) {
+  private void awaitPut(ReplicatedStore store) {
     await().ignoreExceptions().until(() -> store.kv().put("owner", "old") != null);
+    hasCluster = true;
   }
 
   private static void assertJoins(ReplicatedStore store) {
@@ -113,6 +123,7 @@ class ExistingClusterTest {
   void secondClusterAtADiscoveredAddress_raisesAnAlarmUntilItStops() {
     ReplicatedStore other = start(1, config -> config);
     awaitPut(other);
+    hasCluster = false;
     ReplicatedStore first = start(0, config -> config);
     awaitPut(first);
     await().ignoreExceptions().until(() -> first.cluster().membership().holdArranging() != null);

@@ -36,11 +36,25 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Member c has damaged data, and replaces it without an operator. */
 @Simulated(seeds = 1)
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(LeftSetOption.class)
 class SelfRepairTest extends SelfRepairFixture {
+  @Parameter LeftSetOption option;
+
+  @Override
+  LeftSetOption leftSet() {
+    return option;
+  }
+
   @Test
   void leaderReadsDamagedData_repairsItselfBehindTheSameHandles() throws IOException {
     open(o -> o);
@@ -98,6 +112,18 @@ class SelfRepairTest extends SelfRepairFixture {
         values.add("gap");
       }
     };
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"garbage", "a repair is moving this member's files\n"})
+  void identityIsUnreadableOrARepairWasKilled_repairsItself(String identity) throws IOException {
+    open(o -> o);
+    Files.writeString(largest("IDENTITY"), identity);
+
+    ReplicatedStore store = start(cluster.config("c"));
+
+    awaitRepaired(store);
+    assertEqualHashes(store);
   }
 
   @Test

@@ -1,9 +1,12 @@
 package io.replistore.raft.internal;
 
+import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.members.Incarnation;
+import io.replistore.core.threads.Tasks;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.BackupStage;
 import io.replistore.raft.internal.bootstrap.Bootstrap;
@@ -20,13 +23,17 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Derives the bootstrap rules of a member from its configuration, and carries out the decision. */
+/**
+ * Derives the bootstrap rules of a member from its configuration, and carries out the decisions.
+ */
 final class BootstrapAssembly implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BootstrapAssembly.class);
 
@@ -50,8 +57,13 @@ final class BootstrapAssembly implements AutoCloseable {
   private final MemberDisk disk;
   private final PeerIdentities others;
   private final HeaderProbe probe;
-  private final Optional<StagedRestore> restore;
+  private final StoreThreads threads;
+  private final Optional<BackupTarget> backups;
   private volatile @Nullable Bootstrap undecided;
+
+  // Guarded by this.
+  private @Nullable StagedRestore staged;
+  private boolean isClosed;
 
   BootstrapAssembly(
       MemberContext context,
@@ -65,14 +77,8 @@ final class BootstrapAssembly implements AutoCloseable {
     this.disk = disk;
     this.others = others;
     this.probe = probe;
-    restore =
-        config
-            .restoreFrom()
-            .filter(target -> disk.base() == 0)
-            .map(
-                target ->
-                    new StagedRestore(
-                        config, target, directory(disk), threads.events(), threads.callbacks()));
+    this.threads = threads;
+    backups = config.restoreFrom().filter(target -> disk.base() == 0);
   }
 
   private static DirectoryDisk directory(MemberDisk disk) {
@@ -89,7 +95,7 @@ final class BootstrapAssembly implements AutoCloseable {
         rule() == Rule.ALONE
             && LOOPBACK.matcher(config.selfAddress()).matches()
             && config.discovery().isEmpty()
-            && restore.isEmpty();
+            && backups.isEmpty();
     if (isIsolated) {
       logStart(new Bootstrap.Start(Incarnation.FIRST, true, false, "it is alone on this machine"));
     }
@@ -97,13 +103,14 @@ final class BootstrapAssembly implements AutoCloseable {
   }
 
   /**
-   * Collects the evidence for the decision.
+   * Prepares the decision, before the member has an incarnation. The caller starts or resumes it.
    *
    * @param listens false if the caller knows that no cluster exists
-   * @param startNode called once the member's incarnation is set
-   * @param onFailure called instead if the decision cannot be recorded
+   * @param executor starts and stops {@code node}, which blocks
+   * @param onFailure called if a decision cannot be carried out
    */
-  void decide(boolean listens, Runnable startNode, Consumer<StoreException> onFailure) {
+  Bootstrap prepare(
+      boolean listens, NodeStart node, Executor executor, Consumer<StoreException> onFailure) {
     Rule rule = rule();
     boolean probes = config.discovery().isPresent() && rule != Rule.JOIN && rule != Rule.NEVER;
     Bootstrap.Settings settings =
@@ -112,14 +119,40 @@ final class BootstrapAssembly implements AutoCloseable {
             disk.base(),
             listeningPeriod(rule, listens),
             probes ? Optional.of(probe) : Optional.empty(),
-            restore.map(BackupStage.class::cast));
-    Bootstrap bootstrap =
-        new Bootstrap(
-            members, context.timing(), settings, start -> begin(start, startNode, onFailure));
+            backups.map(target -> stageOf(target, directory(disk))));
+    return new Bootstrap(
+        members, context.timing(), settings, new Decisions(node, executor, onFailure));
+  }
+
+  /** Passes the peers' responses and the application's requests to {@code bootstrap}. */
+  void connect(Bootstrap bootstrap) {
     undecided = bootstrap;
     others.notifyListener(bootstrap);
     context.leadership().onRequestWithoutLeader(bootstrap::onRequest);
-    bootstrap.start();
+  }
+
+  private BackupStage stageOf(BackupTarget target, DirectoryDisk directory) {
+    return () -> staged(target, directory).prepare();
+  }
+
+  private synchronized StagedRestore staged(BackupTarget target, DirectoryDisk directory) {
+    if (isClosed) {
+      throw new StoreClosedException();
+    }
+    if (staged == null) {
+      staged = new StagedRestore(config, target, directory, threads.events(), threads.callbacks());
+    }
+    return staged;
+  }
+
+  /** Makes the prepared backup the member's data if {@code isUsed}, or else discards it. */
+  private synchronized void endStaging(boolean isUsed) {
+    try (StagedRestore prepared = staged) {
+      staged = null;
+      if (isUsed) {
+        Optional.ofNullable(prepared).orElseThrow(StoreClosedException::new).commit();
+      }
+    }
   }
 
   /** Restoring a backup overrides {@code neverFounds}, which only forbids an empty cluster. */
@@ -128,7 +161,7 @@ final class BootstrapAssembly implements AutoCloseable {
       return Rule.JOIN;
     }
     boolean isBackupRequired = config.neverFounds() && disk.base() == 0;
-    if (isBackupRequired && restore.isEmpty()) {
+    if (isBackupRequired && backups.isEmpty()) {
       return Rule.NEVER;
     }
     if (members.isAlone()) {
@@ -152,27 +185,77 @@ final class BootstrapAssembly implements AutoCloseable {
     }
     Duration period = Collections.max(List.of(polls, BootstrapPolicy.LISTENING_MIN));
     // The name of a pod does not resolve while the pod is gone.
-    boolean mayBeCached = config.voters().isPresent() && !NOT_IN_DNS.matcher(address).matches();
+    boolean mayBeCached =
+        (config.voters().isPresent() || backups.isPresent())
+            && !NOT_IN_DNS.matcher(address).matches();
     return mayBeCached ? period.plus(NEGATIVE_DNS_TTL) : period;
   }
 
-  private void begin(
-      Bootstrap.Start start, Runnable startNode, Consumer<StoreException> onFailure) {
-    try {
-      if (start.usesStagedBackup()) {
-        restore.orElseThrow().commit();
-      }
-      disk.recordIncarnation(start.incarnation());
-    } catch (StoreException e) {
-      onFailure.accept(e);
-      return;
-    } finally {
-      close();
+  /** Starts and stops the Raft node, in the order of the decisions. */
+  private final class Decisions implements Bootstrap.Node {
+    private final NodeStart node;
+    private final Executor executor;
+    private final Consumer<StoreException> onFailure;
+
+    /** The last start. Guarded by the {@link Bootstrap}. */
+    private CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
+
+    Decisions(NodeStart node, Executor executor, Consumer<StoreException> onFailure) {
+      this.node = node;
+      this.executor = task -> Tasks.executeOrRun(executor, task);
+      this.onFailure = onFailure;
     }
-    members.begin(start.incarnation());
-    others.notifyListener(null);
-    logStart(start);
-    startNode.run();
+
+    @Override
+    public void start(Bootstrap.Start start) {
+      try {
+        endStaging(start.usesStagedBackup());
+        disk.noteIncarnation(start.incarnation());
+      } catch (StoreException e) {
+        onFailure.accept(e);
+        return;
+      }
+      members.begin(start.incarnation());
+      logStart(start);
+      started = CompletableFuture.runAsync(() -> node.runLater(onFailure), executor);
+    }
+
+    @Override
+    public boolean hasEntries() {
+      return others.guard().hasEntries();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> withdraw() {
+      return started.thenApplyAsync(done -> stopIfEmpty(), executor);
+    }
+
+    private boolean stopIfEmpty() {
+      if (hasEntries() || !node.stop()) {
+        return false;
+      }
+      if (hasEntries()) {
+        node.runLater(onFailure);
+        return false;
+      }
+      try {
+        others.guard().onWithdrawn();
+      } catch (StoreException e) {
+        onFailure.accept(e);
+        return false;
+      }
+      members.withdraw();
+      log.info(
+          "member has no log entry and its peers have changed; deciding again whether to bootstrap store={} member={}",
+          members.cluster(),
+          members.self());
+      return true;
+    }
+
+    @Override
+    public void onFinal() {
+      others.notifyListener(null);
+    }
   }
 
   /** An unintended bootstrap has no other symptom: the new cluster is healthy. */
@@ -213,7 +296,8 @@ final class BootstrapAssembly implements AutoCloseable {
 
   /** Discards a backup that was prepared but not used. */
   @Override
-  public void close() {
-    restore.ifPresent(StagedRestore::close);
+  public synchronized void close() {
+    isClosed = true;
+    endStaging(false);
   }
 }

@@ -12,7 +12,9 @@ import io.replistore.core.threads.Tasks;
 import io.replistore.core.util.Closer;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.apply.RaftStateMachine;
+import io.replistore.raft.internal.bootstrap.Bootstrap;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.MissingQuorum;
 import io.replistore.raft.internal.bootstrap.PeerIdentities;
 import io.replistore.raft.internal.bootstrap.RestoredMembers;
 import io.replistore.raft.internal.clones.CloneCheck;
@@ -63,6 +65,7 @@ final class MemberAssembly implements AutoCloseable {
   private final PauseGate gate;
   private final Members members;
   private final LeaderTracker leadership;
+  private final AdaptiveElectionTimeout electionTimeout;
   private final MemberDisk disk;
   private final RaftThreads threads;
   private final LocalState state;
@@ -114,6 +117,7 @@ final class MemberAssembly implements AutoCloseable {
     state = base.state();
     threads = base.threads();
     leadership = new LeaderTracker(config.self());
+    electionTimeout = new AdaptiveElectionTimeout(threads.ticker(), config.electionTimeout());
     try {
       LeaseClockSwitch leaseClock = new LeaseClockSwitch(threads.ticker(), config);
       base.leases().accept(leaseClock.listener());
@@ -232,6 +236,7 @@ final class MemberAssembly implements AutoCloseable {
         new NodeStart(
             () -> startNode(connections),
             started -> connect(connections, started),
+            started -> withdraw(connections, started),
             started -> end(connections, started));
     closer.add(nodeStart::close);
     closer.add(this::leave);
@@ -267,40 +272,69 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   private void startOrDecide(int onDisk, NodeStart nodeStart, boolean listens) {
-    int incarnation = onDisk;
-    if (incarnation == 0 && disk.base() != 0 && !members.table().isEmpty()) {
+    if (onDisk == 0 && disk.base() != 0 && !members.table().isEmpty()) {
       RestoredMembers.check(members.table(), config.peers().keySet());
     }
-    if (incarnation == 0 && bootstrap.beginsAtOnce()) {
-      incarnation = Incarnation.FIRST;
+    if (hasData() || (onDisk == 0 && bootstrap.beginsAtOnce())) {
+      startAs(Math.max(onDisk, Incarnation.FIRST), nodeStart);
+      return;
     }
-    if (incarnation == 0) {
-      bootstrap.decide(
-          listens,
-          () -> Tasks.executeOrRun(threads.calls(), () -> nodeStart.runLater(state::fail)),
-          state::fail);
-    } else {
-      members.begin(incarnation);
-      try {
-        nodeStart.run();
-      } catch (CorruptionException e) {
-        state.fail(e);
-      }
+    Bootstrap decision = bootstrap.prepare(listens, nodeStart, threads.calls(), state::fail);
+    if (onDisk == 0) {
+      bootstrap.connect(decision);
+      decision.start();
+    } else if (startAs(onDisk, nodeStart)) {
+      // Only the node can find out whether the log is empty.
+      decision.resume(onDisk);
+      bootstrap.connect(decision);
+    }
+  }
+
+  /** Returns whether the node has started. */
+  private boolean startAs(int incarnation, NodeStart nodeStart) {
+    members.begin(incarnation);
+    try {
+      nodeStart.run();
+      return true;
+    } catch (CorruptionException e) {
+      state.fail(e);
+      return false;
     }
   }
 
   private Optional<String> reasonWithoutLeader() {
     return others
         .foreignPeers()
+        .map(this::withOwnData)
         .or(context.calls()::rejection)
         .or(bootstrap::reason)
-        .or(others::lostMajority);
+        .or(() -> MissingQuorum.explain(members, others, isDamaged()))
+        .or(electionTimeout::slowness);
+  }
+
+  /** A person who chooses between two clusters needs to know what this member holds. */
+  private String withOwnData(String conflict) {
+    return isDamaged()
+        ? conflict
+        : conflict
+            + ". This member has revision "
+            + state.store().revision()
+            + " in "
+            + config.dataDirectory();
+  }
+
+  private boolean isDamaged() {
+    return state.serving().failure() instanceof CorruptionException;
+  }
+
+  /** Whether the state or a snapshot has more than the cluster's initial state. */
+  private boolean hasData() {
+    long base = disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
+    return state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
   }
 
   private int incarnationOnDisk() {
-    long base = disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
-    boolean hasData = state.machine().appliedIndex() > base || disk.newestSnapshotIndex() > base;
-    return hasData ? Math.max(disk.incarnation(), Incarnation.FIRST) : disk.incarnation();
+    return hasData() ? Math.max(disk.incarnation(), Incarnation.FIRST) : disk.incarnation();
   }
 
   /** See {@link LeaderTracker#needLeaderWithin}. */
@@ -324,8 +358,7 @@ final class MemberAssembly implements AutoCloseable {
   }
 
   private JRaftNode startNode(MemberConnections connections) {
-    AdaptiveElectionTimeout electionTimeout =
-        new AdaptiveElectionTimeout(threads.ticker(), config.electionTimeout());
+
     RaftRpcClient client = connections.client(electionTimeout);
     client.reportTimes(state.timings());
     GuardedNode created = requests.newNode(electionTimeout);
@@ -342,6 +375,15 @@ final class MemberAssembly implements AutoCloseable {
       StoreException cause = state.serving().failure();
       throw cause == null ? e : cause;
     }
+  }
+
+  /** Stops a node that has no log entry, and leaves the rest of the member ready for another. */
+  private void withdraw(MemberConnections connections, JRaftNode started) {
+    connections.disconnect();
+    requests.connect(null);
+    node.onWithdrawn();
+    started.close();
+    snapshots.counts().onStopped();
   }
 
   /** Rejects peers first, because a request fails in a node that is partly shut down. */

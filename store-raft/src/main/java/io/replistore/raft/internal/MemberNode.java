@@ -39,6 +39,11 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     whenStarted.complete(node);
   }
 
+  /** The node has stopped without a log entry, and another may follow. */
+  void onWithdrawn() {
+    started = null;
+  }
+
   /** Completes when the node has started, which requires the bootstrap decision. */
   CompletableFuture<JRaftNode> whenStarted() {
     return whenStarted;

@@ -6,10 +6,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Starts a member's Raft node: on open, or later if the bootstrap decision is still pending. */
+/** Starts a member's Raft node: on open, or after each bootstrap decision. */
 final class NodeStart implements AutoCloseable {
   private final Supplier<JRaftNode> start;
   private final Consumer<JRaftNode> onStarted;
+  private final Consumer<JRaftNode> stop;
   private final Consumer<JRaftNode> end;
 
   // Guarded by this.
@@ -21,9 +22,15 @@ final class NodeStart implements AutoCloseable {
    *
    * @param start starts the node
    * @param onStarted wires the node to the other components
-   * @param end stops the node
+   * @param stop stops the node, so that another one can start
+   * @param end stops the node for good
    */
-  NodeStart(Supplier<JRaftNode> start, Consumer<JRaftNode> onStarted, Consumer<JRaftNode> end) {
+  NodeStart(
+      Supplier<JRaftNode> start,
+      Consumer<JRaftNode> onStarted,
+      Consumer<JRaftNode> stop,
+      Consumer<JRaftNode> end) {
+    this.stop = stop;
     this.start = start;
     this.onStarted = onStarted;
     this.end = end;
@@ -49,6 +56,21 @@ final class NodeStart implements AutoCloseable {
     } catch (StoreException e) {
       onFailure.accept(e);
     }
+  }
+
+  /**
+   * Stops the node so that {@link #run} can start another. Blocks.
+   *
+   * @return whether it was running
+   */
+  synchronized boolean stop() {
+    JRaftNode running = started;
+    if (closed || running == null) {
+      return false;
+    }
+    started = null;
+    stop.accept(running);
+    return true;
   }
 
   /** Stops the node if it has started; returns when its files are closed. */

@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The components that execute application requests: writes, linearizable reads and lease requests.
@@ -178,8 +179,8 @@ final class RequestServices implements Proposer, ReadBarrier, LeaseAuthority {
         members.cluster(), PeerIds.of(members, members.self()), guard, readLease, electionTimeout);
   }
 
-  /** Routes requests to {@code node} from now on. */
-  void connect(JRaftNode node) {
+  /** Routes requests to {@code node} from now on; with null, they wait for another. */
+  void connect(@Nullable JRaftNode node) {
     port.connect(node);
   }
 

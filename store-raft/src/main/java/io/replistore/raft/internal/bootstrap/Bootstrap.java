@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberEntry;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A peer that learns that this member has no data reports in the same exchange whether it has
  * any itself. So no member is too late to bootstrap with the members that counted on it.
+ *
+ * <p>It keeps collecting evidence after a decision, until it holds a log entry. If the evidence
+ * contradicts the decision, it stops its Raft node and decides again.
  */
 public final class Bootstrap {
   private static final Duration BACKUP_RETRY = Duration.ofSeconds(5);
@@ -41,11 +45,16 @@ public final class Bootstrap {
   /** Stands for the sender of a request that carries no member name. */
   private static final String UNNAMED = "another instance";
 
+  /** This member, to which no cluster is a foreign one yet. */
+  private static final MessageHeader NO_CLUSTER = new MessageHeader(ClusterId.NONE, false, 0, 0);
+
   private final Members members;
   private final MemberClock timing;
   private final Settings settings;
-  private final Consumer<Start> onDecided;
-  private final long openedNanos;
+  private final Node node;
+
+  /** The other initial members, by name. */
+  private final List<String> founders;
 
   // Guarded by this.
   private final Map<String, PeerRecord> byName = new HashMap<>();
@@ -55,9 +64,41 @@ public final class Bootstrap {
   private boolean isReadingBackup;
   private Optional<String> backupFailure = Optional.empty();
   private Duration neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
-  private boolean isDecided;
+  private Phase phase = Phase.UNDECIDED;
+  private long undecidedNanos;
+
+  /** Counts the decisions, so that a backup that was read before one is not used after it. */
+  private int decisions;
 
   private volatile Status status;
+
+  private enum Phase {
+    UNDECIDED,
+    BOOTSTRAPPING,
+    JOINING,
+    /** The Raft node is being stopped. */
+    WITHDRAWING,
+    /** The decision can no longer change. */
+    FINAL
+  }
+
+  /** The Raft node that carries out the decisions. No method throws. */
+  public interface Node {
+    void start(Start start);
+
+    /** Whether the log has an entry. Does not block. */
+    boolean hasEntries();
+
+    /**
+     * Stops the node in the background, unless it gets a log entry first.
+     *
+     * @return whether it has stopped without one
+     */
+    CompletableFuture<Boolean> withdraw();
+
+    /** Called once the decision is final; nothing more needs to be reported. */
+    void onFinal();
+  }
 
   /**
    * The fixed inputs of the decision.
@@ -86,31 +127,49 @@ public final class Bootstrap {
   public record Start(
       int incarnation, boolean isBootstrap, boolean usesStagedBackup, String reason) {}
 
-  /**
-   * Starts undecided.
-   *
-   * @param onDecided called once; must not throw
-   */
-  public Bootstrap(
-      Members members, MemberClock timing, Settings settings, Consumer<Start> onDecided) {
+  /** Starts undecided. {@code members} must not have an incarnation yet. */
+  public Bootstrap(Members members, MemberClock timing, Settings settings, Node node) {
     this.members = members;
     this.timing = timing;
     this.settings = settings;
-    this.onDecided = onDecided;
-    openedNanos = timing.ticker().nanos();
-    Seed unrestored = settings.backup().isPresent() ? Seed.PENDING : Seed.EMPTY;
-    seed = settings.base() == 0 ? unrestored : Seed.RESTORED;
+    this.node = node;
+    founders =
+        members.founders().stream()
+            .map(MemberEntry::id)
+            .filter(id -> !id.equals(members.self()))
+            .map(MemberId::name)
+            .toList();
+    undecidedNanos = timing.ticker().nanos();
+    seed = settings.base() == 0 ? unrestored() : Seed.RESTORED;
     status = new Status(settings.base(), false, true);
   }
 
+  private Seed unrestored() {
+    return settings.backup().isPresent() ? Seed.PENDING : Seed.EMPTY;
+  }
+
   /** Starts the timers and the probes. */
-  public void start() {
+  public synchronized void start() {
+    beginWaiting();
+    settings.discovery().ifPresent(this::probeDiscovered);
+  }
+
+  /**
+   * Like {@link #start}, for a member whose Raft node runs as {@code incarnation} because it had
+   * already voted or been contacted before it was opened.
+   */
+  public synchronized void resume(int incarnation) {
+    phase = incarnation == Incarnation.FIRST ? Phase.BOOTSTRAPPING : Phase.JOINING;
+    evaluate();
+    settings.discovery().ifPresent(this::probeDiscovered);
+  }
+
+  private void beginWaiting() {
     evaluate();
     evaluateAfter(settings.listeningPeriod());
     evaluateAfter(BootstrapPolicy.WAIT_MIN);
     evaluateAfter(BootstrapPolicy.MAJORITY_WAIT);
     evaluateAfter(BootstrapPolicy.DISCOVERY_WAIT);
-    settings.discovery().ifPresent(this::probeDiscovered);
   }
 
   private void after(Duration delay, Runnable task) {
@@ -122,7 +181,7 @@ public final class Bootstrap {
   }
 
   private Duration waited() {
-    return Duration.ofNanos(timing.ticker().nanos() - openedNanos);
+    return Duration.ofNanos(timing.ticker().nanos() - undecidedNanos);
   }
 
   /** Does not block. */
@@ -135,21 +194,31 @@ public final class Bootstrap {
     Duration waited = waited();
     Duration due =
         Collections.max(List.of(BootstrapPolicy.LISTENING_MIN, waited.plus(timeout.dividedBy(2))));
-    if (!isDecided && due.compareTo(neededAfter) < 0) {
+    if (phase == Phase.UNDECIDED && due.compareTo(neededAfter) < 0) {
       neededAfter = due;
       evaluateAfter(due.minus(waited));
     }
   }
 
-  synchronized void onHeader(MemberId id, MessageHeader header) {
-    recordOf(byName, id.name()).onHeader(header);
+  synchronized void onHeader(MemberId id, MessageHeader header, Optional<MemberReport> report) {
+    recordOf(byName, id.name()).onHeader(header, stateOf(header, report));
+    // Only an instance with a name can report later that it has lost the data.
+    if (byName.containsKey(UNNAMED) && recordOf(byName, UNNAMED).isInCluster(header.clusterId())) {
+      byName.remove(UNNAMED);
+    }
     evaluate();
   }
 
   /** Called with the header of any request from a member of a cluster. */
   synchronized void onClusterRequest(MessageHeader header) {
-    recordOf(byName, UNNAMED).onHeader(header);
-    evaluate();
+    if (phase == Phase.UNDECIDED) {
+      recordOf(byName, UNNAMED).onHeader(header, stateOf(header, Optional.empty()));
+      evaluate();
+    }
+  }
+
+  private static PeerState stateOf(MessageHeader header, Optional<MemberReport> report) {
+    return PeerState.of(NO_CLUSTER, header, report);
   }
 
   /** Called when a member turns out to run an older release. */
@@ -175,9 +244,9 @@ public final class Bootstrap {
             .toList();
   }
 
-  /** Repeats until the decision, because a member with data may start at any time. */
+  /** Repeats until the decision is final, because a member with data may start at any time. */
   private synchronized void probeDiscovered(HeaderProbe probe) {
-    if (isDecided) {
+    if (phase == Phase.FINAL) {
       return;
     }
     after(HeaderProbe.INTERVAL, () -> probeDiscovered(probe));
@@ -200,15 +269,17 @@ public final class Bootstrap {
     if (error != null) {
       peer.onSilence();
     } else {
-      header.ifPresentOrElse(peer::onHeader, peer::onOlderRelease);
+      header.ifPresentOrElse(
+          found -> peer.onHeader(found, stateOf(found, Optional.empty())), peer::onOlderRelease);
     }
     evaluate();
   }
 
-  private Map<String, PeerState> states(Map<String, PeerRecord> records, Collection<String> keys) {
-    Map<String, PeerState> states = new HashMap<>();
+  private Map<String, BootstrapReport> states(
+      Map<String, PeerRecord> records, Collection<String> keys) {
+    Map<String, BootstrapReport> states = new HashMap<>();
     for (String key : keys) {
-      states.put(key, recordOf(records, key).state(status.base(), seed == Seed.RESTORED));
+      states.put(key, recordOf(records, key).report(status.base(), seed == Seed.RESTORED));
     }
     return states;
   }
@@ -218,12 +289,7 @@ public final class Bootstrap {
   }
 
   private Observation observation() {
-    List<String> founders =
-        members.founders().stream()
-            .map(MemberEntry::id)
-            .filter(id -> !id.equals(members.self()))
-            .map(MemberId::name)
-            .toList();
+
     List<String> callers = byName.keySet().stream().filter(n -> !founders.contains(n)).toList();
     // Read first: a result that arrives in between must not look like one without addresses.
     boolean isPending = settings.discovery().isPresent() && !members.addresses().hasDiscovered();
@@ -241,17 +307,49 @@ public final class Bootstrap {
   }
 
   private synchronized void evaluate() {
-    if (!isDecided) {
-      Observation now = observation();
-      status = new Status(status.base(), needsLeader(), BootstrapPolicy.isPreparing(now));
-      apply(BootstrapPolicy.decide(now));
+    switch (phase) {
+      case UNDECIDED -> {
+        Observation now = observation();
+        status = new Status(status.base(), needsLeader(), BootstrapPolicy.isPreparing(now));
+        apply(BootstrapPolicy.decide(now));
+      }
+      case BOOTSTRAPPING ->
+          review(byName.values().stream().anyMatch(PeerRecord::hasEarlierCluster));
+      case JOINING -> review(BootstrapPolicy.isJoinPointless(observation()));
+      case WITHDRAWING, FINAL -> {}
     }
+  }
+
+  private void review(boolean isContradicted) {
+    if (node.hasEntries()) {
+      finish();
+    } else if (isContradicted) {
+      phase = Phase.WITHDRAWING;
+      Retries.begin(node::withdraw, (isEmpty, error) -> onWithdrawn(error == null && isEmpty));
+    }
+  }
+
+  private synchronized void onWithdrawn(boolean isEmpty) {
+    if (!isEmpty) {
+      finish();
+      return;
+    }
+    phase = Phase.UNDECIDED;
+    undecidedNanos = timing.ticker().nanos();
+    neededAfter = BootstrapPolicy.DISCOVERY_WAIT;
+    beginWaiting();
+  }
+
+  private void finish() {
+    phase = Phase.FINAL;
+    node.onFinal();
   }
 
   /** Decides without peers, because this member is isolated from them. */
   public synchronized void beginAlone() {
-    if (!isDecided && settings.backup().isEmpty()) {
+    if (phase == Phase.UNDECIDED && settings.backup().isEmpty()) {
       apply(new Decision(Action.BOOTSTRAP, "this member is isolated"));
+      finish();
     }
   }
 
@@ -270,27 +368,43 @@ public final class Bootstrap {
           members.join(); // It would otherwise be a quorum by itself.
         }
         begin(new Start(Incarnation.FIRST, false, false, decision.reason()));
+        finish();
       }
     }
   }
 
   private void begin(Start start) {
-    isDecided = true;
-    onDecided.accept(start);
+    phase = start.isBootstrap() ? Phase.BOOTSTRAPPING : Phase.JOINING;
+    decisions++;
+    isReadingBackup = false;
+    backupFailure = Optional.empty();
+    // A staged backup is now either this member's data or discarded.
+    boolean isRestored = seed == Seed.RESTORED || start.usesStagedBackup();
+    seed = isRestored ? Seed.RESTORED : unrestored();
+    node.start(start);
+    status = new Status(isRestored ? status.base() : 0, false, true);
   }
 
   private void readBackup() {
     if (!isReadingBackup) {
       isReadingBackup = true;
-      Retries.begin(settings.backup().orElseThrow()::prepare, this::onBackupRead);
+      int before = decisions;
+      Retries.<Long>begin(
+          settings.backup().orElseThrow()::prepare,
+          (base, error) -> onBackupRead(before, base, error));
     }
   }
 
   /** The result is final, because the other initial members may bootstrap on the strength of it. */
-  private synchronized void onBackupRead(Long base, @Nullable Throwable error) {
+  private synchronized void onBackupRead(
+      int decisionsBefore, Long base, @Nullable Throwable error) {
+    if (decisionsBefore != decisions) {
+      return;
+    }
+
     if (error != null) {
       backupFailure = Optional.of(StoreException.describe(Futures.cause(error)));
-      after(BACKUP_RETRY, this::retryBackup);
+      after(BACKUP_RETRY, () -> retryBackup(decisionsBefore));
       return;
     }
     seed = base == 0 ? Seed.EMPTY : Seed.STAGED;
@@ -298,14 +412,16 @@ public final class Bootstrap {
     evaluate();
   }
 
-  private synchronized void retryBackup() {
-    isReadingBackup = false;
-    evaluate();
+  private synchronized void retryBackup(int decisionsBefore) {
+    if (decisionsBefore == decisions) {
+      isReadingBackup = false;
+      evaluate();
+    }
   }
 
   /** A human-readable reason why this member is not participating yet; empty if it is. */
   public synchronized Optional<String> reason() {
-    if (isDecided) {
+    if (phase != Phase.UNDECIDED) {
       return Optional.empty();
     }
     Decision decision = BootstrapPolicy.decide(observation());

@@ -1,14 +1,15 @@
 package io.replistore.raft.internal.bootstrap;
 
-import static io.replistore.raft.internal.bootstrap.PeerState.IN_CLUSTER;
-import static io.replistore.raft.internal.bootstrap.PeerState.NOT_RESTORED;
-import static io.replistore.raft.internal.bootstrap.PeerState.OLDER_RELEASE;
-import static io.replistore.raft.internal.bootstrap.PeerState.OTHER_BACKUP;
-import static io.replistore.raft.internal.bootstrap.PeerState.PREPARING;
-import static io.replistore.raft.internal.bootstrap.PeerState.READY;
-import static io.replistore.raft.internal.bootstrap.PeerState.UNCOMMITTED;
-import static io.replistore.raft.internal.bootstrap.PeerState.UNKNOWN;
-import static io.replistore.raft.internal.bootstrap.PeerState.UNREACHABLE;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.IN_CLUSTER;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.NOT_RESTORED;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.OLDER_RELEASE;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.OTHER_BACKUP;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.PREPARING;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.READY;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.UNCOMMITTED;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.UNKNOWN;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.UNREACHABLE;
+import static io.replistore.raft.internal.bootstrap.BootstrapReport.WAITING;
 
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * situation                                                         decision
- * any instance is in a cluster                                      JOIN
+ * any instance has the data of a cluster                            JOIN
  * an initial member or a caller runs 0.1.0 or has its data          START_AS_OLDER_RELEASE
  * an initial member is missing, unless a majority is enough         WAIT
  * rule JOIN or NEVER                                                WAIT
@@ -43,6 +44,8 @@ import java.util.stream.Stream;
  * has all the data, as when one instance grows to three. A majority therefore bootstraps as late as
  * it can: when a request on one of its members would otherwise time out, or after {@link
  * #MAJORITY_WAIT}. Until then it has no log and has served nothing, so it can still join.
+ *
+ * <p>No decision is final before the member holds a log entry; see {@link #isJoinPointless}.
  */
 public final class BootstrapPolicy {
   /** The shortest listening period, to which a pending request reduces a longer one. */
@@ -94,9 +97,9 @@ public final class BootstrapPolicy {
    * @param isDiscoveryPending whether discovery is configured and has not succeeded yet
    */
   record Peers(
-      Map<String, PeerState> founders,
-      Map<String, PeerState> callers,
-      Map<String, PeerState> discovered,
+      Map<String, BootstrapReport> founders,
+      Map<String, BootstrapReport> callers,
+      Map<String, BootstrapReport> discovered,
       boolean isDiscoveryPending) {}
 
   /**
@@ -164,13 +167,32 @@ public final class BootstrapPolicy {
           Action.WAIT,
           "this member has no data and is waiting for "
               + preparing
-              + " to finish looking for an existing cluster or a backup");
+              + " to finish looking for an existing cluster or a backup; if this persists, their logs have the reason");
     }
     return new Decision(
         Action.BOOTSTRAP,
         missing.isEmpty()
             ? "no reachable instance knows of a cluster"
             : "a majority knows of no cluster, and " + missing + " did not take part");
+  }
+
+  /**
+   * Whether a member that waits to be admitted must decide again, because every instance that could
+   * have admitted it has responded without data. A sole initial member knows no such instance
+   * unless one has called.
+   */
+  static boolean isJoinPointless(Observation now) {
+    Peers peers = now.peers();
+    List<Map<String, BootstrapReport>> all =
+        List.of(peers.founders(), peers.callers(), peers.discovered());
+    return now.rule() != Rule.JOIN
+        && (!peers.founders().isEmpty() || !names(BootstrapPolicy::isEmpty, all).isEmpty())
+        && founders(now, state -> !isEmpty(state) && state != OTHER_BACKUP).isEmpty()
+        && names(state -> state == IN_CLUSTER || state == OLDER_RELEASE, all).isEmpty();
+  }
+
+  private static boolean isEmpty(BootstrapReport state) {
+    return state == READY || state == PREPARING || state == WAITING || state == NOT_RESTORED;
   }
 
   /** Whether the other initial members must not count on this one yet. */
@@ -180,7 +202,7 @@ public final class BootstrapPolicy {
   }
 
   /** Backups can be compared only after this member has read its own. */
-  private static boolean isPresent(PeerState state, Seed own) {
+  private static boolean isPresent(BootstrapReport state, Seed own) {
     return state == READY || state == PREPARING || (own == Seed.PENDING && state == OTHER_BACKUP);
   }
 
@@ -199,11 +221,21 @@ public final class BootstrapPolicy {
                   + different
                   + ", or only one of them was restored: restore the same backup into empty directories on all initial members, and start all other members with empty directories");
     }
+    List<String> waiting = founders(now, WAITING::equals);
+    if (missing.equals(waiting)) {
+      return Optional.of(
+          "this member has no data, and "
+              + waiting
+              + " are waiting to join a cluster that they have seen: start its members, or restart "
+              + waiting
+              + " if its data is lost");
+    }
     return Optional.of(
         "this member has no data and is waiting for "
             + missing
             + " to report whether a cluster already exists"
-            + (now.seed() == Seed.STAGED ? ", which may have newer data than the backup" : ""));
+            + (now.seed() == Seed.STAGED ? ", which may have newer data than the backup" : "")
+            + ": start them, with empty directories if their data is lost");
   }
 
   /** A staged backup proves that a cluster existed, so a missing member may have newer data. */
@@ -220,7 +252,8 @@ public final class BootstrapPolicy {
   private static Optional<String> forbidden(Rule rule) {
     return switch (rule) {
       case JOIN ->
-          Optional.of("this member has no data, and no member of the cluster has responded yet");
+          Optional.of(
+              "this member has no data, and no member of the cluster has responded yet: start the cluster, or correct the addresses in join or discovery");
       case NEVER ->
           Optional.of(
               "this member has no data, and neverFounds() prevents it from bootstrapping a cluster: if no other member has the data, restore a backup, or start all initial members without that option");
@@ -232,7 +265,10 @@ public final class BootstrapPolicy {
   private static Optional<String> searching(Observation now) {
     if (now.seed() != Seed.RESTORED) {
       if (now.peers().isDiscoveryPending() && !now.isOverdue(DISCOVERY_WAIT)) {
-        return Optional.of("this member has no data and is waiting for a result from discovery");
+        return Optional.of(
+            "this member has no data and is waiting up to "
+                + DISCOVERY_WAIT.toSeconds()
+                + " s for a result from discovery");
       }
       List<String> doubtful =
           names(state -> mayHaveData(state, now.seed()), List.of(now.peers().discovered()));
@@ -246,22 +282,27 @@ public final class BootstrapPolicy {
     boolean isShortened = now.rule() != Rule.ALONE && now.needsLeader();
     return now.hasWaited(now.listeningPeriod()) || isShortened
         ? Optional.empty()
-        : Optional.of("this member has no data and is listening for an existing cluster");
+        : Optional.of(
+            "this member has no data and is listening for an existing cluster, for up to "
+                + now.listeningPeriod().toSeconds()
+                + " s");
   }
 
-  private static boolean mayHaveData(PeerState state, Seed own) {
+  private static boolean mayHaveData(BootstrapReport state, Seed own) {
     return state == UNKNOWN
         || state == UNCOMMITTED
         || state == OLDER_RELEASE
         || (state == OTHER_BACKUP && own == Seed.EMPTY);
   }
 
-  private static List<String> founders(Observation now, Predicate<PeerState> test) {
+  private static List<String> founders(Observation now, Predicate<BootstrapReport> test) {
     return names(test, List.of(now.peers().founders()));
   }
 
-  private static List<String> names(Predicate<PeerState> test, List<Map<String, PeerState>> maps) {
-    Stream<Map.Entry<String, PeerState>> all = maps.stream().flatMap(m -> m.entrySet().stream());
+  private static List<String> names(
+      Predicate<BootstrapReport> test, List<Map<String, BootstrapReport>> maps) {
+    Stream<Map.Entry<String, BootstrapReport>> all =
+        maps.stream().flatMap(m -> m.entrySet().stream());
     return all.filter(peer -> test.test(peer.getValue())).map(Map.Entry::getKey).sorted().toList();
   }
 }

@@ -47,6 +47,11 @@ public final class ClusterIdGuard {
      * @throws io.replistore.api.error.StorageException if it cannot be written
      */
     void record(ClusterId clusterId);
+
+    /** Like {@link #record}, but the ID need not be durable before the member's first term is. */
+    default void note(ClusterId clusterId) {
+      record(clusterId);
+    }
   }
 
   public interface Log {
@@ -87,7 +92,8 @@ public final class ClusterIdGuard {
     return present == null ? 0 : present.lastIndex();
   }
 
-  boolean hasEntries() {
+  /** Whether this member holds a log entry, or has held one. */
+  public boolean hasEntries() {
     Log present = log;
     return own.isCertain() || (present != null && !present.isEmpty());
   }
@@ -100,8 +106,19 @@ public final class ClusterIdGuard {
   public void onLoaded(Log loaded, boolean isFounder) {
     log = loaded;
     if (isFounder && own.id() == 0 && loaded.isEmpty()) {
-      set(ClusterId.ofNewCluster(random));
+      note(ClusterId.ofNewCluster(random));
     }
+  }
+
+  /** Forgets the ID of a log without entries, after its Raft node has stopped. */
+  public void onWithdrawn() {
+    log = null;
+    note(ClusterId.NONE);
+  }
+
+  private synchronized void note(ClusterId next) {
+    storage.note(next);
+    own = next;
   }
 
   /**

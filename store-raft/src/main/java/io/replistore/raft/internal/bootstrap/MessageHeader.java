@@ -98,6 +98,11 @@ public record MessageHeader(
     return Arrays.copyOfRange(bytes, LENGTH, bytes.length);
   }
 
+  /** Whether the sender has received entries as a member that joined an existing cluster. */
+  boolean hasJoined() {
+    return hasEntries && incarnation > Incarnation.FIRST;
+  }
+
   /** Whether the two members have data from different bootstraps. */
   public boolean isOtherClusterThan(MessageHeader other) {
     if (clusterId.isCertain() && other.clusterId.isCertain()) {

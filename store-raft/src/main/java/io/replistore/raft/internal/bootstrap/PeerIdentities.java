@@ -1,16 +1,15 @@
 package io.replistore.raft.internal.bootstrap;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.ClusterVersion.Feature;
-import io.replistore.core.members.Incarnation;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -24,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the last header received from each peer, and derives from them which peers have a
- * different cluster ID, whether this member may bootstrap, and when a cluster created by an older
- * release can be assigned an ID.
+ * Tracks the last header and report of each peer, and derives from them its {@link PeerState},
+ * whether this member may vote, and when a cluster created by an older release can be assigned an
+ * ID.
  */
 public final class PeerIdentities {
   private static final Logger log = LoggerFactory.getLogger(PeerIdentities.class);
@@ -44,7 +43,7 @@ public final class PeerIdentities {
   private final AtomicLong reportedNanos;
   private volatile long leadingSinceNanos;
 
-  /** Receives the peers' headers; null once the bootstrap decision is made. */
+  /** Receives the peers' headers; null once this member has a log entry. */
   private volatile @Nullable Bootstrap bootstrap;
 
   /**
@@ -52,9 +51,11 @@ public final class PeerIdentities {
    *
    * @param isReachable whether it responded
    * @param header its header, or {@link #NO_HEADER}
+   * @param report its last status report
    * @param nanos when the request ended
    */
-  private record Response(boolean isReachable, MessageHeader header, long nanos) {
+  private record Response(
+      boolean isReachable, MessageHeader header, Optional<MemberReport> report, long nanos) {
     boolean hasHeader() {
       return header.version().supports(Feature.MESSAGE_HEADERS);
     }
@@ -86,9 +87,10 @@ public final class PeerIdentities {
     int incarnation = members.incarnation(members.self()).number();
     // The port opens a moment before this member knows whether it has data.
     Bootstrap.Status status =
-        undecided == null
+        undecided == null || incarnation != 0
             ? new Bootstrap.Status(guard.base(), false, incarnation == 0)
             : undecided.status();
+
     return new MessageHeader(
         guard.own(),
         guard.hasEntries(),
@@ -108,19 +110,29 @@ public final class PeerIdentities {
   /**
    * Called with a header received from a member.
    *
+   * @param report the status report that came with it, if any
    * @return why the two members must not communicate; empty if they may
    */
-  public Optional<String> onHeader(MemberId id, MessageHeader header) {
-    remember(id, true, header);
+  public Optional<String> onHeader(
+      MemberId id, MessageHeader header, Optional<MemberReport> report) {
+    Optional<MemberReport> latest = report.or(() -> reportOf(id, header.incarnation()));
+    responses.put(id, new Response(true, header, latest, ticker.nanos()));
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
-      undecided.onHeader(id, header);
+      undecided.onHeader(id, header, latest);
     }
+
     if (!own().isOtherClusterThan(header)) {
       return Optional.empty();
     }
     report(id.name(), header);
     return Optional.of(describe(id, header));
+  }
+
+  private Optional<MemberReport> reportOf(MemberId id, int incarnation) {
+    return Optional.ofNullable(responses.get(id))
+        .filter(last -> last.header().incarnation() == incarnation)
+        .flatMap(Response::report);
   }
 
   /**
@@ -132,7 +144,7 @@ public final class PeerIdentities {
     if (header == null) {
       onOlderRelease(id);
     } else {
-      Optional<String> unused = onHeader(id, header);
+      Optional<String> unused = onHeader(id, header, Optional.empty());
     }
   }
 
@@ -154,7 +166,7 @@ public final class PeerIdentities {
 
   /** Called when a member does not understand headers. */
   public void onOlderRelease(MemberId id) {
-    remember(id, true, NO_HEADER);
+    rememberWithoutHeader(id, true);
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
       undecided.onOlderRelease(id);
@@ -162,15 +174,26 @@ public final class PeerIdentities {
   }
 
   public void onSilence(MemberId id) {
-    remember(id, false, NO_HEADER);
+    rememberWithoutHeader(id, false);
     Bootstrap undecided = bootstrap;
     if (undecided != null) {
       undecided.onSilence(id);
     }
   }
 
-  private void remember(MemberId id, boolean isReachable, MessageHeader header) {
-    responses.put(id, new Response(isReachable, header, ticker.nanos()));
+  private void rememberWithoutHeader(MemberId id, boolean isReachable) {
+    responses.put(id, new Response(isReachable, NO_HEADER, Optional.empty(), ticker.nanos()));
+  }
+
+  /** What a peer is, by the last request to it or from it. */
+  public PeerState state(MemberId id) {
+    Response response = responses.get(id);
+    if (response == null || !response.isReachable()) {
+      return PeerState.SILENT;
+    }
+    return response.hasHeader()
+        ? PeerState.of(own(), response.header(), response.report())
+        : PeerState.OLDER_RELEASE;
   }
 
   /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
@@ -198,9 +221,7 @@ public final class PeerIdentities {
 
   /** Whether such an instance is empty, and has found that a cluster exists. */
   public boolean awaitsAdmission(MemberId id) {
-    return isConfiguredAsPeer(id)
-        && !mayHaveData(id)
-        && incarnation(id).orElse(0) > Incarnation.FIRST;
+    return isConfiguredAsPeer(id) && state(id).is(PeerState.Kind.WAITING);
   }
 
   /** Whether a member responded to the last request, with a release that lacks {@code feature}. */
@@ -218,7 +239,7 @@ public final class PeerIdentities {
         + ClusterId.text(header.clusterId().id())
         + ", ours is "
         + ClusterId.text(guard.own().id())
-        + ")";
+        + "); no data is touched until you choose which to keep, and restart the members that have the other data with empty directories";
   }
 
   /** Logs that {@code other} has a different cluster ID; rate-limited. */
@@ -249,7 +270,9 @@ public final class PeerIdentities {
     Set<MemberId> able = new HashSet<>();
     for (MemberId id : members.voters()) {
       boolean hasData =
-          id.equals(members.self()) ? members.isVoter() && guard.hasEntries() : mayHaveData(id);
+          id.equals(members.self())
+              ? members.isVoter() && guard.hasEntries()
+              : state(id).isIntact();
       if (hasData) {
         able.add(id);
       }
@@ -263,46 +286,21 @@ public final class PeerIdentities {
     return reported.isEmpty() || reported.getAsInt() == member.incarnation();
   }
 
-  /** Why there is no leader, if too few members with data are reachable; empty otherwise. */
-  public Optional<String> lostMajority() {
-    if (members.awaitsAdmission()) {
-      // Only a member with the table can distinguish a growing cluster from one that lost its data.
-      List<MemberId> informed = members.others().stream().filter(this::mayHaveData).toList();
-      return Optional.of(
-          "this member has no data and is waiting for a leader to admit it; "
-              + (informed.isEmpty()
-                  ? "start the members that have data, or see the disaster recovery guide (RaftRecovery) if they are lost"
-                  : "if this persists, check the log of a member that has data: " + informed));
-    }
-    List<MemberId> voters = members.voters();
-    Set<MemberId> lost = withoutData();
-    List<MemberId> silent = voters.stream().filter(this::isSilent).sorted().toList();
-    int missing = lost.size() + silent.size();
-    if (missing == 0 || voters.size() - missing > voters.size() / 2) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        silent.isEmpty()
-            ? "a majority of the cluster has lost its data: "
-                + lost
-                + " restarted with empty directories. Bring back one of the original directories, or see the disaster recovery guide (RaftRecovery)"
-                + howToForce()
-            : "no quorum: "
-                + silent
-                + " unreachable"
-                + (lost.isEmpty() ? "" : ", and " + lost + " restarted with empty directories")
-                + ". Start the members that have data, or fix the network");
+  /** Whether a member responds, but no longer with the directory that the table has for it. */
+  boolean hasLostItsData(MemberId id) {
+    return members
+        .table()
+        .get(id)
+        .filter(member -> !isAsKnown(member) || isUndecided(id))
+        .isPresent();
   }
 
-  private String howToForce() {
-    return guard.hasEntries()
-        ? ". To continue with this member's data and lose any later writes, restart it with forceNewCluster="
-            + new RecoveryPoint(
-                members.self().name(), ClusterId.text(clusterId()), guard.lastIndex())
-        : "";
+  private boolean isUndecided(MemberId id) {
+    return state(id).isWithoutData() && incarnation(id).isEmpty();
   }
 
-  private boolean isSilent(MemberId id) {
+  /** Whether a member is silent although it was asked. */
+  boolean hasMissedRequest(MemberId id) {
     Response response = responses.get(id);
     return response != null && !response.isReachable();
   }
@@ -343,13 +341,8 @@ public final class PeerIdentities {
             .allMatch(id -> lacks(id, Feature.MESSAGE_HEADERS) && emptyCandidates.containsKey(id));
   }
 
-  /**
-   * Whether a member is reachable and has log entries, or runs a release that does not report it.
-   */
-  public boolean mayHaveData(MemberId id) {
-    Response response = responses.get(id);
-    return response != null
-        && (response.hasHeader() ? response.header().hasEntries() : response.isReachable());
+  private boolean mayHaveData(MemberId id) {
+    return state(id).mayHaveData();
   }
 
   /**

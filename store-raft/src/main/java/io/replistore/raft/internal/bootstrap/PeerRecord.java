@@ -9,14 +9,16 @@ final class PeerRecord {
   private static final int SILENCES = 3;
 
   private @Nullable MessageHeader last;
+  private PeerState state = PeerState.SILENT;
   private boolean isOlderRelease;
   private boolean wasEmpty;
   private int silences;
 
-  void onHeader(MessageHeader header) {
+  void onHeader(MessageHeader header, PeerState reported) {
     last = header;
+    state = reported;
     isOlderRelease = false;
-    wasEmpty |= !header.hasEntries();
+    wasEmpty |= reported.isWithoutData();
     silences = 0;
   }
 
@@ -29,16 +31,36 @@ final class PeerRecord {
     silences = Math.min(SILENCES, silences + 1);
   }
 
-  /** See {@link PeerState#of}. An instance that was ready still counts when it goes silent. */
-  PeerState state(long base, boolean isBound) {
-    PeerState reported = last == null ? null : PeerState.of(last, base, isBound, wasEmpty);
-    if (silences == SILENCES && reported != PeerState.READY) {
-      return PeerState.UNREACHABLE;
+  boolean isSilent() {
+    return silences == SILENCES;
+  }
+
+  /**
+   * See {@link BootstrapReport#of}. Silence does not take back that an instance was ready, or had a
+   * cluster's data.
+   */
+  BootstrapReport report(long base, boolean isBound) {
+    BootstrapReport reported =
+        last == null ? null : BootstrapReport.of(state, last, base, isBound, wasEmpty);
+    if (isSilent() && reported != BootstrapReport.READY && reported != BootstrapReport.IN_CLUSTER) {
+      return BootstrapReport.UNREACHABLE;
     }
     if (isOlderRelease) {
-      return PeerState.OLDER_RELEASE;
+      return BootstrapReport.OLDER_RELEASE;
     }
-    return reported == null ? PeerState.UNKNOWN : reported;
+    return reported == null ? BootstrapReport.UNKNOWN : reported;
+  }
+
+  /** Whether the instance last reported {@code id}, and knows that it is committed. */
+  boolean isInCluster(ClusterId id) {
+    return last != null && id.isCertain() && last.clusterId().equals(id);
+  }
+
+  /** Whether it belongs to a cluster that existed before this member began to bootstrap. */
+  boolean hasEarlierCluster() {
+    return last != null
+        && state.mayHaveData()
+        && (last.hasJoined() || (last.clusterId().isCertain() && !wasEmpty));
   }
 
   /** Whether the instance cannot wait any longer, or has already begun to bootstrap. */

@@ -3,9 +3,9 @@ package io.replistore.raft.internal.clones;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.members.MemberEntry;
 import io.replistore.core.util.Futures;
+import io.replistore.raft.internal.bootstrap.PeerState;
 import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.MemberAddresses;
 import io.replistore.raft.internal.context.Members;
@@ -85,11 +85,8 @@ final class CloneProbes {
   /** An instance that has failed, has no data or has another cluster ID does not count. */
   private CompletableFuture<Boolean> isRunning(MemberId member, String address) {
     return query(address, member, RpcCodec.Kind.REPORT, prober(), HealthCodec::decodeResponse)
-        .thenApply(response -> response.filter(one -> isRunning(one.report())).isPresent());
-  }
-
-  private static boolean isRunning(MemberReport report) {
-    return report.failure().isEmpty() && report.appliedIndex() > 0;
+        .thenApply(
+            response -> response.filter(one -> PeerState.of(one.report()).isIntact()).isPresent());
   }
 
   private CompletableFuture<Boolean> isIsolated(MemberId member, String address) {

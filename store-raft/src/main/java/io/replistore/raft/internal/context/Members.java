@@ -31,6 +31,7 @@ public final class Members {
   private final Isolation isolation = new Isolation();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile boolean isRemoved;
+  private final boolean isConfiguredToJoin;
   private volatile boolean joins;
   private volatile @Nullable MemberId unlistedLeader;
 
@@ -48,6 +49,7 @@ public final class Members {
     this.cluster = cluster;
     this.self = self;
     this.selfAddress = selfAddress;
+    this.isConfiguredToJoin = joins;
     this.joins = joins;
     List<MemberEntry> entries =
         addresses.entrySet().stream().map(e -> voter(e.getKey(), e.getValue())).toList();
@@ -111,6 +113,12 @@ public final class Members {
   public void begin(int own) {
     incarnation = own;
     joins |= own != Incarnation.FIRST;
+  }
+
+  /** Takes back {@link #begin}, after the Raft node has stopped without a log entry. */
+  public void withdraw() {
+    incarnation = 0;
+    joins = isConfiguredToJoin;
   }
 
   /**

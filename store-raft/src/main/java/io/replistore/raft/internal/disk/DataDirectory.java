@@ -21,9 +21,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -187,8 +189,8 @@ final class DataDirectory implements AutoCloseable {
    * Takes the initial state from {@code restored}, a filled directory on the same file system. The
    * write to IDENTITY is the commit point: after a crash, the next open completes or undoes this.
    */
-  synchronized void adopt(Path restored) throws IOException {
-    DirectoryIdentity theirs = read(restored).orElseThrow();
+  synchronized void adopt(Path restored, long base) throws IOException {
+    DirectoryIdentity theirs = read(restored).orElseThrow().withBase(base);
     FileRetries.SYSTEM.move(restored, root.resolve(ADOPTED));
     DurableFiles.syncDirectory(root);
     write(theirs);
@@ -207,7 +209,8 @@ final class DataDirectory implements AutoCloseable {
 
   private static void moveIfPresent(Path from, Path to, String name) throws IOException {
     if (Files.exists(from.resolve(name))) {
-      FileRetries.SYSTEM.move(from.resolve(name), to.resolve(name));
+      // An earlier decision may have left a vote file.
+      FileRetries.SYSTEM.move(from.resolve(name), to.resolve(name), StandardCopyOption.ATOMIC_MOVE);
       DurableFiles.syncDirectory(to);
     }
   }
@@ -318,7 +321,10 @@ final class DataDirectory implements AutoCloseable {
    * @throws StorageException if it cannot be written
    */
   synchronized void record(long term, long index) {
-    record(identity.with(term, index));
+    DirectoryIdentity next = identity.with(term, index);
+    if (next.hasTakenPart()) {
+      record(next);
+    }
   }
 
   /**
@@ -361,6 +367,20 @@ final class DataDirectory implements AutoCloseable {
    */
   synchronized void recordIncarnation(int incarnation) {
     record(identity.with(incarnation));
+  }
+
+  /**
+   * Notes a change that belongs to a bootstrap or a join. A member that has not taken part in Raft
+   * has promised nothing, so the change is then only written with its first term.
+   *
+   * @throws StorageException if it cannot be written
+   */
+  synchronized void noteDecision(UnaryOperator<DirectoryIdentity> change) {
+    if (identity.hasTakenPart()) {
+      record(change.apply(identity));
+    } else {
+      identity = change.apply(identity);
+    }
   }
 
   /**

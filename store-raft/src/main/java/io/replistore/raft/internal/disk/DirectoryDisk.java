@@ -111,9 +111,9 @@ public final class DirectoryDisk implements MemberDisk {
   }
 
   /** See {@link DataDirectory#adopt}. The Raft node loads the state when it starts. */
-  public void adopt(Path restored) {
+  public void adopt(Path restored, long base) {
     try {
-      directory.adopt(restored);
+      directory.adopt(restored, base);
     } catch (IOException e) {
       throw new StorageException("cannot move the restored backup into the data directory", e);
     }
@@ -213,6 +213,16 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void recordIncarnation(int incarnation) {
     directory.recordIncarnation(incarnation);
+  }
+
+  @Override
+  public void note(ClusterId clusterId) {
+    directory.noteDecision(identity -> identity.with(clusterId));
+  }
+
+  @Override
+  public void noteIncarnation(int incarnation) {
+    directory.noteDecision(identity -> identity.with(incarnation));
   }
 
   @Override

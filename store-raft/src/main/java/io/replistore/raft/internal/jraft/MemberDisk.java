@@ -63,6 +63,11 @@ public interface MemberDisk extends ClusterIdGuard.Storage, AutoCloseable {
    */
   void recordIncarnation(int incarnation);
 
+  /** Like {@link #recordIncarnation}, but it need not be durable before the first term is. */
+  default void noteIncarnation(int incarnation) {
+    recordIncarnation(incarnation);
+  }
+
   /**
    * Makes releases older than {@code version} reject this storage, if it outlives the process. May
    * block; any thread.

@@ -84,12 +84,14 @@ public final class ForceNewCluster {
   /** See {@code RaftRecovery.foundAnew}. */
   public static Remains forceNewCluster(
       RaftStoreConfig config, Path left, Set<MemberId> assumedLost) {
-    return forceNewCluster(config, left, assumedLost, Long.MAX_VALUE).orElseThrow();
+    return forceNewCluster(config, left, SurvivorCheck.Trigger.command(assumedLost), Long.MAX_VALUE)
+        .orElseThrow();
   }
 
   /** Like the above, but does nothing if the log in {@code left} goes beyond {@code indexMax}. */
   static Optional<Remains> forceNewCluster(
-      RaftStoreConfig config, Path left, Set<MemberId> assumedLost, long indexMax) {
+      RaftStoreConfig config, Path left, SurvivorCheck.Trigger trigger, long indexMax) {
+
     Path target = config.dataDirectory();
     boolean isInPlace =
         left.toAbsolutePath().normalize().equals(target.toAbsolutePath().normalize());
@@ -100,7 +102,7 @@ public final class ForceNewCluster {
           if (last.remains.lastIndex() > indexMax) {
             return Optional.empty();
           }
-          List<String> findings = last.queryOthers(config, assumedLost);
+          List<String> findings = last.queryOthers(config, trigger);
           if (isInPlace) {
             Path next = last.copy.resolveSibling("next");
             last.bootstrap(config, next);
@@ -150,7 +152,7 @@ public final class ForceNewCluster {
         "dataDirectory", directory.toString(), "must be empty, but " + finding + "; move it aside");
   }
 
-  private List<String> queryOthers(RaftStoreConfig config, Set<MemberId> assumedLost) {
+  private List<String> queryOthers(RaftStoreConfig config, SurvivorCheck.Trigger trigger) {
     if (!config.clusterName().equals(owner.cluster())) {
       throw new InvalidConfigException(
           "clusterName",
@@ -158,7 +160,7 @@ public final class ForceNewCluster {
           "must match the cluster name in the data, " + owner.cluster());
     }
     try (DirectoryDisk disk = DirectoryDisk.open(configOf(owner, copy))) {
-      return new SurvivorCheck(config, remains, assumedLost)
+      return new SurvivorCheck(config, remains, trigger)
           .requireLost(MemberEnvironment.real(config).network(), disk);
     }
   }

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.recovery;
 
 import io.replistore.api.cluster.Remains;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.MajorityAliveException;
 import io.replistore.api.error.StorageException;
 import io.replistore.raft.RaftStoreConfig;
@@ -9,7 +10,6 @@ import io.replistore.raft.internal.bootstrap.RecoveryPoint;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +20,8 @@ public final class ForcedRecovery {
   private ForcedRecovery() {}
 
   /**
-   * Recovers in place if the directory is at the configured {@link RecoveryPoint} and the majority
-   * is lost. Otherwise the member starts unchanged, since the majority may need it.
+   * Recovers in place if the directory is at the configured {@link RecoveryPoint} and a majority
+   * responds without data. Otherwise the member starts unchanged, since the majority may need it.
    */
   public static void applyTo(RaftStoreConfig config) {
     config.forceNewCluster().map(RecoveryPoint::parse).ifPresent(point -> apply(config, point));
@@ -34,7 +34,7 @@ public final class ForcedRecovery {
       Optional<Remains> recovered =
           mayBeAt(config, point)
               ? ForceNewCluster.forceNewCluster(
-                  config, config.dataDirectory(), Set.of(), point.index())
+                  config, config.dataDirectory(), SurvivorCheck.Trigger.OPTION, point.index())
               : Optional.empty();
       if (recovered.isPresent()) {
         log.warn(
@@ -46,6 +46,9 @@ public final class ForcedRecovery {
       }
     } catch (MajorityAliveException e) {
       reason = String.valueOf(e.getMessage());
+    } catch (CorruptionException e) {
+      // Opening finds the same damage, and repairs or reports it.
+      reason = "the data directory is damaged: " + e.finding();
     }
     log.warn(
         "forceNewCluster={} is ignored: {} store={} member={}",

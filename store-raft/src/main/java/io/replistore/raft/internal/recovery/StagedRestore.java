@@ -14,6 +14,7 @@ import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.BackupStage;
+import io.replistore.raft.internal.bootstrap.BaseIds;
 import io.replistore.raft.internal.disk.DirectoryDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
   private @Nullable Staged staged;
   private boolean isClosed;
 
-  private record Staged(Path directory, BackupSummary summary) {}
+  private record Staged(Path directory, BackupSummary summary, long base) {}
 
   /**
    * Creates the stage.
@@ -138,8 +139,8 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
       BackupSummary summary =
           BackupRestore.restore(config, directory, file, RestoreOptions.DEFAULT);
       FileRetries.SYSTEM.delete(file);
-      long base = DirectoryDisk.baseOf(directory);
-      keep(new Staged(directory, summary));
+      long base = BaseIds.automatic(DirectoryDisk.baseOf(directory));
+      keep(new Staged(directory, summary, base));
       return base;
     } catch (IOException | RuntimeException | Error e) {
       delete(directory);
@@ -163,7 +164,7 @@ public final class StagedRestore implements BackupStage, AutoCloseable {
     if (complete == null) {
       throw new StoreClosedException();
     }
-    disk.adopt(complete.directory());
+    disk.adopt(complete.directory(), complete.base());
     BackupSummary summary = complete.summary();
     log.warn(
         "no cluster exists, so the newest backup is restored; later writes are lost store={} member={} backupClusterId={} revision={} createdAt={} keys={}",

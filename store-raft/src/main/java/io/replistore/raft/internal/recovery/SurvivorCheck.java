@@ -7,10 +7,14 @@ import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.Remains;
 import io.replistore.api.error.MajorityAliveException;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.time.SystemTicker;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.bootstrap.HeaderProbe;
 import io.replistore.raft.internal.bootstrap.PeerIdentities;
+import io.replistore.raft.internal.bootstrap.PeerState;
+import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.rpc.RpcCalls;
@@ -20,9 +24,9 @@ import io.replistore.raft.internal.transport.RemoteMember;
 import io.replistore.raft.internal.transport.call.AddressBook;
 import io.replistore.raft.internal.transport.call.Peers;
 import io.replistore.raft.internal.transport.call.RequestHandler;
-import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,25 +38,40 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Checks whether other members still have the cluster's data, before a new cluster is forced. A
- * member counts as lost only on evidence: it responds without data, or nothing listens at its
- * address. After a timeout or a failed handshake it may be running.
+ * Checks whether other members still have the cluster's data, before a new cluster is forced. What
+ * counts as lost depends on the {@link Trigger}.
  */
 final class SurvivorCheck {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+  /** How long the option waits for members that are started together with this one. */
+  private static final Duration START_WAIT = Duration.ofSeconds(15);
+
   private final RaftStoreConfig config;
   private final Remains left;
-  private final Set<MemberId> assumedLost;
+  private final Trigger trigger;
 
-  private enum State {
-    HAS_DATA,
-    LOST,
-    UNKNOWN
+  /**
+   * What asks for the recovery. A configured option can fire at any later start, so only members
+   * that respond without data count as lost. A person who runs a command also vouches for those
+   * that are damaged or not running.
+   *
+   * @param assumedLost the members that count as lost even if they may be running
+   */
+  record Trigger(boolean isCommand, Set<MemberId> assumedLost) {
+    static final Trigger OPTION = new Trigger(false, Set.of());
+
+    static Trigger command(Set<MemberId> assumedLost) {
+      return new Trigger(true, assumedLost);
+    }
   }
 
-  /** The result of querying a member; {@code committed} is 0 unless it has data. */
-  private record Finding(Member member, State state, long committed, String detail) {
+  /** The result of querying a member. */
+  private record Finding(Member member, PeerState state, boolean isLost, String detail) {
+    boolean hasData() {
+      return state.is(PeerState.Kind.HAS_DATA);
+    }
+
     @Override
     public String toString() {
       return (member.voter() ? "voter " : "learner ")
@@ -68,12 +87,11 @@ final class SurvivorCheck {
    * Creates the check.
    *
    * @param left the state of the surviving member
-   * @param assumedLost the members that count as lost if their state is unknown
    */
-  SurvivorCheck(RaftStoreConfig config, Remains left, Set<MemberId> assumedLost) {
+  SurvivorCheck(RaftStoreConfig config, Remains left, Trigger trigger) {
     this.config = config;
     this.left = left;
-    this.assumedLost = assumedLost;
+    this.trigger = trigger;
   }
 
   /**
@@ -105,24 +123,13 @@ final class SurvivorCheck {
       PeerIdentities others = new PeerIdentities(members, new ClusterIdGuard(disk), ticker);
       RpcCalls calls = new RpcCalls(members, others, Runnable::run, Runnable::run);
       calls.connect(peers);
-      List<CompletableFuture<Finding>> requested =
-          left.members().stream()
-              .filter(member -> !member.id().equals(left.member()))
-              .map(
-                  member ->
-                      calls
-                          .call(
-                              member.id(),
-                              RpcCodec.Kind.REPORT,
-                              RpcCodec.encodeMember(left.member()),
-                              TIMEOUT)
-                          .handle(
-                              (response, error) ->
-                                  response != null
-                                      ? ofResponse(member, response, others)
-                                      : ofFailure(member, error, peers)))
-              .toList();
-      List<Finding> findings = requested.stream().map(CompletableFuture::join).toList();
+      Deadline deadline = Deadline.inRealTime(trigger.isCommand() ? Duration.ZERO : START_WAIT);
+      List<Finding> findings = queryAll(calls, others, peers);
+      while (isOpen(findings) && !deadline.isOver()) {
+        MemberClock.sleep(HeaderProbe.INTERVAL);
+        findings = queryAll(calls, others, peers);
+      }
+
       others.foreignPeers().ifPresent(SurvivorCheck::rejectBesideOutsider);
       check(findings);
       return Stream.concat(findings.stream().map(Finding::toString), Stream.of(whatMayBeMissing()))
@@ -130,36 +137,62 @@ final class SurvivorCheck {
     }
   }
 
-  private static Finding ofResponse(
-      Member member, RpcCodec.Response response, PeerIdentities others) {
-    if (!(response instanceof RpcCodec.Response.Done done)) {
-      return new Finding(member, State.UNKNOWN, 0, "is running, but did not report its state");
+  private List<Finding> queryAll(RpcCalls calls, PeerIdentities others, Peers peers) {
+    byte[] requester = RpcCodec.encodeMember(left.member());
+    List<CompletableFuture<Finding>> requested = new ArrayList<>();
+    for (Member member : left.members()) {
+      if (!member.id().equals(left.member())) {
+        requested.add(
+            calls
+                .call(member.id(), RpcCodec.Kind.REPORT, requester, TIMEOUT)
+                .handle(
+                    (response, error) ->
+                        response != null
+                            ? ofResponse(member, response, others.state(member.id()))
+                            : ofFailure(member, others.state(member.id()), error, peers)));
+      }
     }
-    if (!others.mayHaveData(member.id())) {
-      return new Finding(member, State.LOST, 0, "is running without data");
-    }
-    long committed = HealthCodec.decodeResponse(done.payload().bytes()).report().committedIndex();
-    return new Finding(
-        member, State.HAS_DATA, committed, "has data, committed up to index " + committed);
+    return requested.stream().map(CompletableFuture::join).toList();
   }
 
-  private Finding ofFailure(Member member, Throwable error, Peers peers) {
+  /** Whether the result depends on members that have not responded. */
+  private boolean isOpen(List<Finding> findings) {
+    return findings.stream().noneMatch(one -> one.state().is(PeerState.Kind.OTHER_CLUSTER))
+        && findings.stream()
+            .anyMatch(one -> one.member().voter() && one.state().is(PeerState.Kind.SILENT))
+        && isMajorityWithout(findings, Finding::isLost)
+        && !isMajorityWithout(findings, one -> !one.hasData());
+  }
+
+  private Finding ofResponse(Member member, RpcCodec.Response response, PeerState state) {
+    if (!(response instanceof RpcCodec.Response.Done)) {
+      return new Finding(
+          member, PeerState.SILENT, false, "is running, but did not report its state");
+    }
+    if (state.isWithoutData()) {
+      return new Finding(member, state, true, "is running without data");
+    }
+    if (state.is(PeerState.Kind.DAMAGED)) {
+      return new Finding(
+          member, state, trigger.isCommand(), "is damaged, and its files may hold later writes");
+    }
+    return new Finding(member, state, false, "has data, committed up to index " + state.index());
+  }
+
+  private Finding ofFailure(Member member, PeerState state, Throwable error, Peers peers) {
     String name = member.id().name();
     Optional<String> rejection = peers.rejection(name);
     if (rejection.isPresent()) {
       return new Finding(
-          member,
-          State.UNKNOWN,
-          0,
-          "is running, but the handshake failed (" + rejection.get() + ")");
+          member, state, false, "is running, but the handshake failed (" + rejection.get() + ")");
     }
     String reason = " (" + Objects.requireNonNullElse(error.getCause(), error).getMessage() + ")";
     if (peers.isNotRunning(name)) {
-      return new Finding(member, State.LOST, 0, "is not running" + reason);
+      return new Finding(member, state, trigger.isCommand(), "is not running" + reason);
     }
-    return assumedLost.contains(member.id())
-        ? new Finding(member, State.LOST, 0, "did not respond and is assumed lost" + reason)
-        : new Finding(member, State.UNKNOWN, 0, "did not respond" + reason);
+    return trigger.assumedLost().contains(member.id())
+        ? new Finding(member, state, true, "did not respond and is assumed lost" + reason)
+        : new Finding(member, state, false, "did not respond" + reason);
   }
 
   private static void rejectBesideOutsider(String reason) {
@@ -170,30 +203,31 @@ final class SurvivorCheck {
   private void check(List<Finding> findings) {
     Set<MemberId> present =
         findings.stream()
-            .filter(finding -> finding.state() == State.HAS_DATA)
+            .filter(Finding::hasData)
             .map(finding -> finding.member().id())
             .collect(toSet());
-    if (isMajorityWithout(findings, state -> state != State.HAS_DATA)) {
+    if (isMajorityWithout(findings, one -> !one.hasData())) {
       throw new MajorityAliveException(
           present,
           "a majority still has the data: start this member unchanged and the cluster will resume; "
               + findings);
     }
-    findings.forEach(finding -> checkNoMore(finding.member().id(), finding.committed()));
-    if (isMajorityWithout(findings, state -> state == State.LOST)) {
+    findings.forEach(finding -> checkNoMore(finding.member().id(), finding.state().index()));
+    if (isMajorityWithout(findings, Finding::isLost)) {
       throw new MajorityAliveException(
           present,
           "a majority may still have the data: "
               + findings
-              + ". Use the cluster's TLS settings and network; if a machine is gone for good, name its member in 'replistore recover --assume-lost'");
+              + (trigger.isCommand()
+                  ? ". Use the cluster's TLS settings and network; if a machine is gone for good, name its member in 'replistore recover --assume-lost'"
+                  : ". Start the lost members with empty directories and restart this one, or stop it and run 'replistore recover'"));
     }
   }
 
   /** Whether the voters that are not {@code excluded}, this one included, are a majority. */
-  private boolean isMajorityWithout(List<Finding> findings, Predicate<State> excluded) {
+  private boolean isMajorityWithout(List<Finding> findings, Predicate<Finding> excluded) {
     long voters = left.members().stream().filter(Member::voter).count();
-    long gone =
-        findings.stream().filter(one -> one.member().voter() && excluded.test(one.state())).count();
+    long gone = findings.stream().filter(one -> one.member().voter() && excluded.test(one)).count();
     return voters - gone - (isDamagedVoter() ? 1 : 0) > voters / 2;
   }
 

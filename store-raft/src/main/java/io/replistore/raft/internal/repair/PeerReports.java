@@ -1,7 +1,9 @@
 package io.replistore.raft.internal.repair;
 
 import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.raft.internal.bootstrap.BaseIds;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
+import io.replistore.raft.internal.bootstrap.PeerState;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,17 +27,24 @@ public record PeerReports(
   }
 
   /**
-   * Whether this is a learner whose voters now run a restored or recovered cluster. One that they
-   * bootstrapped empty does not count: this learner may then have the only copy of the data.
+   * Whether this is a learner whose voters now run a cluster that a person has restored or
+   * recovered. One that they bootstrapped or restored by themselves does not count: they may only
+   * have missed this learner, which then has the only copy of the newest writes.
    */
   boolean isSuperseded() {
     return isLearner
         && leadersView.isEmpty()
         && voters.stream().anyMatch(this::isSuccessor)
-        && voters.stream().allMatch(voter -> own.isOtherClusterThan(voter) || !voter.hasEntries());
+        && voters.stream().noneMatch(voter -> stateOf(voter).is(PeerState.Kind.HAS_DATA));
+  }
+
+  private PeerState stateOf(MessageHeader voter) {
+    return PeerState.of(own, voter, Optional.empty());
   }
 
   private boolean isSuccessor(MessageHeader voter) {
-    return own.isOtherClusterThan(voter) && voter.clusterId().isCertain() && voter.base() != 0;
+    return stateOf(voter).is(PeerState.Kind.OTHER_CLUSTER)
+        && voter.clusterId().isCertain()
+        && BaseIds.isChosenByOperator(voter.base());
   }
 }

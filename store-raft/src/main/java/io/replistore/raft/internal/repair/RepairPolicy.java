@@ -5,7 +5,7 @@ import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.MemberHealth;
 import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
-import io.replistore.api.cluster.MemberReport;
+import io.replistore.raft.internal.bootstrap.PeerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  *
  * <pre>
  * situation                                                          decision
- * it has no vote, and its cluster was restored or recovered          REPAIR
+ * it has no vote, and a person restored or recovered its cluster     REPAIR
  * no leader responds                                                 WAIT
  * the cluster has no ID yet, so it cannot readmit a member           WAIT
  * it was replaced, and its successor runs or was removed             STOP
@@ -80,11 +80,14 @@ final class RepairPolicy {
     }
     Optional<ClusterHealth> known = now.peerReports().leadersView();
     if (known.isEmpty() || known.get().leader().filter(id -> !id.equals(now.self())).isEmpty()) {
-      return new Decision(Action.WAIT, "no leader with this member's cluster ID responds");
+      return new Decision(
+          Action.WAIT,
+          "no leader with this member's cluster ID responds: start a majority of the voters with their data, or see the disaster recovery guide. After a recovery or restore, restart this member with an empty directory");
     }
     ClusterHealth cluster = known.get();
     if (!now.peerReports().hasClusterId()) {
-      return new Decision(Action.WAIT, "a cluster with members on 0.1.0 cannot readmit a member");
+      return new Decision(
+          Action.WAIT, "a cluster with members on 0.1.0 cannot readmit a member: upgrade them");
     }
     if (now.isReplaced() && !names(cluster, member -> true).contains(now.self())) {
       return new Decision(Action.STOP, "this member was removed from the cluster");
@@ -100,7 +103,8 @@ final class RepairPolicy {
         names(cluster, member -> member.member().voter() && isIntact(member, cluster, now));
     if (intact.size() <= voters.size() / 2) {
       return new Decision(
-          Action.WAIT, "only " + intact + " of the voters " + voters + " are healthy");
+          Action.WAIT,
+          "only " + intact + " of the voters " + voters + " are healthy: start or fix the others");
     }
     List<MemberId> first = names(cluster, member -> goesFirst(member, now));
     return first.isEmpty()
@@ -125,6 +129,7 @@ final class RepairPolicy {
 
   private static boolean isIntact(MemberHealth member, ClusterHealth cluster, Observation now) {
     return member.condition() == Condition.HEALTHY
+        && member.report().map(PeerState::of).filter(PeerState::isIntact).isPresent()
         && !isCorrupt(member)
         && member.report().filter(report -> report.term().equals(cluster.term())).isPresent()
         && member.lastContact().filter(age -> age.compareTo(now.stoppedFor()) <= 0).isPresent();
@@ -139,7 +144,11 @@ final class RepairPolicy {
     if (id.equals(now.self()) || !isCorrupt(member)) {
       return false;
     }
-    if (member.report().flatMap(MemberReport::failure).isEmpty()) {
+    if (member
+        .report()
+        .map(PeerState::of)
+        .filter(state -> state.is(PeerState.Kind.DAMAGED))
+        .isEmpty()) {
       return member.condition() == Condition.LAGGING;
     }
     return id.compareTo(now.self()) < 0 && now.yieldedFor().compareTo(YIELD_MAX) < 0;

@@ -1,6 +1,7 @@
 package io.replistore.raft.internal.rpc;
 
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.members.ClusterVersion.Feature;
 import io.replistore.core.threads.Tasks;
 import io.replistore.raft.internal.bootstrap.HeaderProbe;
@@ -13,6 +14,7 @@ import io.replistore.raft.internal.transport.call.CallFailedException;
 import io.replistore.raft.internal.transport.call.CallListener;
 import io.replistore.raft.internal.transport.call.CallRejection;
 import io.replistore.raft.internal.transport.call.Peers;
+import io.replistore.raft.internal.wire.HealthCodec;
 import io.replistore.raft.internal.wire.RpcCodec;
 import java.io.IOException;
 import java.time.Duration;
@@ -264,19 +266,23 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
       }
     }
 
-    /** Whether the responder's identity is confirmed; any instance may be at an address. */
-    private boolean isReport(byte[] response) {
+    /** A report also confirms the responder's identity; any instance may be at an address. */
+    private Optional<MemberReport> reportIn(byte[] response) {
       return question.kind() == RpcCodec.Kind.REPORT
-          && response.length > 0
-          && RpcCodec.decodeResponse(response) instanceof RpcCodec.Response.Done;
+              && response.length > 0
+              && RpcCodec.decodeResponse(response) instanceof RpcCodec.Response.Done done
+          ? Optional.of(HealthCodec.decodeResponse(done.payload().bytes()).report())
+          : Optional.empty();
     }
 
     private void readClaimed(byte[] body) {
       byte[] response = MessageHeader.rest(body);
+      Optional<MemberReport> report = reportIn(response);
       Optional<String> rejection =
-          address == null || (!isProbe && isReport(response))
-              ? others.onHeader(question.target(), MessageHeader.of(body))
+          address == null || (!isProbe && report.isPresent())
+              ? others.onHeader(question.target(), MessageHeader.of(body), report)
               : Optional.empty();
+
       if (response.length > 0) {
         future.complete(RpcCodec.decodeResponse(response));
       } else {

@@ -49,6 +49,11 @@ public class SnapshotCounts {
     started = true;
   }
 
+  /** The node has stopped, and another one may load its snapshot. */
+  public void onStopped() {
+    started = false;
+  }
+
   boolean hasStarted() {
     return started;
   }

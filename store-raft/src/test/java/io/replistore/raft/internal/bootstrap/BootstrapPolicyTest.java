@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BootstrapPolicyTest {
   private static final Duration LISTENING = Duration.ofSeconds(10);
 
-  private static Map<String, PeerState> peers(String prefix, String states) {
-    Map<String, PeerState> peers = new HashMap<>();
+  private static Map<String, BootstrapReport> peers(String prefix, String states) {
+    Map<String, BootstrapReport> peers = new HashMap<>();
     for (String state : states.equals("-") ? new String[0] : states.split(" +", -1)) {
-      peers.put(prefix + peers.size(), PeerState.valueOf(state));
+      peers.put(prefix + peers.size(), BootstrapReport.valueOf(state));
     }
     return peers;
   }
@@ -39,6 +39,8 @@ class BootstrapPolicyTest {
           ALL     |EMPTY   |READY UNCOMMITTED     |-            |-         |99|-      |WAIT
           ALL     |EMPTY   |READY OTHER_BACKUP    |-            |-         |99|-      |WAIT
           ALL     |EMPTY   |READY IN_CLUSTER      |-            |-         |0 |-      |JOIN
+          ALL     |EMPTY   |READY READY           |WAITING      |WAITING   |10|-      |BOOTSTRAP
+          MAJORITY|EMPTY   |READY WAITING         |-            |-         |99|request|WAIT
           ALL     |EMPTY   |READY READY           |-            |IN_CLUSTER|0 |-      |JOIN
           ALL     |EMPTY   |READY READY           |IN_CLUSTER   |-         |99|-      |JOIN
           ALL     |EMPTY   |READY READY           |UNKNOWN      |-         |99|request|WAIT

@@ -25,10 +25,11 @@ class BootstrapTest {
   private static final MessageHeader NEW = new MessageHeader(new ClusterId(5, false), false, 0, 0);
   private static final MessageHeader BOOTSTRAPPED =
       new MessageHeader(new ClusterId(5, true), true, 1, 0);
-  private static final MessageHeader BACK =
+  private static final MessageHeader WAITING =
       new MessageHeader(new ClusterId(0, false), false, 77, 0);
 
   private final List<Integer> decisions = new ArrayList<>();
+  private final FakeNode node = new FakeNode(start -> decisions.add(start.incarnation()));
   private final ManualTicker ticker = new ManualTicker();
 
   private Bootstrap bootstrap(Rule rule, long base) {
@@ -37,24 +38,27 @@ class BootstrapTest {
   }
 
   private Bootstrap bootstrap(Members members, Rule rule, long base) {
-    Bootstrap bootstrap =
-        new Bootstrap(
-            members,
-            MemberClock.of(ticker, Runnable::run),
-            new Bootstrap.Settings(
-                rule,
-                base,
-                rule == Rule.ALONE ? BootstrapPolicy.WAIT_MIN : Duration.ZERO,
-                Optional.empty(),
-                Optional.empty()),
-            start -> decisions.add(start.incarnation()));
+    Bootstrap bootstrap = unstarted(members, rule, base);
     bootstrap.start();
     return bootstrap;
   }
 
+  private Bootstrap unstarted(Members members, Rule rule, long base) {
+    return new Bootstrap(
+        members,
+        MemberClock.of(ticker, Runnable::run),
+        new Bootstrap.Settings(
+            rule,
+            base,
+            rule == Rule.ALONE ? BootstrapPolicy.WAIT_MIN : Duration.ZERO,
+            Optional.empty(),
+            Optional.empty()),
+        node);
+  }
+
   private Bootstrap majorityWithoutC() {
     Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
-    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(B, NEW, Optional.empty());
     miss(bootstrap, C);
     return bootstrap;
   }
@@ -68,11 +72,11 @@ class BootstrapTest {
   @Test
   void onHeader_allAreNew_bootstraps() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(B, NEW, Optional.empty());
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("[c]");
 
-    bootstrap.onHeader(C, NEW);
+    bootstrap.onHeader(C, NEW, Optional.empty());
     assertThat(decisions).containsExactly(Incarnation.FIRST);
     assertThat(bootstrap.reason()).isEmpty();
   }
@@ -91,7 +95,7 @@ class BootstrapTest {
     Bootstrap bootstrap = majorityWithoutC();
     bootstrap.onRequest(Duration.ofMinutes(1));
     ticker.advance(Duration.ofSeconds(9));
-    bootstrap.onHeader(C, BOOTSTRAPPED);
+    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
@@ -113,7 +117,7 @@ class BootstrapTest {
   void onHeader_peerNeedsALeader_bootstrapsAfterTheShortestWait() {
     MessageHeader sent =
         new MessageHeader(ClusterId.NONE, false, 0, 0, ClusterVersion.CURRENT, true, true, false);
-    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])));
+    majorityWithoutC().onHeader(B, MessageHeader.of(sent.before(new byte[0])), Optional.empty());
     assertThat(decisions).isEmpty();
     ticker.advance(BootstrapPolicy.WAIT_MIN);
     assertThat(decisions).containsExactly(Incarnation.FIRST);
@@ -121,7 +125,8 @@ class BootstrapTest {
 
   @Test
   void onHeader_unreachableMemberReturnsWithEntries_isNoLongerIgnored() {
-    majorityWithoutC().onHeader(C, new MessageHeader(new ClusterId(5, false), true, 1, 0));
+    majorityWithoutC()
+        .onHeader(C, new MessageHeader(new ClusterId(5, false), true, 1, 0), Optional.empty());
     ticker.advance(Duration.ofHours(1));
     assertThat(decisions).isEmpty();
   }
@@ -138,23 +143,107 @@ class BootstrapTest {
   @Test
   void reason_mayNotFound_namesTheOptionWhenAllFoundersAreNew() {
     Bootstrap bootstrap = bootstrap(Rule.NEVER, 0);
-    bootstrap.onHeader(B, NEW);
+    bootstrap.onHeader(B, NEW, Optional.empty());
     assertThat(bootstrap.reason()).get().asString().contains("[c]").doesNotContain("neverFounds");
 
-    bootstrap.onHeader(C, NEW);
+    bootstrap.onHeader(C, NEW, Optional.empty());
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("neverFounds()");
   }
 
   @Test
-  void onHeader_aClusterExists_isAnotherIncarnation() {
-    for (MessageHeader known : List.of(BOOTSTRAPPED, BACK)) {
-      decisions.clear();
-      Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
-      bootstrap.onHeader(B, known);
-      bootstrap.onHeader(C, NEW);
-      assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
-    }
+  void onHeader_aClusterExists_joinsAsAnotherIncarnation() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+
+    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(C, NEW, Optional.empty());
+
+    assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
+    assertThat(node.withdrawals).isZero();
+  }
+
+  @Test
+  void onHeader_peerOnlyWaitsToJoin_neitherJoinsNorBootstrapsWithoutIt() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+
+    bootstrap.onHeader(B, WAITING, Optional.empty());
+    bootstrap.onHeader(C, NEW, Optional.empty());
+    ticker.advance(Duration.ofHours(1));
+
+    assertThat(decisions).isEmpty();
+    assertThat(bootstrap.reason()).get().asString().contains("restart [b] if its data is lost");
+  }
+
+  @Test
+  void joining_clusterGoesSilent_keepsWaiting() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
+    bootstrap.onHeader(C, NEW, Optional.empty());
+
+    miss(bootstrap, B);
+    ticker.advance(Duration.ofHours(1));
+
+    assertThat(node.withdrawals).isZero();
+  }
+
+  @Test
+  void joining_allInitialMembersRespondEmpty_decidesAgain() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    bootstrap.onClusterRequest(BOOTSTRAPPED);
+    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
+    miss(bootstrap, C);
+
+    bootstrap.onHeader(B, NEW, Optional.empty());
+    assertThat(node.withdrawals).as("c may have the data").isZero();
+    bootstrap.onHeader(C, NEW, Optional.empty());
+
+    assertThat(node.withdrawals).isOne();
+    assertThat(decisions).hasSize(2).endsWith(Incarnation.FIRST);
+  }
+
+  @Test
+  void joining_learnerWithTheDataGoesSilent_keepsWaiting() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 0);
+    MemberId learner = MemberId.of("learner");
+    bootstrap.onHeader(learner, BOOTSTRAPPED, Optional.empty());
+
+    miss(bootstrap, learner);
+    bootstrap.onHeader(B, NEW, Optional.empty());
+    bootstrap.onHeader(C, WAITING, Optional.empty());
+
+    assertThat(node.withdrawals).isZero();
+  }
+
+  @Test
+  void resume_soleInitialMemberThatWasJoining_doesNotBootstrapOnSilence() {
+    Members members = new Members("test", A, Map.of(A, "h:1"));
+    unstarted(members, Rule.ALONE, 0).resume(77);
+
+    ticker.advance(Duration.ofHours(1));
+
+    assertThat(node.withdrawals).isZero();
+  }
+
+  @Test
+  void bootstrapping_memberWithDataArrivesBeforeTheFirstEntry_joinsIt() {
+    Bootstrap bootstrap = majorityWithoutC();
+    ticker.advance(BootstrapPolicy.MAJORITY_WAIT);
+
+    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+
+    assertThat(decisions).hasSize(2).last().matches(one -> one > Incarnation.FIRST);
+  }
+
+  @Test
+  void bootstrapping_peerCommitsFirstOrThisMemberHasEntries_keepsTheDecision() {
+    Bootstrap bootstrap = majorityWithoutC();
+    ticker.advance(BootstrapPolicy.MAJORITY_WAIT);
+
+    bootstrap.onHeader(B, BOOTSTRAPPED, Optional.empty());
+    node.hasEntries = true;
+    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
   @Test
@@ -177,20 +266,22 @@ class BootstrapTest {
   @Test
   void onHeader_othersHaveAnotherBackupOrNone_waits() {
     Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 8);
-    bootstrap.onHeader(B, NEW);
-    bootstrap.onHeader(C, BOOTSTRAPPED);
+    bootstrap.onHeader(B, NEW, Optional.empty());
+    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
     assertThat(decisions).isEmpty();
     assertThat(bootstrap.reason()).get().asString().contains("different backup", "[b, c]");
 
-    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, false), false, 0, 8));
-    bootstrap.onHeader(C, new MessageHeader(new ClusterId(5, false), false, 0, 8));
+    bootstrap.onHeader(
+        B, new MessageHeader(new ClusterId(5, false), false, 0, 8), Optional.empty());
+    bootstrap.onHeader(
+        C, new MessageHeader(new ClusterId(5, false), false, 0, 8), Optional.empty());
     assertThat(decisions).containsExactly(Incarnation.FIRST);
   }
 
   @Test
   void onHeader_emptyMemberOfARestoredCluster_joins() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
-    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, true), true, 1, 8));
+    bootstrap.onHeader(B, new MessageHeader(new ClusterId(5, true), true, 1, 8), Optional.empty());
     assertThat(decisions).singleElement().matches(one -> one > Incarnation.FIRST);
   }
 }

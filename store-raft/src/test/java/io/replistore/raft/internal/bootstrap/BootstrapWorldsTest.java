@@ -121,8 +121,8 @@ class BootstrapWorldsTest {
                   0,
                   BootstrapPolicy.LISTENING_MIN,
                   discovery.filter(probe -> world.existing == Existing.DISCOVERED),
-                  Optional.of(() -> later(target, target == UNREADABLE))),
-              decided -> start = decided);
+                  Optional.of(() -> later(2 * target, target == UNREADABLE))),
+              new FakeNode(decided -> start = decided));
       bootstrap.start();
     }
 
@@ -175,8 +175,8 @@ class BootstrapWorldsTest {
       if (other.bootstrap == null || world.random.nextInt(10) == 0) {
         bootstrap.onSilence(other.id);
       } else {
-        other.bootstrap.onHeader(id, header());
-        bootstrap.onHeader(other.id, other.header());
+        other.bootstrap.onHeader(id, header(), Optional.empty());
+        bootstrap.onHeader(other.id, other.header(), Optional.empty());
       }
     }
   }

@@ -72,16 +72,17 @@ class ClusterIdModelTest {
               MemberClock.of(new ManualTicker(), Runnable::run),
               new Bootstrap.Settings(
                   Rule.ALL, 0, Duration.ZERO, Optional.empty(), Optional.empty()),
-              decided -> {
-                incarnation = decided.incarnation();
-                started = true;
-              });
+              new FakeNode(
+                  decided -> {
+                    incarnation = decided.incarnation();
+                    started = true;
+                  }));
     }
 
     void receive(Node other) {
       othersWithData.put(other, other.entries > 0);
       if (!started) {
-        bootstrap.onHeader(other.id, other.header());
+        bootstrap.onHeader(other.id, other.header(), Optional.empty());
       }
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What member a, which leads, knows of the others. */
@@ -59,7 +60,7 @@ class PeerIdentitiesTest {
   /** It could not read the command that brings the id, and would stop. */
   @Test
   void idFor_memberOfAnOlderReleaseQueries_waitsForItsUpgrade() {
-    others.onHeader(B, UPGRADED);
+    others.onHeader(B, UPGRADED, Optional.empty());
     others.onOlderRelease(C);
 
     others.onQuestion(C, null);
@@ -72,15 +73,15 @@ class PeerIdentitiesTest {
   /** Meanwhile a member may have gone back to the older release, which only its leader knows. */
   @Test
   void idFor_respondsFromBeforeItLed_queriesAgain() {
-    others.onHeader(B, UPGRADED);
-    others.onHeader(C, UPGRADED);
+    others.onHeader(B, UPGRADED, Optional.empty());
+    others.onHeader(C, UPGRADED, Optional.empty());
     ticker.advance(Duration.ofMillis(1));
 
     others.onLeading();
-    others.onHeader(B, UPGRADED);
+    others.onHeader(B, UPGRADED, Optional.empty());
     assertThat(others.idFor(table)).isEmpty();
 
-    others.onHeader(C, UPGRADED);
+    others.onHeader(C, UPGRADED, Optional.empty());
     assertThat(others.idFor(table)).isPresent();
   }
 
@@ -93,13 +94,16 @@ class PeerIdentitiesTest {
   }
 
   @Test
-  void lostMajority_emptyMember_suggestsRecoveryOnlyIfNoReachableMemberHasData() {
+  void explain_emptyMember_suggestsRecoveryOnlyIfNoReachableMemberHasData() {
     members.begin(Incarnation.FIRST + 1);
 
-    others.onHeader(B, UPGRADED);
-    assertThat(others.lostMajority().orElseThrow()).endsWith("[b]").doesNotContain("RaftRecovery");
+    others.onHeader(B, UPGRADED, Optional.empty());
+    assertThat(MissingQuorum.explain(members, others, false).orElseThrow())
+        .endsWith("[b]")
+        .doesNotContain("RaftRecovery");
 
     others.onSilence(B);
-    assertThat(others.lostMajority().orElseThrow()).contains("RaftRecovery");
+    assertThat(MissingQuorum.explain(members, others, false).orElseThrow())
+        .contains("RaftRecovery");
   }
 }

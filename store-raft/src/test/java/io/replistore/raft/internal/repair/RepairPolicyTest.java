@@ -12,6 +12,7 @@ import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.api.cluster.Role;
+import io.replistore.raft.internal.bootstrap.BaseIds;
 import io.replistore.raft.internal.bootstrap.ClusterId;
 import io.replistore.raft.internal.bootstrap.MessageHeader;
 import io.replistore.raft.internal.repair.RepairPolicy.Action;
@@ -157,6 +158,7 @@ class RepairPolicyTest {
     assertThat(withoutLeader(true, restored, OURS)).isEqualTo(Action.WAIT);
     assertThat(withoutLeader(true, header(13, 0), header(13, 0))).isEqualTo(Action.WAIT);
     assertThat(withoutLeader(true)).isEqualTo(Action.WAIT);
+    assertThat(withoutLeader(true, header(13, BaseIds.automatic(5)))).isEqualTo(Action.WAIT);
   }
 
   @Test

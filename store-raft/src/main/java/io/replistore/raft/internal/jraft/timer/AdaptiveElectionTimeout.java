@@ -2,6 +2,7 @@ package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * How long a follower waits for its leader before it starts an election, a candidate for votes, and
@@ -69,6 +70,16 @@ public final class AdaptiveElectionTimeout {
 
   public synchronized Duration timeout() {
     return Duration.ofNanos(configuredNanos * stretch);
+  }
+
+  /** Advice for an operator if slow round trips have raised the timeout; empty otherwise. */
+  public synchronized Optional<String> slowness() {
+    return stretch == 1
+        ? Optional.empty()
+        : Optional.of(
+            "slow responses have raised the election timeout to "
+                + timeout().toMillis()
+                + " ms; if this persists, give the members more CPU, a faster network or a longer electionTimeout");
   }
 
   /** The number of heartbeats per current timeout. The heartbeat interval stays constant. */

@@ -223,7 +223,7 @@ public final class HealthMonitor {
     List<MemberId> voters = members.voters();
     Set<MemberId> unreachable = new HashSet<>(withoutData.get());
     for (MemberId id : voters) {
-      if (!id.equals(members.self()) && !responds(reports.lastReport(id))) {
+      if (!id.equals(members.self()) && !canVote(reports.lastReport(id))) {
         unreachable.add(id);
       }
     }
@@ -231,6 +231,14 @@ public final class HealthMonitor {
     return voters.size() - unreachable.size() < quorum
         ? new LeaderAbsence.NoQuorum(unreachable, quorum)
         : new LeaderAbsence.Electing();
+  }
+
+  private static boolean canVote(Optional<MemberReports.LastReport> received) {
+    return responds(received)
+        && received
+            .flatMap(MemberReports.LastReport::report)
+            .flatMap(MemberReport::failure)
+            .isEmpty();
   }
 
   private static boolean responds(Optional<MemberReports.LastReport> received) {

@@ -43,7 +43,8 @@ public final class OperatorEvents {
   private long term;
   private long leaderlessSince;
   private boolean isLossLogged;
-  private boolean isReasonLogged;
+  private String loggedReason = "";
+  private long reasonLoggedNanos;
   private final Map<MemberId, Long> silentSince = new HashMap<>();
   private final Set<MemberId> silent = new HashSet<>();
   private Map<MemberId, Member> members = Map.of();
@@ -135,7 +136,7 @@ public final class OperatorEvents {
       term = newTerm;
       leaderlessSince = ticker.nanos();
       isLossLogged = false;
-      isReasonLogged = false;
+      loggedReason = "";
     } else if (isOver(leaderlessSince, timeout)) {
       if (reason.isPresent() && isReasonNeeded(health)) {
         logReason(reason.get());
@@ -153,11 +154,16 @@ public final class OperatorEvents {
             && lost.unreachable().stream().allMatch(id -> errorOf(health, id).isEmpty()));
   }
 
-  /** Logged even after a general warning, because starting members or waiting would not help. */
+  /**
+   * Logged even after a general warning, because starting members or waiting would not help, and
+   * again when it changes, because the remedy changes with it.
+   */
   private void logReason(String reason) {
-    if (!isReasonLogged) {
+    if (loggedReason.isEmpty()
+        || (!reason.equals(loggedReason) && isOver(reasonLoggedNanos, TIMEOUT))) {
       log.warn("no leader: {} store={} member={}", reason, store, self);
-      isReasonLogged = true;
+      loggedReason = reason;
+      reasonLoggedNanos = ticker.nanos();
       isLossLogged = true;
     }
   }
@@ -174,7 +180,7 @@ public final class OperatorEvents {
           lost.quorum());
     } else if (absence instanceof LeaderAbsence.Electing) {
       log.warn(
-          "no leader although a quorum is reachable: if this persists, compare the members' peers settings, and give them more CPU or a longer electionTimeout store={} member={}",
+          "no leader although a quorum is reachable: if this persists, compare the members' peers settings, and check that each can connect to the others store={} member={}",
           store,
           self);
     } else if (absence instanceof LeaderAbsence.NotAdded) {
