@@ -101,6 +101,8 @@ class SelfRepairTcpTest extends SelfRepairFixture {
         await().atMost(TIMEOUT).until(() -> hasSnapshot(running));
         store.close();
         harm.apply();
+        // Resets the limit of repairs per hour.
+        Files.deleteIfExists(cluster.directory("c").resolve("REPAIRS"));
         store = start(cluster.config("c"));
         awaitRepaired(store);
       }

@@ -38,8 +38,9 @@ public enum Alarm {
   CONFIG_REJECTED(false),
   /**
    * The corruption check has found that members hold different data, and no majority of voters
-   * agrees. All members continue to serve, but scheduled backups fail. The alarm ends when a later
-   * check finds a majority. Also raised by a member whose data is damaged, until it is repaired.
+   * agrees, not counting unverified copies of other members. All members continue to serve, but
+   * scheduled backups fail. The alarm ends when a later check finds a majority. Also raised by a
+   * member whose data is damaged, until it is repaired.
    */
   CORRUPT(true),
   /**
@@ -52,7 +53,13 @@ public enum Alarm {
    * least 5 minutes. Time without a leader does not count. The alarm ends with the next check that
    * compares this member with a majority of voters.
    */
-  DATA_UNVERIFIED(false);
+  DATA_UNVERIFIED(false),
+  /**
+   * This member has replaced data that may hold writes that the cluster lacks, and keeps it in the
+   * subdirectory {@code kept} of its data directory. {@link LocalHealth#reason} has the paths and
+   * revisions. The alarm ends when an operator has removed them.
+   */
+  DATA_SET_ASIDE(false);
 
   private final boolean isCritical;
 

@@ -16,6 +16,7 @@ package io.replistore.api.cluster;
  * @param ready see {@link Cluster#isReady}
  * @param healthy whether it is {@code SERVING} and has no {@linkplain Alarm#isCritical critical}
  *     alarm
- * @param reason a human-readable reason why it is not healthy; empty if it is
+ * @param reason a human-readable reason why it is not healthy; empty if it is, unless it has the
+ *     alarm {@link Alarm#DATA_SET_ASIDE}
  */
 public record LocalHealth(String state, boolean ready, boolean healthy, String reason) {}

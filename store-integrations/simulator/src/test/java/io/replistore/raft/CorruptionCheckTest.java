@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.backup.ScheduledBackups;
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.cluster.Role;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageBatch;
 import io.replistore.core.storage.Table;
@@ -18,8 +21,10 @@ import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.simulator.Simulated;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,11 +37,20 @@ import org.junit.jupiter.api.io.TempDir;
 class CorruptionCheckTest {
   @TempDir Path root;
   private Duration interval = Duration.ofMillis(100);
+  private int snapshotEntries = 1_000;
   private TcpCluster cluster;
 
   @BeforeEach
   void open() {
-    cluster = TcpCluster.open(root, 3, o -> o.corruptionCheckInterval(interval));
+    open(3);
+  }
+
+  private void open(int voters) {
+    cluster =
+        TcpCluster.open(
+            root,
+            voters,
+            o -> o.corruptionCheckInterval(interval).snapshotEntries(snapshotEntries));
     cluster.any().kv().put("price", "1000");
     cluster.all().forEach(store -> store.kv().get("price"));
   }
@@ -162,5 +176,163 @@ class CorruptionCheckTest {
     awaitStopped(cluster.get("b"));
     await().until(() -> cluster.get("a").status().alarms().isEmpty());
     assertOthersUntouched("b");
+  }
+
+  @Test
+  void copyOfTheWrongLeader_outvotesNoMember_acrossRestartsAndFailovers() throws IOException {
+    disputeWithCopies(List.of("a", "b"), List.of("c"));
+    assertDisputeLasts("b");
+    assertThat(cluster.get("b").cluster().localHealth().reason())
+        .contains("[c] may be unverified copies", "replistore diff");
+
+    cluster.close();
+    cluster.startAll();
+    lead("c");
+    assertDisputeLasts("b");
+
+    cluster.stop("b");
+    cluster.stop("a");
+    cluster.start("a");
+    assertDisputeLasts();
+  }
+
+  @Test
+  void copyOfACopy_amongFiveVoters_outvotesNoMember() throws IOException {
+    cluster.close();
+    for (String member : cluster.names()) {
+      DurableFiles.deleteTree(cluster.directory(member));
+    }
+    open(5);
+    disputeWithCopies(List.of("a", "b", "c"), List.of("d", "e"));
+
+    assertDisputeLasts("b", "c");
+  }
+
+  @Test
+  void dispute_endsWhenTheOperatorEmptiesTheWrongMembers() throws IOException {
+    disputeWithCopies(List.of("a", "b"), List.of("c"));
+
+    lead("b");
+    rejoinEmpty("a");
+    lead("b");
+    rejoinEmpty("c");
+
+    await().until(() -> cluster.get("b").cluster().health().isHealthy());
+    assertOthersUntouched("");
+  }
+
+  @Test
+  void snapshotReplacesDisputedData_keepsItReadable() throws IOException {
+    disputeWithCopies(List.of("a", "b"), List.of("c"));
+    Revision revision = cluster.get("b").kv().get("price").header().revision();
+    cluster.stop("b");
+    cutLog();
+
+    ReplicatedStore back = cluster.start("b");
+
+    await().until(() -> back.status().alarms().contains(Alarm.DATA_SET_ASIDE));
+    Path kept = cluster.directory("b").resolve("kept/1-revision-" + revision.value());
+    assertThat(RaftRecovery.inspect(kept).revision()).isEqualTo(revision);
+  }
+
+  @Test
+  void verifiedCopies_outvoteAMember_whichKeepsItsDataUntilItIsRemoved() throws IOException {
+    snapshotEntries = 10;
+    cluster.close();
+    cluster.startAll();
+    lead("a");
+    cutLog();
+    rejoinEmpty("b");
+    rejoinEmpty("c");
+    await()
+        .until(
+            () ->
+                Files.exists(root.resolve("b/meta/WITNESS"))
+                    && Files.exists(root.resolve("c/meta/WITNESS")));
+    Revision revision = cluster.get("a").kv().get("price").header().revision();
+    cluster.stop("a");
+    changeLastDigit("a", '1');
+
+    try (ReplicatedStore repairing = RaftStore.open(cluster.config("a").build())) {
+      await().until(() -> repairing.monitoring().repairs() == 1);
+    }
+    ReplicatedStore back = cluster.start("a");
+
+    await().until(() -> back.cluster().localHealth().healthy());
+    Path kept = cluster.directory("a").resolve("kept/1-revision-" + revision.value());
+    assertThat(back.kv().get("price").utf8()).isEqualTo("1000");
+    assertThat(back.status().alarms()).containsExactly(Alarm.DATA_SET_ASIDE);
+    assertThat(back.cluster().localHealth().reason())
+        .contains(kept + " (revision " + revision.value());
+    assertThat(RaftRecovery.inspect(kept).revision()).isEqualTo(revision);
+
+    DurableFiles.deleteTree(kept);
+    await().atMost(Duration.ofMinutes(1)).until(() -> back.status().alarms().isEmpty());
+  }
+
+  /** Member a has a wrong value. The first of {@code lost} copies it, the next copies that copy. */
+  private void disputeWithCopies(List<String> intact, List<String> lost) throws IOException {
+    cluster.close();
+    snapshotEntries = 10;
+    changeLastDigit("a", '1');
+    intact.forEach(cluster::start);
+    await().until(() -> cluster.all().stream().allMatch(CorruptionCheckTest::isDisputed));
+    String source = "a";
+    for (String member : lost) {
+      lead(source);
+      cutLog();
+      DurableFiles.deleteTree(cluster.directory(member));
+      awaitVote(cluster.start(member));
+      assertThat(cluster.get(member).kv().get("price").utf8()).isEqualTo("1001");
+      source = member;
+    }
+  }
+
+  private void assertDisputeLasts(String... correct) {
+    await()
+        .during(interval.multipliedBy(20))
+        .until(() -> cluster.all().stream().allMatch(CorruptionCheckTest::isDisputed));
+    for (String member : correct) {
+      assertThat(cluster.get(member).kv().get("price").utf8()).isEqualTo("1000");
+    }
+  }
+
+  private static boolean isDisputed(ReplicatedStore store) {
+    return store.status().alarms().contains(Alarm.CORRUPT);
+  }
+
+  private void lead(String member) {
+    await()
+        .ignoreExceptions()
+        .until(
+            () -> {
+              cluster.get(member).cluster().transferLeadership(MemberId.of(member));
+              return cluster.get(member).status().isLeader();
+            });
+  }
+
+  /** Writes until a member that lacks these writes needs a snapshot. */
+  private void cutLog() {
+    ReplicatedStore leader = cluster.get(cluster.leader());
+    long made = leader.metrics().snapshots().made();
+    await()
+        .pollInterval(Duration.ofMillis(50))
+        .until(
+            () -> {
+              leader.kv().put("tick", "x");
+              return leader.metrics().snapshots().made() >= made + 2;
+            });
+  }
+
+  private void rejoinEmpty(String member) throws IOException {
+    cluster.stop(member);
+    DurableFiles.deleteTree(cluster.directory(member));
+    awaitVote(cluster.start(member));
+  }
+
+  private static void awaitVote(ReplicatedStore store) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> store.cluster().isReady() && store.status().role() == Role.FOLLOWER);
   }
 }

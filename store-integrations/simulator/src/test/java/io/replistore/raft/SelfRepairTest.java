@@ -218,6 +218,26 @@ class SelfRepairTest extends SelfRepairFixture {
   }
 
   @Test
+  void fourthDamageWithinAnHour_isNotRepaired_despiteRestarts() throws IOException {
+    open(o -> o);
+    for (int i = 0; i < 3; i++) {
+      flipBit("state/.*CURRENT");
+      try (ReplicatedStore store = start(cluster.config("c"))) {
+        awaitRepaired(store);
+        assertThat(store.status().alarms()).isEmpty();
+      }
+    }
+    flipBit("state/.*CURRENT");
+
+    assertThatThrownBy(() -> start(cluster.config("c")))
+        .isInstanceOf(CorruptionException.class)
+        .hasMessageContainingAll("3 repairs per hour", "REPAIRS");
+
+    Files.delete(largest("REPAIRS"));
+    awaitRepaired(start(cluster.config("c")));
+  }
+
+  @Test
   void selfRepairIsOff_failsToOpenAndNamesTheRemedy() throws IOException {
     open(o -> o);
     flipBit("IDENTITY");
@@ -253,5 +273,6 @@ class SelfRepairTest extends SelfRepairFixture {
 
     await().atMost(TIMEOUT).until(() -> learner.monitoring().repairs() == 1);
     assertThat(learner.kv().get("price").utf8()).isEqualTo("2000");
+    assertThat(learner.cluster().localHealth().reason()).contains("1-revision-2 (revision 2)");
   }
 }

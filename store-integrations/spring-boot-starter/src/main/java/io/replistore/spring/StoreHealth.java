@@ -52,7 +52,7 @@ record StoreHealth(String status, Map<String, Object> details) {
       }
       LocalHealth health = store.cluster().localHealth();
       details.put("state", health.state());
-      if (!health.healthy()) {
+      if (!health.reason().isEmpty()) {
         details.put("reason", health.reason());
       }
       if (status.failure().isEmpty()) {

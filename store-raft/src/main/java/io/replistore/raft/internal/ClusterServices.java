@@ -18,6 +18,7 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.ReplicationControl;
 import io.replistore.raft.internal.corruption.CorruptionCheck;
+import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.JRaftConfiguration;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.JRaftReplication;
@@ -86,6 +87,7 @@ final class ClusterServices {
       MemberNode node,
       PeerIdentities others,
       HeaderProbe probe,
+      Standing standing,
       Executor events) {
     this.context = context;
     this.node = node;
@@ -117,7 +119,8 @@ final class ClusterServices {
     state.alarmSources().raiseWhen(Alarm.PEERS_MISSING, peers::isAlarming);
     splitBrain = new SplitBrainGuard(context, others, probe, () -> probesNonMembers(state));
     state.alarmSources().raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);
-    corruptionCheck = new CorruptionCheck(context, state);
+    corruptionCheck = new CorruptionCheck(context, state, standing);
+    state.alarmSources().explain(Alarm.CORRUPT, corruptionCheck::describeDispute);
     state.alarmSources().checkDataWith(corruptionCheck);
     state.alarmSources().raiseWhen(Alarm.DATA_UNVERIFIED, corruptionCheck::isOverdue);
     attributes = new MemberAttributes(context);

@@ -23,6 +23,7 @@ import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
+import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.GuardedNode;
@@ -35,6 +36,7 @@ import io.replistore.raft.internal.leader.LeaderAges;
 import io.replistore.raft.internal.leader.LeaseClockSwitch;
 import io.replistore.raft.internal.membership.ClusterView;
 import io.replistore.raft.internal.membership.health.OperatorEvents;
+import io.replistore.raft.internal.repair.KeptDataAlarm;
 import io.replistore.raft.internal.repair.PeerReportCollector;
 import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.rpc.RaftRpcClient;
@@ -142,13 +144,21 @@ final class MemberAssembly implements AutoCloseable {
               threads.snapshots());
       snapshotReads = new SnapshotReads(threads.snapshots());
       machine = newStateMachine();
+      Standing standing = trackStanding(base.damage() == null);
       requests =
           new RequestServices(context, state, leaseClock, threads.completer(), threads.raft());
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
       countApplied(metrics);
       clusterParts =
           new ClusterServices(
-              context, state, requests, node, others, calls, base.storeThreads().events());
+              context,
+              state,
+              requests,
+              node,
+              others,
+              calls,
+              standing,
+              base.storeThreads().events());
       PeerRequestHandler handler =
           new PeerRequestHandler(context, state, requests, clusterParts, node);
       cluster =
@@ -206,6 +216,33 @@ final class MemberAssembly implements AutoCloseable {
         new RaftStateMachine.Executors(threads.completer(), snapshotReads),
         snapshots.counts(),
         this::stop);
+  }
+
+  /** A backup that this member has restored itself is not a copy of another member. */
+  private Standing trackStanding(boolean isStateOpen) {
+    KeptDataAlarm kept = new KeptDataAlarm(config, state);
+    closer.add(kept::close);
+    kept.refresh();
+    Standing standing = new Standing(disk);
+    closer.add(standing::close);
+    if (isStateOpen && state.machine().appliedIndex() <= restoredIndex()) {
+      standing.onEmpty();
+    }
+    machine.beforeSnapshotLoad(
+        index -> {
+          if (standing.mayBeBestCopy()) {
+            disk.keepState(state.machine()::saveSnapshot, state.store().revision());
+            kept.refresh();
+          }
+          if (index > restoredIndex()) {
+            standing.beforeCopy(index);
+          }
+        });
+    return standing;
+  }
+
+  private long restoredIndex() {
+    return disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
   }
 
   /** Stops this member. A divergence is recorded first, so that a restart cannot forget it. */

@@ -208,13 +208,14 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   }
 
   @Override
-  public void restartEmpty() {
+  public void restartEmpty(long clusterRevision) {
     parts().close();
     raftThreads.close();
+    long revision = state.machine().appliedIndex() == 0 ? 0 : state.store().revision();
     state.restartOn(
         () -> {
           disk.close();
-          new DamagedDirectory(config).setAside();
+          new DamagedDirectory(config).setAside(revision, clusterRevision);
           disk = environment.disks().apply(config);
           return disk.openState();
         });

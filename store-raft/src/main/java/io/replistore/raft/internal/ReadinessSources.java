@@ -2,6 +2,7 @@ package io.replistore.raft.internal;
 
 import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Arrangement;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
@@ -37,6 +38,11 @@ record ReadinessSources(
   @Override
   public Set<Alarm> alarms() {
     return state.alarms();
+  }
+
+  @Override
+  public LocalHealth explained(LocalHealth health) {
+    return state.alarmSources().explained(health, alarms());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.replistore.core.engine.state;
 
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.LocalHealth;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.health.CertificateMonitor;
 import io.replistore.core.health.DataCheck;
@@ -12,6 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The conditions behind a member's alarms. They are evaluated on each query and must not block. */
 public final class AlarmSources {
@@ -20,6 +24,7 @@ public final class AlarmSources {
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs;
   private final Map<Alarm, BooleanSupplier> conditions = new ConcurrentHashMap<>();
+  private final Map<Alarm, Supplier<String>> explanations = new ConcurrentHashMap<>();
   private volatile DataCheck dataCheck = DataCheck.NONE;
 
   AlarmSources(
@@ -36,6 +41,22 @@ public final class AlarmSources {
   /** Raises {@code alarm} while {@code condition} is true. Replaces its previous condition. */
   public void raiseWhen(Alarm alarm, BooleanSupplier condition) {
     conditions.put(alarm, condition);
+  }
+
+  /** Sets the text that local health adds while {@code alarm} is raised. It may be empty. */
+  public void explain(Alarm alarm, Supplier<String> explanation) {
+    explanations.put(alarm, explanation);
+  }
+
+  /** {@code health} with the explanations of {@code alarms} added to its reason. */
+  public LocalHealth explained(LocalHealth health, Set<Alarm> alarms) {
+    Stream<String> added =
+        alarms.stream().sorted().map(alarm -> explanations.getOrDefault(alarm, () -> "").get());
+    String reason =
+        Stream.concat(Stream.of(health.reason()), added)
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; "));
+    return new LocalHealth(health.state(), health.ready(), health.healthy(), reason);
   }
 
   /** Sets the check that raises {@link Alarm#CORRUPT} and precedes scheduled backups. */

@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +134,11 @@ public final class RaftStateMachine extends StateMachineAdapter {
   /** Sets the listener that is called after each batch. Must be called before the node starts. */
   public void whenApplied(AppliedListener listener) {
     whenApplied = listener;
+  }
+
+  /** See {@link SnapshotTransfers#beforeLoad}. Must be called before the node starts. */
+  public void beforeSnapshotLoad(LongConsumer listener) {
+    snapshots.beforeLoad(listener);
   }
 
   /** Sets the listener for latency measurements. Must be called before the node starts. */

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +52,8 @@ final class CheckCoordinator {
     CompletableFuture<byte[]> send(MemberId target, Message message);
 
     StoreMeta meta();
+
+    boolean isDisputed();
 
     /** A recent round whose result this member has not received. */
     Optional<Round> unfinished();
@@ -106,13 +107,24 @@ final class CheckCoordinator {
     if (!isLeadingIn(view)) {
       return CompletableFuture.completedFuture(null);
     }
-    return new HashPoll(
+    HashPoll poll =
+        new HashPoll(
             ticker,
             context.timing().retries()::soon,
             id -> local.send(id, round).thenApply(CheckCodec::decodeProgress),
-            () -> isLeadingIn(view))
-        .collect(everyone())
-        .thenCompose(hashes -> conclude(round, hashes, view));
+            () -> isLeadingIn(view));
+    return poll.collect(everyone())
+        .thenApply(
+            hashes -> new Result(round, Set.copyOf(members.voters()), hashes, poll.witnesses()))
+        .thenCompose(result -> conclude(Verdict.acceptIfUnanimous(result, required()), view));
+  }
+
+  /**
+   * The members that must agree before copies count without a majority of witnesses. A learner that
+   * is down delays this only if it is likely to matter: during a dispute, or beside few voters.
+   */
+  private List<MemberId> required() {
+    return local.isDisputed() || members.voters().size() < 3 ? everyone() : members.voters();
   }
 
   private boolean isLeadingIn(LeaderTracker.View view) {
@@ -126,12 +138,11 @@ final class CheckCoordinator {
     return all;
   }
 
-  private CompletableFuture<Void> conclude(
-      Round round, Map<MemberId, Long> hashes, LeaderTracker.View view) {
+  private CompletableFuture<Void> conclude(Result result, LeaderTracker.View view) {
     if (!isLeadingIn(view)) {
       return CompletableFuture.completedFuture(null);
     }
-    Result result = new Result(round, Set.copyOf(members.voters()), hashes);
+    Round round = result.round();
     Verdict verdict = Verdict.of(result);
     List<MemberId> everyone = everyone();
     log.debug(
@@ -140,7 +151,7 @@ final class CheckCoordinator {
         round.revision(),
         verdict.kind(),
         CorruptionCheck.describe(result),
-        everyone.stream().filter(id -> !hashes.containsKey(id)).toList());
+        everyone.stream().filter(id -> !result.hashes().containsKey(id)).toList());
     if (verdict.kind() == Verdict.Kind.UNCONFIRMED) {
       Set<MemberId> suspects = new HashSet<>(round.suspects());
       suspects.addAll(verdict.members());

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.corruption;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
+import io.replistore.api.error.StorageException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
@@ -12,6 +13,7 @@ import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.wire.CheckCodec;
+import io.replistore.raft.internal.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.wire.CheckCodec.Message;
 import io.replistore.raft.internal.wire.CheckCodec.Progress;
 import io.replistore.raft.internal.wire.CheckCodec.Result;
@@ -21,6 +23,8 @@ import io.replistore.raft.internal.wire.RpcCodec;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -44,6 +48,11 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final String REMEDY =
+      "start the voters that are down, if they have their data. Otherwise back up each member,"
+          + " compare the backups with `replistore diff`, and recover the cluster from the correct"
+          + " member. An empty member only copies the leader, and cannot decide";
+
   private final MemberContext context;
   private final Members members;
   private final Ticker ticker;
@@ -51,17 +60,21 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
   private final Duration interval;
   private final CheckCoordinator leader;
   private final UnverifiedAlarm unverified;
-  private volatile boolean isDisputed;
+  private final Standing standing;
+  private volatile String dispute = "";
+  private volatile Set<MemberId> disputants = Set.of();
 
   // All guarded by this.
   private long dueNanos;
+  private long copiedIndex;
   private long requestedTerm;
   private long requestedNanos;
   private @Nullable HashScan scan;
   private long polledNanos;
   private boolean isClosed;
 
-  public CorruptionCheck(MemberContext context, LocalState state) {
+  public CorruptionCheck(MemberContext context, LocalState state, Standing standing) {
+    this.standing = standing;
     this.context = context;
     this.members = context.members();
     this.ticker = context.ticker();
@@ -85,13 +98,14 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   /** To be called after each round of health checks, which saves a timer. */
   public void onRound() {
-    if (members.isAlone()) {
-      isDisputed = false;
+    if ((members.isAlone() || interval.isZero()) && state.serving().failure() == null) {
+      // No check would ever end the dispute.
+      record(() -> standing.setDisputed(false));
     }
     LeaderTracker.View view = context.leadership().view();
     MemberId target = view.leader();
     // A dispute has its own alarm.
-    unverified.observe(isEnabled() && !isDisputed, target != null);
+    unverified.observe(isEnabled() && !isDisputed(), target != null);
     if (target != null && isEnabled() && shouldQuery(view.term())) {
       CompletableFuture<?> unused = send(target, new CheckCodec.Due());
     }
@@ -100,6 +114,12 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   private synchronized boolean shouldQuery(long term) {
     long now = ticker.nanos();
+    if (copiedIndex != standing.copiedIndex()) {
+      // Soon, because the cluster lacks a witness until then. Not at once: a check may stop a
+      // damaged voter, so a member that has rejoined should first get its vote back.
+      copiedIndex = standing.copiedIndex();
+      dueNanos = now + Math.min(dueNanos - now, atMostInterval(START_DELAY));
+    }
     if (now - dueNanos < 0
         || (term == requestedTerm && now - requestedNanos < atMostInterval(RETRY_DELAY))) {
       return false;
@@ -118,7 +138,14 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   @Override
   public boolean isDisputed() {
-    return isDisputed;
+    return standing.isDisputed();
+  }
+
+  /** What the dispute is about and how to end it; empty if there is none. */
+  public String describeDispute() {
+    return isDisputed() && state.serving().failure() == null
+        ? "members hold different data" + dispute + "; " + REMEDY
+        : "";
   }
 
   /** Whether this member's data has not been verified for several intervals. */
@@ -128,15 +155,42 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   /** Handles a request of the leader or of a member that is due, and returns the response. */
   public byte[] handle(Message message) {
+    if (message instanceof Legacy legacy) {
+      return handleLegacy(legacy.message());
+    }
     if (message instanceof Round round) {
-      return CheckCodec.encode(progressOf(round));
+      Progress progress = progressOf(round);
+      // In this order, because a member ceases to be a witness before its data is replaced.
+      return CheckCodec.encode(
+          new Progress(progress.stage(), progress.value(), standing.isWitness()));
     }
     if (message instanceof Result result) {
-      onResult(result);
+      record(() -> onResult(result));
     } else {
       CompletableFuture<?> unused = compare();
     }
     return new byte[0];
+  }
+
+  private byte[] handleLegacy(Message message) {
+    if (message instanceof Round round) {
+      Progress progress = progressOf(round);
+      boolean abstains =
+          !standing.isWitness() && LegacyChecks.mayOutvoteOthers(round, members.self());
+      return CheckCodec.encodeLegacy(abstains ? Progress.UNABLE : progress);
+    }
+    return handle(
+        message instanceof Result result
+            ? LegacyChecks.incoming(result, members.self(), standing.isWitness())
+            : message);
+  }
+
+  private void record(Runnable change) {
+    try {
+      change.run();
+    } catch (StorageException e) {
+      state.fail(e);
+    }
   }
 
   private Progress progressOf(Round round) {
@@ -161,58 +215,88 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
 
   private void onResult(Result result) {
     Verdict verdict = Verdict.of(result);
-    boolean tookPart = finishScan(result);
+    OptionalLong hashedIndex = finishScan(result);
     if (verdict.kind() == Verdict.Kind.DISPUTED) {
       onDispute(result);
-    } else if (verdict.kind() == Verdict.Kind.CONSISTENT
-        || verdict.kind() == Verdict.Kind.MINORITY_DIFFERS) {
-      onMajority(result, verdict, tookPart);
+    } else if (!verdict.isConclusive()) {
+      unverified.onMissed(
+          "too few members delivered a hash: " + result.hashes().keySet() + describeCopies(result));
+    } else if (hashedIndex.isEmpty()) {
+      unverified.onMissed("this member was left out, because it lagged or its scan failed");
     } else {
-      unverified.onMissed("too few members delivered a hash: " + result.hashes().keySet());
+      onMajority(result, verdict, hashedIndex.getAsLong());
     }
   }
 
-  /** Returns whether {@code result} has the hash of the data that this member holds now. */
-  private boolean finishScan(Result result) {
+  /**
+   * Returns the applied index of the hashed data, if {@code result} has the hash of the data that
+   * this member holds now.
+   */
+  private OptionalLong finishScan(Result result) {
     HashScan finished;
     synchronized (this) {
       finished = scan;
       if (finished == null || !finished.round().equals(result.round())) {
-        return false;
+        return OptionalLong.empty();
       }
       scan = null;
     }
     Progress own = finished.progress();
     finished.cancel();
     Long reported = result.hashes().get(members.self());
-    return reported != null && own.equals(new Progress(Stage.DONE, reported));
+    return reported != null && own.equals(new Progress(Stage.DONE, reported))
+        ? OptionalLong.of(finished.appliedIndex())
+        : OptionalLong.empty();
   }
 
   private void onDispute(Result result) {
-    if (!isDisputed) {
+    boolean isNews = !isDisputed() || !disputants.equals(result.hashes().keySet());
+    disputants = result.hashes().keySet();
+    dispute =
+        " at revision "
+            + result.round().revision()
+            + " ("
+            + describe(result)
+            + describeCopies(result)
+            + ")";
+    if (isNews) {
       log.error(
-          "members hold different data and no majority of voters agrees: start the voters that are down, or choose the correct member and recover the cluster from it store={} member={} revision={} hashes={}",
+          "members hold different data and no majority of independent voters agrees: {} store={} member={} revision={} hashes={} unverifiedCopies={}",
+          REMEDY,
           members.cluster(),
           members.self(),
           result.round().revision(),
-          describe(result));
+          describe(result),
+          copies(result));
     }
-    isDisputed = true;
+    standing.setDisputed(true);
     dueIn(atMostInterval(RETRY_DELAY));
   }
 
-  private void onMajority(Result result, Verdict verdict, boolean tookPart) {
-    if (!tookPart) {
-      unverified.onMissed("this member was left out, because it lagged or its scan failed");
-      return;
+  private static Set<MemberId> copies(Result result) {
+    Set<MemberId> copies = new TreeSet<>(result.hashes().keySet());
+    copies.removeAll(result.witnesses());
+    return copies;
+  }
+
+  private static String describeCopies(Result result) {
+    Set<MemberId> copies = copies(result);
+    return copies.isEmpty() ? "" : "; " + copies + " may be unverified copies, and do not count";
+  }
+
+  private void onMajority(Result result, Verdict verdict, long hashedIndex) {
+    boolean isOutvoted = verdict.members().contains(members.self());
+    if (!isOutvoted) {
+      standing.onVerified(hashedIndex);
+      if (isDisputed()) {
+        log.info("corruption alarm cleared store={} member={}", members.cluster(), members.self());
+      }
     }
-    if (isDisputed) {
-      isDisputed = false;
-      log.info("corruption alarm cleared store={} member={}", members.cluster(), members.self());
-    }
+    // The mark makes a repair keep the data, even after a restart: a majority can be wrong.
+    standing.setDisputed(isOutvoted);
     unverified.onVerified();
     dueIn(interval.toNanos());
-    if (verdict.members().contains(members.self())) {
+    if (isOutvoted) {
       state.fail(
           new CorruptionException(
               "the data of member "
@@ -252,14 +336,23 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
       if (target.equals(members.self())) {
         return CompletableFuture.completedFuture(handle(message));
       }
-      return context
-          .calls()
-          .call(target, RpcCodec.Kind.CORRUPTION_CHECK, CheckCodec.encode(message), CALL_TIMEOUT)
+      return call(target, message)
+          .thenCompose(
+              response ->
+                  response instanceof RpcCodec.Response.Failed
+                      ? call(target, LegacyChecks.outgoing(message))
+                      : CompletableFuture.completedFuture(response))
           .thenApply(CorruptionCheck::payload);
     } catch (RuntimeException | Error e) {
       // Also when briefly out of memory: a poll that never completes would end all checks.
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  private CompletableFuture<RpcCodec.Response> call(MemberId target, Message message) {
+    return context
+        .calls()
+        .call(target, RpcCodec.Kind.CORRUPTION_CHECK, CheckCodec.encode(message), CALL_TIMEOUT);
   }
 
   private static byte[] payload(RpcCodec.Response response) {
@@ -296,6 +389,11 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
     @Override
     public StoreMeta meta() {
       return state.store().meta();
+    }
+
+    @Override
+    public boolean isDisputed() {
+      return standing.isDisputed();
     }
 
     @Override

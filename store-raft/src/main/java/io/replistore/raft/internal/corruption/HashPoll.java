@@ -7,6 +7,7 @@ import io.replistore.raft.internal.wire.CheckCodec.Stage;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -28,6 +29,7 @@ final class HashPoll {
   private final BooleanSupplier isWanted;
   private final long startNanos;
   private final Map<MemberId, Long> hashes = new ConcurrentHashMap<>();
+  private final Set<MemberId> witnesses = ConcurrentHashMap.newKeySet();
 
   /** A member's last progress, and when it was first seen. */
   private record Seen(long progress, long nanos) {}
@@ -64,6 +66,11 @@ final class HashPoll {
     return CompletableFuture.allOf(all).thenApply(done -> Map.copyOf(hashes));
   }
 
+  /** The members that have delivered their hash as witnesses. */
+  Set<MemberId> witnesses() {
+    return Set.copyOf(witnesses);
+  }
+
   private void poll(MemberId id, @Nullable Seen before, CompletableFuture<Void> done) {
     CompletableFuture<?> unused =
         query
@@ -83,6 +90,9 @@ final class HashPoll {
   private @Nullable Seen onResponse(MemberId id, Progress response, @Nullable Seen before) {
     if (response.stage() == Stage.DONE) {
       hashes.put(id, response.value());
+      if (response.isWitness()) {
+        witnesses.add(id);
+      }
     }
     if (response.stage() != Stage.RUNNING) {
       return null;

@@ -68,6 +68,12 @@ final class HashScan {
     return read != null && read.isRecalled().getAsBoolean() ? Progress.UNABLE : progress;
   }
 
+  /** The applied index of the data that is hashed; 0 before the scan has begun. */
+  long appliedIndex() {
+    StateCopy read = copy;
+    return read == null ? 0 : read.meta().appliedIndex();
+  }
+
   void start() {
     continueAfter(Duration.ZERO);
   }

@@ -5,11 +5,12 @@ import io.replistore.raft.internal.wire.CheckCodec.Result;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * What the hashes of one round mean.
+ * What the hashes of one round mean. Only witnesses count towards a majority; see {@link Standing}.
  *
  * @param members the members that differ; empty if none does
  */
@@ -17,7 +18,7 @@ record Verdict(Kind kind, Set<MemberId> members) {
   enum Kind {
     /** A majority agrees, and no member differs. */
     CONSISTENT,
-    /** No member differs, but too few took part. */
+    /** No member differs, but too few witnesses took part. */
     INCONCLUSIVE,
     /** A difference was seen for the first time. Another round must confirm it. */
     UNCONFIRMED,
@@ -31,7 +32,7 @@ record Verdict(Kind kind, Set<MemberId> members) {
     Map<Long, Set<MemberId>> groups = groups(result);
     Set<MemberId> suspects = result.round().suspects();
     Set<MemberId> differing = new HashSet<>(result.hashes().keySet());
-    Set<MemberId> majority = majority(groups.values(), result.voters());
+    Set<MemberId> majority = majority(groups.values(), result);
     differing.removeAll(majority);
     if (groups.size() <= 1) {
       return new Verdict(majority.isEmpty() ? Kind.INCONCLUSIVE : Kind.CONSISTENT, Set.of());
@@ -52,12 +53,31 @@ record Verdict(Kind kind, Set<MemberId> members) {
     return groups;
   }
 
+  /** Whether a majority has agreed, so that members may act on the round. */
+  boolean isConclusive() {
+    return kind == Kind.CONSISTENT || kind == Kind.MINORITY_DIFFERS;
+  }
+
+  /**
+   * Counts every member as a witness if none differs and all of {@code required} took part. No
+   * better data exists then. Otherwise a cluster that has grown from one member, or has replaced
+   * most of its voters, would never have a majority of witnesses.
+   */
+  static Result acceptIfUnanimous(Result result, Collection<MemberId> required) {
+    Set<MemberId> delivered = result.hashes().keySet();
+    boolean isUnanimous = groups(result).size() == 1 && delivered.containsAll(required);
+    return isUnanimous ? result.withWitnesses(Set.copyOf(delivered)) : result;
+  }
+
+  private static Set<MemberId> majority(Collection<Set<MemberId>> groups, Result result) {
+    return groups.stream().filter(group -> isMajority(group, result)).findAny().orElse(Set.of());
+  }
+
   /** A sole voter needs a learner that agrees: otherwise its learners may hold the correct data. */
-  private static Set<MemberId> majority(Collection<Set<MemberId>> groups, Set<MemberId> voters) {
-    return groups.stream()
-        .filter(group -> group.size() > 1)
-        .filter(group -> group.stream().filter(voters::contains).count() > voters.size() / 2)
-        .findAny()
-        .orElse(Set.of());
+  private static boolean isMajority(Set<MemberId> group, Result result) {
+    List<MemberId> witnesses = group.stream().filter(result.witnesses()::contains).toList();
+    Set<MemberId> voters = result.voters();
+    return witnesses.size() > 1
+        && witnesses.stream().filter(voters::contains).count() > voters.size() / 2;
   }
 }

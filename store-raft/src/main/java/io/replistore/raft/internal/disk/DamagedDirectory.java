@@ -11,6 +11,7 @@ import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.FileRetries;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Empties a damaged data directory by moving its content into {@link #ASIDE}, which holds the
- * content of the last repair only. The directory itself stays, because it may be a mount point.
+ * content of the last repair only. Content that the cluster may lack continues into {@link
+ * KeptData}. The directory itself stays, because it may be a mount point.
  *
  * <p>A crash at any point leaves a directory that is either still damaged or belongs to a new
  * incarnation. It never looks unused, so its member never bootstraps a cluster.
@@ -40,11 +42,14 @@ public final class DamagedDirectory {
   /** The content of IDENTITY while files are moved. No release can parse it. */
   static final byte[] MOVING = "a repair is moving this member's files\n".getBytes(UTF_8);
 
+  /** Marks {@link #ASIDE} as bound for {@link KeptData}, so that a crash cannot forget it. */
+  private static final String KEEP = "KEEP";
+
   private static final List<String> PARTS = List.of("log", "meta", "snapshot", "state");
 
   /** {@code member} is the file with which store-server keeps etcd out. */
   private static final String FIRST_FILES =
-      "IDENTITY(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|member";
+      "(IDENTITY|REPAIRS)(\\.tmp)?|(state/)?LOCK(\\.jvm)?|state/db.*|member|meta/WITNESS";
 
   /** The free space that the new copy needs, as a multiple of the old one. */
   private static final int HEADROOM = 2;
@@ -80,6 +85,7 @@ public final class DamagedDirectory {
     try (Stream<Path> paths = Files.walk(root)) {
       return paths
           .filter(path -> !Files.isDirectory(path) && !path.startsWith(aside))
+          .filter(path -> !path.startsWith(root.resolve(KeptData.NAME)))
           .map(path -> root.relativize(path).toString().replace('\\', '/'))
           .allMatch(name -> name.matches(FIRST_FILES));
     } catch (IOException | UncheckedIOException e) {
@@ -125,25 +131,33 @@ public final class DamagedDirectory {
   /**
    * Moves the content aside, and assigns the directory to a new incarnation. It must not be open.
    *
-   * @throws StorageException if the disk fails
+   * @param revision the revision of the content; 0 if its state is not open
+   * @param clusterRevision the revision of a healthy majority with the same cluster ID; 0 if none
+   * @throws StorageException if the disk fails, or has no space for content that must be kept
    */
-  public void setAside() {
+  public void setAside(long revision, long clusterRevision) {
     try (DirectoryLock held = DirectoryLock.take(root)) {
       requireOwn();
       if (!isMoving()) {
-        begin();
+        begin(!isCovered(revision, clusterRevision));
       }
       Files.createDirectories(aside);
+      boolean mustKeep = mustKeep(aside) || mustKeep(root);
       for (String part : PARTS) {
-        move(root.resolve(part), aside.resolve(part));
+        move(root.resolve(part), aside.resolve(part), mustKeep);
       }
       DurableFiles.syncDirectory(aside);
       DurableFiles.syncDirectory(root);
+      if (mustKeep) {
+        new KeptData(root).add(aside, revision);
+      }
       DirectoryIdentity next =
           new DirectoryIdentity(config.clusterName(), config.self().name(), 0, 0)
               .with(newIncarnation());
       DurableFiles.replace(identity, next.text().getBytes(UTF_8));
-      keepIfThereIsSpace();
+      if (!mustKeep) {
+        keepIfThereIsSpace();
+      }
     } catch (IOException e) {
       throw new StorageException("cannot move the damaged files to " + aside, e);
     }
@@ -159,21 +173,46 @@ public final class DamagedDirectory {
     }
   }
 
-  private void begin() throws IOException {
+  /** Without a readable IDENTITY, the content may be that of another cluster. */
+  private boolean isCovered(long revision, long clusterRevision) {
+    boolean hasLog = Files.exists(root.resolve("log").resolve("CURRENT"));
+    return clusterRevision >= Math.max(1, revision) && (readIdentity().isPresent() || !hasLog);
+  }
+
+  /** Whether a marker shows that the content of {@code directory} may differ from the cluster's. */
+  private static boolean mustKeep(Path directory) {
+    Path meta = directory.resolve("meta");
+    return Files.exists(directory.resolve(KEEP))
+        || Files.exists(meta.resolve(Quarantine.DIVERGED.name()))
+        || Files.exists(meta.resolve(Standing.Mark.DISPUTED.name()));
+  }
+
+  /** Release 0.3.0 left a diverged directory in {@link #ASIDE}, which the next repair replaced. */
+  void keepLeftover() throws IOException {
+    if (mustKeep(aside) && PARTS.stream().anyMatch(part -> Files.exists(aside.resolve(part)))) {
+      new KeptData(root).add(aside, 0);
+    }
+  }
+
+  private void begin(boolean mustKeep) throws IOException {
+    keepLeftover();
     DurableFiles.deleteTree(aside);
     DurableFiles.createDirectories(aside);
+    if (mustKeep) {
+      DurableFiles.replace(aside.resolve(KEEP), new byte[0]);
+    }
     if (Files.exists(identity)) {
       Files.copy(identity, aside.resolve("IDENTITY"));
     }
     DurableFiles.replace(identity, MOVING);
   }
 
-  private void move(Path part, Path to) throws IOException {
+  private void move(Path part, Path to, boolean mustKeep) throws IOException {
     if (!Files.exists(part)) {
       return;
     }
     if (Files.isDirectory(part) && isOnAnotherDisk(part)) {
-      moveContent(part, to);
+      moveContent(part, to, mustKeep);
       DurableFiles.syncDirectory(part);
     } else {
       DurableFiles.deleteTree(to);
@@ -186,7 +225,7 @@ public final class DamagedDirectory {
     return Files.isSymbolicLink(part) || !Files.getFileStore(part).equals(Files.getFileStore(root));
   }
 
-  private static void moveContent(Path from, Path to) throws IOException {
+  private static void moveContent(Path from, Path to, boolean mustKeep) throws IOException {
     Files.createDirectories(to);
     List<Path> children;
     try (Stream<Path> listed = Files.list(from)) {
@@ -195,9 +234,9 @@ public final class DamagedDirectory {
     for (Path child : children) {
       Path target = to.resolve(from.relativize(child));
       if (Files.isDirectory(child, NOFOLLOW_LINKS)) {
-        moveContent(child, target);
+        moveContent(child, target, mustKeep);
         FileRetries.SYSTEM.delete(child);
-      } else if (child.toFile().length() * HEADROOM > to.toFile().getUsableSpace()) {
+      } else if (!mustKeep && child.toFile().length() * HEADROOM > to.toFile().getUsableSpace()) {
         log.warn("no space to keep a damaged file; deleting it path={}", child);
         FileRetries.SYSTEM.delete(child);
       } else {
@@ -211,9 +250,7 @@ public final class DamagedDirectory {
     try (Stream<Path> files = Files.walk(aside)) {
       bytes = files.mapToLong(file -> file.toFile().length()).sum();
     }
-    // A diverged directory may hold the only copy of acknowledged writes.
-    boolean isRedundant = !Files.exists(aside.resolve("meta").resolve(Quarantine.DIVERGED.name()));
-    if (isRedundant && Files.getFileStore(root).getUsableSpace() < HEADROOM * bytes) {
+    if (Files.getFileStore(root).getUsableSpace() < HEADROOM * bytes) {
       log.warn("no space to keep the damaged files; deleting them path={} bytes={}", aside, bytes);
       DurableFiles.deleteTree(aside);
     } else {

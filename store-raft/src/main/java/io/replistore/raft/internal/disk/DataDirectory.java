@@ -37,9 +37,11 @@ import java.util.stream.Stream;
  * LOCK       held while open, as is LOCK.jvm
  * FILLING    present while a restore or recovery is incomplete
  * IDENTITY   the cluster and the member, and what the directory must contain; see Identity
+ * REPAIRS    when the recent repairs took place; see RepairHistory
  * damaged    what the last repair has replaced; see DamagedDirectory
+ * kept       replaced data that the cluster may lack; see KeptData
  * log        Raft's log
- * meta       Raft's term and vote, and the markers of Quarantine
+ * meta       Raft's term and vote, and the markers of Quarantine and Standing
  * snapshot   the last snapshot
  * staging    backups that restoreFrom has prepared; see {@link #adopt}
  * state      the data
@@ -290,6 +292,10 @@ final class DataDirectory implements AutoCloseable {
     DurableFiles.replace(root.resolve("IDENTITY"), next.text().getBytes(UTF_8));
     identity = next;
     written = next;
+  }
+
+  Path root() {
+    return root;
   }
 
   Path logDirectory() {

@@ -6,17 +6,21 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.members.Incarnation;
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.FileRetries;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.rocksdb.RocksDbOptions;
 import io.replistore.core.storage.rocksdb.RocksDbStorage;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.bootstrap.ClusterId;
+import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A file system directory with two RocksDB databases, one for the state and one for the log. */
 public final class DirectoryDisk implements MemberDisk {
@@ -33,9 +37,15 @@ public final class DirectoryDisk implements MemberDisk {
 
   /** Locks the directory; see {@link DataDirectory#open} for the exceptions. */
   public static DirectoryDisk open(RaftStoreConfig config) {
-    return new DirectoryDisk(
-        DataDirectory.open(config.dataDirectory(), config.clusterName(), config.self()),
-        config.rocksDbMemoryBytes());
+    DataDirectory directory =
+        DataDirectory.open(config.dataDirectory(), config.clusterName(), config.self());
+    try {
+      new DamagedDirectory(config).keepLeftover();
+    } catch (IOException e) {
+      directory.close();
+      throw new StorageException("cannot move the files of an earlier repair to kept", e);
+    }
+    return new DirectoryDisk(directory, config.rocksDbMemoryBytes());
   }
 
   /**
@@ -228,6 +238,39 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public void recordVersion(ClusterVersion version) {
     directory.recordVersion(version);
+  }
+
+  @Override
+  public boolean has(Standing.Mark mark) {
+    return Files.exists(directory.metaDirectory().resolve(mark.name()));
+  }
+
+  @Override
+  public void set(Standing.Mark mark, boolean isSet) {
+    Path file = directory.metaDirectory().resolve(mark.name());
+    try {
+      if (isSet) {
+        Files.write(file, new byte[0]);
+      } else {
+        FileRetries.SYSTEM.delete(file);
+      }
+      DurableFiles.syncDirectory(directory.metaDirectory());
+    } catch (IOException e) {
+      throw new StorageException("cannot update " + file, e);
+    }
+  }
+
+  @Override
+  public void keepState(Consumer<Path> checkpoint, long revision) {
+    try {
+      Path copy = newStagingDirectory();
+      checkpoint.accept(Files.createDirectory(copy.resolve("state")).resolve("db"));
+      Files.writeString(copy.resolve("IDENTITY"), directory.identity().withoutIndex().text());
+      DurableFiles.syncTree(copy);
+      new KeptData(directory.root()).add(copy, revision);
+    } catch (IOException e) {
+      throw new StorageException("cannot keep the data that a snapshot is about to replace", e);
+    }
   }
 
   @Override

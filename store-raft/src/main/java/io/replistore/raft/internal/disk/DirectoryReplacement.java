@@ -12,7 +12,8 @@ import java.nio.file.StandardCopyOption;
  * Replaces the content of a locked data directory, which may be a mount point and cannot be
  * renamed. Renaming the new content to {@code recovery.committed} commits the replacement; after a
  * crash, the next holder of the lock completes it. The old content is kept in {@code
- * before-recovery} until the next replacement.
+ * before-recovery} until the next replacement, and then in {@link KeptData}: a salvage may have
+ * left entries behind.
  */
 final class DirectoryReplacement {
   private static final String NEW = "recovery.committed";
@@ -21,7 +22,9 @@ final class DirectoryReplacement {
   private DirectoryReplacement() {}
 
   static void commit(Path root, Path next) throws IOException {
-    DurableFiles.deleteTree(root.resolve(OLD));
+    if (Files.exists(root.resolve(OLD))) {
+      new KeptData(root).add(root.resolve(OLD), 0);
+    }
     FileRetries.SYSTEM.move(next, root.resolve(NEW), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncDirectory(root);
   }

@@ -4,14 +4,17 @@ import io.replistore.api.error.StoreException;
 import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
+import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * The persistent storage of one member, which is locked until {@link #close}. All implementations
  * lose the same things in a crash: entries of the log, terms and votes that were not synced, and
  * data that was not flushed.
  */
-public interface MemberDisk extends ClusterIdGuard.Storage, AutoCloseable {
+public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, AutoCloseable {
   /** Opens the data. The caller closes it before this. */
   OrderedStorage openState();
 
@@ -89,6 +92,14 @@ public interface MemberDisk extends ClusterIdGuard.Storage, AutoCloseable {
 
   /** Like {@link #recordDivergence}, for a storage whose successor is in use. */
   default void recordReplacement(String reason) {}
+
+  /**
+   * Keeps a copy of the state until an operator removes it, if this storage outlives the process.
+   *
+   * @param checkpoint writes the state into a new directory
+   * @throws io.replistore.api.error.StorageException if it cannot be written
+   */
+  default void keepState(Consumer<Path> checkpoint, long revision) {}
 
   /** Releases the storage. Idempotent. */
   @Override

@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.repair;
 
+import io.replistore.api.cluster.ClusterHealth;
+import io.replistore.api.cluster.MemberHealth.Condition;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
@@ -15,8 +17,6 @@ import io.replistore.raft.internal.repair.RepairPolicy.Action;
 import io.replistore.raft.internal.repair.RepairPolicy.Decision;
 import io.replistore.raft.internal.repair.RepairPolicy.Observation;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,11 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Repairer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Repairer.class);
-
-  /** More repairs within {@link #WINDOW} point to faulty hardware, which a copy does not fix. */
-  private static final int REPAIRS_MAX = 3;
-
-  private static final Duration WINDOW = Duration.ofHours(1);
 
   /** After this long without a majority, liveness probes fail as for any stopped member. */
   private static final Duration OVERDUE = Duration.ofMinutes(1);
@@ -65,8 +60,7 @@ public final class Repairer implements AutoCloseable {
   /** Held while the member restarts, which closing must not interrupt. */
   private final ReentrantLock restarting = new ReentrantLock();
 
-  /** When the recent repairs restarted the member. Guarded by this. */
-  private final Deque<Long> recent = new ArrayDeque<>();
+  private final RepairHistory history;
 
   private volatile boolean isStarted;
 
@@ -80,8 +74,13 @@ public final class Repairer implements AutoCloseable {
 
     CompletableFuture<PeerReports> collectReports();
 
-    /** Moves the data aside and starts as a new incarnation. Blocks. */
-    void restartEmpty();
+    /**
+     * Moves the data aside and starts as a new incarnation. Blocks.
+     *
+     * @param clusterRevision the newest revision in this member's cluster; 0 if that has no leader,
+     *     because another cluster has succeeded it
+     */
+    void restartEmpty(long clusterRevision);
 
     /** Stops the member as removed, and keeps its directory from being opened again. Blocks. */
     void retire();
@@ -97,6 +96,10 @@ public final class Repairer implements AutoCloseable {
     this.state = state;
     this.serving = state.serving();
     this.member = member;
+    history = new RepairHistory(config.dataDirectory(), state.ticker());
+    if (isEnabled) {
+      history.load();
+    }
     thread = DaemonThreads.pool("replistore-" + config.self() + "-repair", 1);
     state.handleFailuresBy(this::onFailure);
   }
@@ -126,9 +129,23 @@ public final class Repairer implements AutoCloseable {
       onReplaced(damage, removal);
     } else if (mayRepair()) {
       suspend(damage);
+    } else if (history.isAtLimit()) {
+      stopAtLimit(damage);
     } else {
       state.stop(withRemedy(damage, config));
     }
+  }
+
+  /** Also logs the limit, because the exception may have a remedy already. */
+  private void stopAtLimit(CorruptionException damage) {
+    if (serving.failure() == null) {
+      log.error(
+          "repair is rejected: {} store={} member={}",
+          history.remedy(),
+          config.clusterName(),
+          config.self());
+    }
+    state.stop(damage.withRemedy(history.remedy()));
   }
 
   private void onReplaced(CorruptionException damage, MemberRemovedException removal) {
@@ -146,11 +163,9 @@ public final class Repairer implements AutoCloseable {
     }
   }
 
-  private synchronized boolean mayRepair() {
-    long now = state.ticker().nanos();
-    recent.removeIf(began -> now - began > WINDOW.toNanos());
+  private boolean mayRepair() {
     return isEnabled
-        && recent.size() < REPAIRS_MAX
+        && !history.isAtLimit()
         && RepairPolicy.isPossible(config.self(), member.voters());
   }
 
@@ -175,8 +190,8 @@ public final class Repairer implements AutoCloseable {
       while (isActive()) {
         if (serving.failure() == null) {
           resumeIfCaughtUp();
-        } else if (awaitTurn()) {
-          restartEmpty();
+        } else {
+          awaitTurn().ifPresent(this::restartEmpty);
         }
       }
     } catch (RuntimeException | Error e) {
@@ -191,8 +206,8 @@ public final class Repairer implements AutoCloseable {
     return serving.isRepairing() && !closed.isDone();
   }
 
-  /** Returns false if the repair was cancelled. */
-  private boolean awaitTurn() {
+  /** Returns the reports that permit the repair; empty if it was cancelled. */
+  private Optional<PeerReports> awaitTurn() {
     long stopped = state.ticker().nanos();
     long yielding = stopped;
     String logged = "";
@@ -211,11 +226,11 @@ public final class Repairer implements AutoCloseable {
         log(decision);
       }
       if (decision.action() == Action.REPAIR) {
-        return true;
+        return survey;
       }
       if (decision.action() == Action.STOP) {
         member.retire();
-        return false;
+        return Optional.empty();
       }
       if (decision.action() == Action.WAIT) {
         yielding = state.ticker().nanos();
@@ -224,7 +239,7 @@ public final class Repairer implements AutoCloseable {
         }
       }
     }
-    return false;
+    return Optional.empty();
   }
 
   private void log(Decision decision) {
@@ -241,20 +256,28 @@ public final class Repairer implements AutoCloseable {
         decision.reason());
   }
 
-  private void restartEmpty() {
+  private void restartEmpty(PeerReports reports) {
     restarting.lock();
     try {
       if (isActive()) {
-        member.restartEmpty();
+        member.restartEmpty(reports.leadersView().map(Repairer::newestRevision).orElse(0L));
         isReplaced = false;
+        // Counted last: until it is closed, a replaced incarnation keeps reporting the same
+        // failure.
+        history.add();
       }
     } finally {
       restarting.unlock();
     }
-    // Counted last: until it is closed, a replaced incarnation keeps reporting the same failure.
-    synchronized (this) {
-      recent.add(state.ticker().nanos());
-    }
+  }
+
+  private static long newestRevision(ClusterHealth cluster) {
+    return cluster.members().stream()
+        .filter(member -> member.condition() == Condition.HEALTHY)
+        .flatMap(member -> member.report().stream())
+        .mapToLong(report -> report.revision().value())
+        .max()
+        .orElse(0);
   }
 
   private void resumeIfCaughtUp() {

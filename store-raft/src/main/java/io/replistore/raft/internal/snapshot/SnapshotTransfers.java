@@ -12,6 +12,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ public final class SnapshotTransfers {
   private final SnapshotReads reads;
   private final SnapshotCounts counts;
   private final Failure onFailure;
+  private volatile LongConsumer beforeLoad = index -> {};
 
   /** Is called with a failure after which this member cannot continue. */
   @FunctionalInterface
@@ -41,6 +43,11 @@ public final class SnapshotTransfers {
     this.reads = reads;
     this.counts = counts;
     this.onFailure = onFailure;
+  }
+
+  /** Sets the listener that gets a snapshot's last index before the snapshot replaces the data. */
+  public void beforeLoad(LongConsumer listener) {
+    beforeLoad = listener;
   }
 
   /** Saves a snapshot, and calls {@code done} when it is complete or has failed. */
@@ -132,6 +139,7 @@ public final class SnapshotTransfers {
       if (!reads.verify(reader)) {
         return false;
       }
+      beforeLoad.accept(meta.getLastIncludedIndex());
       counts.at(Step.RESTORE);
       machine.loadSnapshot(SnapshotFiles.directory(reader));
       skipTo(meta);

@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The messages of the corruption check, and their encoding. */
+/**
+ * The messages of the corruption check, and their encoding. Format 2 adds the witnesses. Release
+ * 0.3.0 rejects it, and is then sent a {@link Legacy} message.
+ */
 public final class CheckCodec {
-  private static final int FORMAT = 1;
+  private static final int LEGACY = 1;
+  private static final int FORMAT = 2;
   private static final int DUE = 1;
   private static final int ROUND = 2;
   private static final int RESULT = 3;
@@ -35,9 +39,21 @@ public final class CheckCodec {
       long id, long index, long revision, long compactRevision, Set<MemberId> suspects)
       implements Message {}
 
-  /** Reports the hashes of a finished round to a member. */
-  public record Result(Round round, Set<MemberId> voters, Map<MemberId, Long> hashes)
-      implements Message {}
+  /**
+   * Reports the hashes of a finished round to a member.
+   *
+   * @param witnesses the members whose hashes count towards a majority
+   */
+  public record Result(
+      Round round, Set<MemberId> voters, Map<MemberId, Long> hashes, Set<MemberId> witnesses)
+      implements Message {
+    public Result withWitnesses(Set<MemberId> others) {
+      return new Result(round, voters, hashes, others);
+    }
+  }
+
+  /** A message from or to release 0.3.0, whose results have no witnesses. */
+  public record Legacy(Message message) implements Message {}
 
   /** How far a member is with its hash. */
   public enum Stage {
@@ -50,13 +66,24 @@ public final class CheckCodec {
    * The response to a {@link Round}.
    *
    * @param value the hash when done; while running, a number that grows with the progress
+   * @param isWitness whether the data is known not to be an unverified copy
    */
-  public record Progress(Stage stage, long value) {
+  public record Progress(Stage stage, long value, boolean isWitness) {
     public static final Progress UNABLE = new Progress(Stage.UNABLE, 0);
+
+    public Progress(Stage stage, long value) {
+      this(stage, value, false);
+    }
   }
 
   public static byte[] encode(Message message) {
-    HessianWriter out = new HessianWriter(128).putInt(FORMAT);
+    return message instanceof Legacy legacy
+        ? encode(legacy.message(), LEGACY)
+        : encode(message, FORMAT);
+  }
+
+  private static byte[] encode(Message message, int format) {
+    HessianWriter out = new HessianWriter(128).putInt(format);
     if (message instanceof Round round) {
       writeRound(out.putInt(ROUND), round);
     } else if (message instanceof Result result) {
@@ -64,6 +91,9 @@ public final class CheckCodec {
       writeIds(out, result.voters());
       out.putInt(result.hashes().size());
       result.hashes().forEach((id, hash) -> out.putString(id.name()).putLong(hash));
+      if (format != LEGACY) {
+        writeIds(out, result.witnesses());
+      }
     } else {
       out.putInt(DUE);
     }
@@ -72,30 +102,50 @@ public final class CheckCodec {
 
   public static Message decode(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("check format", FORMAT);
+    boolean isLegacy = readIsLegacy(in);
     Message message =
         switch (in.takeInt("check message")) {
           case DUE -> new Due();
           case ROUND -> readRound(in);
-          case RESULT -> new Result(readRound(in), readIds(in), readHashes(in));
+          case RESULT ->
+              new Result(
+                  readRound(in), readIds(in), readHashes(in), isLegacy ? Set.of() : readIds(in));
           default -> throw HessianReader.malformed("check message");
         };
     in.expectEnd("check message");
-    return message;
+    return isLegacy ? new Legacy(message) : message;
   }
 
   public static byte[] encode(Progress progress) {
-    HessianWriter out = new HessianWriter(16).putInt(FORMAT);
+    return write(progress, FORMAT).putBoolean(progress.isWitness()).toByteArray();
+  }
+
+  /** Encodes the response to a {@link Legacy} round. */
+  public static byte[] encodeLegacy(Progress progress) {
+    return write(progress, LEGACY).toByteArray();
+  }
+
+  private static HessianWriter write(Progress progress, int format) {
+    HessianWriter out = new HessianWriter(16).putInt(format);
     STAGE.write(out, progress.stage());
-    return out.putLong(progress.value()).toByteArray();
+    return out.putLong(progress.value());
   }
 
   public static Progress decodeProgress(byte[] bytes) {
     HessianReader in = new HessianReader(bytes);
-    in.expectVersion("check format", FORMAT);
-    Progress progress = new Progress(STAGE.read(in), in.takeLong("hash"));
+    boolean isLegacy = readIsLegacy(in);
+    Progress progress =
+        new Progress(STAGE.read(in), in.takeLong("hash"), !isLegacy && in.takeBoolean("witness"));
     in.expectEnd("check progress");
     return progress;
+  }
+
+  private static boolean readIsLegacy(HessianReader in) {
+    int format = in.takeInt("check format");
+    if (format != LEGACY) {
+      HessianReader.requireVersion("check format", format, FORMAT);
+    }
+    return format == LEGACY;
   }
 
   private static void writeRound(HessianWriter out, Round round) {

@@ -16,6 +16,7 @@ import io.replistore.core.threads.Dispatcher;
 import io.replistore.raft.internal.context.FakeContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.wire.CheckCodec;
+import io.replistore.raft.internal.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.wire.CheckCodec.Result;
 import io.replistore.raft.internal.wire.CheckCodec.Round;
 import java.time.Duration;
@@ -45,6 +46,7 @@ class OverdueCheckTest {
           context.ticker,
           new StateThreads(Dispatcher.on(Runnable::run), Runnable::run),
           LeaseListener.NONE);
+  private final Standing standing = new Standing(new Standing.Storage() {});
   private CorruptionCheck check;
   private long rounds;
 
@@ -56,7 +58,9 @@ class OverdueCheckTest {
             voters, Set.of(), Optional.empty(), List.of(), 1, Optional.empty(), List.of(), version);
     Runnable unused = context.members.follow(new MemberTableHolder(table));
     context.leadership.follow(B, 1);
-    check = new CorruptionCheck(context.with(o -> o.corruptionCheckInterval(interval)), state);
+    check =
+        new CorruptionCheck(
+            context.with(o -> o.corruptionCheckInterval(interval)), state, standing);
   }
 
   @AfterEach
@@ -78,7 +82,36 @@ class OverdueCheckTest {
     long hash = CheckCodec.decodeProgress(check.handle(round)).value();
     Map<MemberId, Long> hashes =
         Stream.of(delivering).collect(Collectors.toMap(id -> id, id -> hash));
-    check.handle(new Result(round, Set.of(A, B, C), hashes));
+    check.handle(new Result(round, Set.of(A, B, C), hashes, hashes.keySet()));
+  }
+
+  @Test
+  void copy_underAnOlderLeader_withholdsItsHashAgainstOthersUntilVerified() {
+    open(ClusterVersion.V0_3, HOUR);
+    standing.beforeCopy(0);
+    assertThat(stageInLegacyRound(B)).isEqualTo(CheckCodec.Stage.UNABLE);
+    assertThat(stageInLegacyRound(A)).isEqualTo(CheckCodec.Stage.DONE);
+
+    compare(A, B, C);
+
+    assertThat(stageInLegacyRound(B)).isEqualTo(CheckCodec.Stage.DONE);
+  }
+
+  @Test
+  void resultForDataThatASnapshotIsReplacing_verifiesNothing() {
+    open(ClusterVersion.V0_3, HOUR);
+    standing.beforeCopy(100);
+
+    compare(A, B, C);
+
+    assertThat(standing.isWitness()).isFalse();
+  }
+
+  private CheckCodec.Stage stageInLegacyRound(MemberId suspect) {
+    Legacy round = new Legacy(new Round(++rounds, 0, state.store().revision(), 0, Set.of(suspect)));
+    check.handle(round);
+    context.ticker.advance(Duration.ofSeconds(1));
+    return CheckCodec.decodeProgress(check.handle(round)).stage();
   }
 
   @Test

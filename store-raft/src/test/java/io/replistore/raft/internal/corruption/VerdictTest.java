@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.cluster.MemberId;
 import io.replistore.raft.internal.wire.CheckCodec;
+import io.replistore.raft.internal.wire.CheckCodec.Legacy;
 import io.replistore.raft.internal.wire.CheckCodec.Result;
 import io.replistore.raft.internal.wire.CheckCodec.Round;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,16 +52,68 @@ class VerdictTest {
           """)
   void of_followsTheTable(
       String voters, String hashes, String suspects, Verdict.Kind kind, String members) {
+    Result sent = result(voters, hashes, suspects, "");
+
+    assertThat(CheckCodec.decode(CheckCodec.encode(sent))).isEqualTo(sent);
+    assertThat(Verdict.of(sent)).isEqualTo(new Verdict(kind, ids(members)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # voters | hashes | copies | verdict
+          abc   | 121   | c   | DISPUTED
+          abc   | 1.1   | c   | INCONCLUSIVE
+          abc   | 112   | c   | MINORITY_DIFFERS
+          abc   | 111   | abc | CONSISTENT
+          abc   | 1112  | bc  | DISPUTED
+          abcde | 12211 | de  | DISPUTED
+          abcde | 12111 | de  | DISPUTED
+          abcde | 12111 | e   | MINORITY_DIFFERS
+          a     | 121   | c   | DISPUTED
+          """)
+  void of_copiesDoNotCount_unlessAllAgree(
+      String voters, String hashes, String copies, Verdict.Kind kind) {
+    Result result = Verdict.acceptIfUnanimous(result(voters, hashes, "abcde", copies), ids(voters));
+
+    assertThat(Verdict.of(result).kind()).isEqualTo(kind);
+    assertThat(verdictOfOlderRelease(result).kind()).isEqualTo(kind);
+  }
+
+  /** Release 0.3.0 counts every member. */
+  private static Verdict verdictOfOlderRelease(Result sent) {
+    Legacy received = (Legacy) CheckCodec.decode(CheckCodec.encode(LegacyChecks.outgoing(sent)));
+    Result result = (Result) received.message();
+    return Verdict.of(result.withWitnesses(result.hashes().keySet()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "121, b, true, DISPUTED",
+    "121, c, true, MINORITY_DIFFERS",
+    "1.1, c, false, INCONCLUSIVE",
+    "111, c, false, CONSISTENT"
+  })
+  void resultOfOlderLeader_neitherOutvotesThisMemberNorVerifiesACopy(
+      String hashes, String self, boolean isWitness, Verdict.Kind kind) {
+    Result received = result("abc", hashes, "b", "abc");
+
+    assertThat(Verdict.of(LegacyChecks.incoming(received, MemberId.of(self), isWitness)).kind())
+        .isEqualTo(kind);
+  }
+
+  private static Result result(String voters, String hashes, String suspects, String copies) {
     Map<MemberId, Long> byMember = new HashMap<>();
     for (int i = 0; i < hashes.length(); i++) {
       if (hashes.charAt(i) != '.') {
         byMember.put(MemberId.of(Character.toString('a' + i)), (long) hashes.charAt(i));
       }
     }
-    Result sent = new Result(new Round(-7, 9, 5, -1, ids(suspects)), ids(voters), byMember);
-
-    assertThat(CheckCodec.decode(CheckCodec.encode(sent))).isEqualTo(sent);
-    assertThat(Verdict.of(sent)).isEqualTo(new Verdict(kind, ids(members)));
+    Set<MemberId> witnesses = new HashSet<>(byMember.keySet());
+    witnesses.removeAll(ids(copies));
+    return new Result(new Round(-7, 9, 5, -1, ids(suspects)), ids(voters), byMember, witnesses);
   }
 
   private static Set<MemberId> ids(String letters) {

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DamagedDirectoryTest {
   @TempDir Path root;
@@ -46,13 +48,73 @@ class DamagedDirectoryTest {
   @Test
   void setAside_twice_keepsOnlyTheLastContentAndLeavesOtherFiles() throws IOException {
     Files.writeString(root.resolve("notes.txt"), "mine");
-    used("first").setAside();
-    used("second").setAside();
+    used("first").setAside(5, 5);
+    used("second").setAside(5, 5);
 
     assertJoinsEmpty();
     assertThat(root.resolve("damaged/log/CURRENT")).hasContent("second");
     assertThat(root.resolve("damaged/damaged")).doesNotExist();
     assertThat(root.resolve("notes.txt")).hasContent("mine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "meta/DIVERGED, 9", // another history
+    "meta/DISPUTED, 9", // outvoted
+    "IDENTITY, 9", // possibly another cluster
+    "notes.txt, 0", // its cluster was restored or recovered
+    "notes.txt, 6" // ahead of its cluster
+  })
+  void setAside_notCoveredByTheCluster_outlastsLaterRepairs(String written, long clusterRevision)
+      throws IOException {
+    DamagedDirectory directory = used("best");
+    Files.writeString(root.resolve(written), "text");
+    directory.setAside(7, clusterRevision);
+
+    used("covered").setAside(8, 9);
+    used("ahead").setAside(10, 9);
+
+    assertJoinsEmpty();
+    assertThat(root.resolve("kept/1-revision-7/log/CURRENT")).hasContent("best");
+    assertThat(root.resolve("kept/2-revision-10/log/CURRENT")).hasContent("ahead");
+    assertThat(new KeptData(root).list())
+        .extracting(KeptData.Entry::revision)
+        .containsExactly("7", "10");
+  }
+
+  @Test
+  void setAside_crashedWhileKeeping_stillKeeps() throws IOException {
+    DamagedDirectory directory = used("best");
+    Files.createFile(Files.createDirectory(root.resolve("damaged")).resolve("KEEP"));
+    Files.write(root.resolve("IDENTITY"), DamagedDirectory.MOVING);
+
+    directory.setAside(0, 9);
+
+    assertThat(root.resolve("kept/1-revision-unknown/log/CURRENT")).hasContent("best");
+  }
+
+  @Test
+  void open_divergedFilesLeftByAnOlderRelease_keepsThem() throws IOException {
+    Files.createFile(Files.createDirectories(root.resolve("damaged/meta")).resolve("DIVERGED"));
+
+    DirectoryDisk.open(config("a")).close();
+
+    assertThat(root.resolve("kept/1-revision-unknown/meta/DIVERGED")).exists();
+  }
+
+  @Test
+  void replaceWith_twice_keepsBothFormerDirectories() throws IOException {
+    used("first");
+    for (String content : new String[] {"second", "third"}) {
+      Path next = root.resolve("next");
+      Files.writeString(Files.createDirectories(next.resolve("log")).resolve("CURRENT"), content);
+      try (ClosedDirectory closed = ClosedDirectory.lock(root)) {
+        closed.replaceWith(next);
+      }
+    }
+
+    assertThat(root.resolve("kept/1-revision-unknown/log/CURRENT")).hasContent("first");
+    assertThat(root.resolve("before-recovery/log/CURRENT")).hasContent("second");
   }
 
   @Test
@@ -65,7 +127,7 @@ class DamagedDirectoryTest {
         .isInstanceOf(CorruptionException.class);
     assertThat(directory.isOfMember()).isTrue();
 
-    directory.setAside();
+    directory.setAside(5, 5);
 
     assertJoinsEmpty();
     assertThat(root.resolve("damaged/log/CURRENT")).hasContent("old");
@@ -78,7 +140,7 @@ class DamagedDirectoryTest {
     Files.delete(root.resolve("log"));
     Files.createSymbolicLink(root.resolve("log"), otherDisk);
 
-    used("old").setAside();
+    used("old").setAside(5, 5);
 
     assertJoinsEmpty();
     assertThat(root.resolve("log")).isSymbolicLink();
@@ -89,10 +151,10 @@ class DamagedDirectoryTest {
   void setAside_foreignOrOpenDirectory_touchesNothing() throws IOException {
     DamagedDirectory own = used("old");
 
-    assertThatThrownBy(new DamagedDirectory(config("b"))::setAside)
+    assertThatThrownBy(() -> new DamagedDirectory(config("b")).setAside(5, 5))
         .isInstanceOf(DataDirectoryMismatchException.class);
     try (DirectoryDisk open = DirectoryDisk.open(config("a"))) {
-      assertThatThrownBy(own::setAside).isInstanceOf(DataDirectoryInUseException.class);
+      assertThatThrownBy(() -> own.setAside(5, 5)).isInstanceOf(DataDirectoryInUseException.class);
     }
 
     assertThat(root.resolve("damaged")).doesNotExist();

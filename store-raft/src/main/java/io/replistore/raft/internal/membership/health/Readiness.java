@@ -75,6 +75,11 @@ public final class Readiness {
 
     Set<Alarm> alarms();
 
+    /** Adds the details of the raised alarms to the reason. */
+    default LocalHealth explained(LocalHealth health) {
+      return health;
+    }
+
     long appliedIndex();
 
     /** The last entry in this member's log, committed or not. */
@@ -129,7 +134,7 @@ public final class Readiness {
 
   public LocalHealth health() {
     MemberState now = state();
-    return now.health(sources.alarms(), detail());
+    return sources.explained(now.health(sources.alarms(), detail()));
   }
 
   private Optional<String> detail() {

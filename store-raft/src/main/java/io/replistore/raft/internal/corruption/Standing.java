@@ -1,0 +1,105 @@
+package io.replistore.raft.internal.corruption;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What the corruption check knows about this member's data, across restarts.
+ *
+ * <p>A member is a <em>witness</em> if it has built its data from the log, or a check has verified
+ * it since the last snapshot that it installed. A snapshot repeats any wrong value of its source,
+ * so an unverified copy counts for no member, which also covers copies of copies. The origin of
+ * data from release 0.3.0 is unknown, so it counts as a copy.
+ *
+ * <p>Methods that change something block on the disk, and throw {@code StorageException} if it
+ * fails. Queries do not block.
+ */
+public final class Standing implements AutoCloseable {
+  /** A fact that is stored with the data. */
+  public enum Mark {
+    WITNESS,
+    /** Members differed, and no majority has confirmed this member's data since. */
+    DISPUTED
+  }
+
+  /** Stores the marks. By default they do not outlive the member. */
+  public interface Storage {
+    default boolean has(Mark mark) {
+      return false;
+    }
+
+    /** Durably sets or clears {@code mark}. */
+    default void set(Mark mark, boolean isSet) {}
+  }
+
+  private final Storage storage;
+  private final Set<Mark> marks = ConcurrentHashMap.newKeySet();
+
+  /** The last index of the snapshot that was installed last. */
+  private volatile long copiedIndex;
+
+  /** Guarded by this. */
+  private boolean isClosed;
+
+  public Standing(Storage storage) {
+    this.storage = storage;
+    EnumSet.allOf(Mark.class).stream().filter(storage::has).forEach(marks::add);
+  }
+
+  boolean isWitness() {
+    return marks.contains(Mark.WITNESS);
+  }
+
+  boolean isDisputed() {
+    return marks.contains(Mark.DISPUTED);
+  }
+
+  /**
+   * Whether this member's data is one of the versions in an open dispute, and not a copy of one.
+   */
+  public boolean mayBeBestCopy() {
+    return isWitness() && isDisputed();
+  }
+
+  long copiedIndex() {
+    return copiedIndex;
+  }
+
+  /** The member has applied nothing yet, so its data will come from the log. */
+  public void onEmpty() {
+    set(Mark.WITNESS, true);
+  }
+
+  /** To be called before another member's snapshot, which ends at {@code index}, is loaded. */
+  public synchronized void beforeCopy(long index) {
+    set(Mark.WITNESS, false);
+    copiedIndex = index;
+  }
+
+  /** A majority has confirmed the data that this member had at {@code appliedIndex}. */
+  synchronized void onVerified(long appliedIndex) {
+    if (appliedIndex >= copiedIndex) {
+      set(Mark.WITNESS, true);
+    }
+  }
+
+  void setDisputed(boolean isDisputed) {
+    if (isDisputed() != isDisputed) {
+      set(Mark.DISPUTED, isDisputed);
+    }
+  }
+
+  private synchronized void set(Mark mark, boolean isSet) {
+    if (!isClosed && marks.contains(mark) != isSet) {
+      storage.set(mark, isSet);
+      boolean unused = isSet ? marks.add(mark) : marks.remove(mark);
+    }
+  }
+
+  /** Ignores later changes, because the storage may then belong to another incarnation. */
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+  }
+}
