@@ -284,6 +284,7 @@ class CorruptionCheckTest {
       DurableFiles.deleteTree(cluster.directory(member));
       awaitVote(cluster.start(member));
       assertThat(cluster.get(member).kv().get("price").utf8()).isEqualTo("1001");
+      assertThat(cluster.directory(member).resolve("kept")).doesNotExist();
       source = member;
     }
   }

@@ -5,6 +5,7 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LeaseListener;
+import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.members.Incarnation;
@@ -230,8 +231,9 @@ final class MemberAssembly implements AutoCloseable {
     }
     machine.beforeSnapshotLoad(
         index -> {
-          if (standing.mayBeBestCopy()) {
-            disk.keepState(state.machine()::saveSnapshot, state.store().revision());
+          long revision = state.store().revision();
+          if (standing.mayBeBestCopy() && revision > StoreMeta.EMPTY.revision()) {
+            disk.keepState(state.machine()::saveSnapshot, revision);
             kept.refresh();
           }
           if (index > restoredIndex()) {
