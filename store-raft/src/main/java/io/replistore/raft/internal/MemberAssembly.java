@@ -5,7 +5,6 @@ import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.apply.LeaseListener;
-import io.replistore.core.codec.StoreMeta;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StoreThreads;
 import io.replistore.core.members.Incarnation;
@@ -24,7 +23,6 @@ import io.replistore.raft.internal.context.MemberClock;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.context.PauseGate;
-import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.AppliedEntry;
 import io.replistore.raft.internal.jraft.Divergence;
 import io.replistore.raft.internal.jraft.GuardedNode;
@@ -37,7 +35,6 @@ import io.replistore.raft.internal.leader.LeaderAges;
 import io.replistore.raft.internal.leader.LeaseClockSwitch;
 import io.replistore.raft.internal.membership.ClusterView;
 import io.replistore.raft.internal.membership.health.OperatorEvents;
-import io.replistore.raft.internal.repair.KeptDataAlarm;
 import io.replistore.raft.internal.repair.PeerReportCollector;
 import io.replistore.raft.internal.repair.PeerReports;
 import io.replistore.raft.internal.rpc.RaftRpcClient;
@@ -145,7 +142,9 @@ final class MemberAssembly implements AutoCloseable {
               threads.snapshots());
       snapshotReads = new SnapshotReads(threads.snapshots());
       machine = newStateMachine();
-      Standing standing = trackStanding(base.damage() == null);
+      DataProtection protection = new DataProtection(config, base);
+      closer.add(protection::close);
+      machine.beforeSnapshotLoad(protection::beforeSnapshotLoad);
       requests =
           new RequestServices(context, state, leaseClock, threads.completer(), threads.raft());
       metrics = new MemberMetrics(context, state, requests, snapshots, node, environment.network());
@@ -158,7 +157,7 @@ final class MemberAssembly implements AutoCloseable {
               node,
               others,
               calls,
-              standing,
+              protection.standing(),
               base.storeThreads().events());
       PeerRequestHandler handler =
           new PeerRequestHandler(context, state, requests, clusterParts, node);
@@ -217,34 +216,6 @@ final class MemberAssembly implements AutoCloseable {
         new RaftStateMachine.Executors(threads.completer(), snapshotReads),
         snapshots.counts(),
         this::stop);
-  }
-
-  /** A backup that this member has restored itself is not a copy of another member. */
-  private Standing trackStanding(boolean isStateOpen) {
-    KeptDataAlarm kept = new KeptDataAlarm(config, state);
-    closer.add(kept::close);
-    kept.refresh();
-    Standing standing = new Standing(disk);
-    closer.add(standing::close);
-    if (isStateOpen && state.machine().appliedIndex() <= restoredIndex()) {
-      standing.onEmpty();
-    }
-    machine.beforeSnapshotLoad(
-        index -> {
-          long revision = state.store().revision();
-          if (standing.mayBeBestCopy() && revision > StoreMeta.EMPTY.revision()) {
-            disk.keepState(state.machine()::saveSnapshot, revision);
-            kept.refresh();
-          }
-          if (index > restoredIndex()) {
-            standing.beforeCopy(index);
-          }
-        });
-    return standing;
-  }
-
-  private long restoredIndex() {
-    return disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
   }
 
   /** Stops this member. A divergence is recorded first, so that a restart cannot forget it. */

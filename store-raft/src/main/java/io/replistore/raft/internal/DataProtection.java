@@ -1,0 +1,55 @@
+package io.replistore.raft.internal;
+
+import io.replistore.core.codec.StoreMeta;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
+import io.replistore.raft.internal.corruption.Standing;
+import io.replistore.raft.internal.jraft.MemberDisk;
+import io.replistore.raft.internal.repair.KeptDataAlarm;
+
+/** Tracks whether a member's data is a copy, and keeps data that may be the best one. */
+final class DataProtection implements AutoCloseable {
+  private final MemberDisk disk;
+  private final LocalState state;
+  private final Standing standing;
+  private final KeptDataAlarm kept;
+
+  DataProtection(RaftStoreConfig config, MemberAssembly.Base base) {
+    disk = base.disk();
+    state = base.state();
+    standing = new Standing(disk);
+    if (base.damage() == null && state.machine().appliedIndex() <= restoredIndex()) {
+      standing.onEmpty();
+    }
+    kept = new KeptDataAlarm(config, state);
+    kept.refresh();
+  }
+
+  Standing standing() {
+    return standing;
+  }
+
+  /** Runs on the apply thread, before the snapshot that ends at {@code index} replaces the data. */
+  void beforeSnapshotLoad(long index) {
+    long revision = state.store().revision();
+    if (standing.mayBeBestCopy() && revision > StoreMeta.EMPTY.revision()) {
+      disk.keepState(state.machine()::saveSnapshot, revision);
+      kept.refresh();
+    }
+    if (index > restoredIndex()) {
+      standing.beforeCopy(index);
+    }
+  }
+
+  /** A backup that this member has restored itself is not a copy of another member. */
+  private long restoredIndex() {
+    return disk.base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
+  }
+
+  @Override
+  public void close() {
+    standing.close();
+    kept.close();
+  }
+}
