@@ -210,6 +210,26 @@ class BestCopyTest {
   }
 
   @Test
+  void restore_learnerOfTheOldClusterKeepsRunning_theVotersElectALeader() throws IOException {
+    startLearner();
+    open.get("a").cluster().membership().addLearner(MemberId.of("learner"), learnerAddress);
+    awaitOrder("learner", "open");
+    Path backup = root.resolve("backup");
+    open.get("a").maintenance().backup(backup);
+    for (String name : VOTERS) {
+      loseDisk(name);
+      RaftRecovery.restore(names.config(name).build(), backup);
+    }
+
+    start("a");
+    start("b");
+
+    put("a", "restored");
+    start("c");
+    await().atMost(LONG).until(() -> Files.exists(root.resolve("learner/kept")));
+  }
+
+  @Test
   void twoVotersAreDamaged_theIntactOneNamesThemAndCanBeRecovered() throws IOException {
     VOTERS.forEach(this::stop);
     Files.writeString(root.resolve("b/IDENTITY"), "garbage");

@@ -289,7 +289,6 @@ public final class Bootstrap {
   }
 
   private Observation observation() {
-
     List<String> callers = byName.keySet().stream().filter(n -> !founders.contains(n)).toList();
     // Read first: a result that arrives in between must not look like one without addresses.
     boolean isPending = settings.discovery().isPresent() && !members.addresses().hasDiscovered();
@@ -313,11 +312,23 @@ public final class Bootstrap {
         status = new Status(status.base(), needsLeader(), BootstrapPolicy.isPreparing(now));
         apply(BootstrapPolicy.decide(now));
       }
-      case BOOTSTRAPPING ->
-          review(byName.values().stream().anyMatch(PeerRecord::hasEarlierCluster));
+      case BOOTSTRAPPING -> review(byName.keySet().stream().anyMatch(this::preventsBootstrap));
       case JOINING -> review(BootstrapPolicy.isJoinPointless(observation()));
       case WITHDRAWING, FINAL -> {}
     }
+  }
+
+  /**
+   * Whether {@code name} has an earlier cluster that would change the decision. A restored member
+   * cannot join that cluster, and waits only for initial members that respond. For any other
+   * instance it would stop and bootstrap again, without end.
+   */
+  private boolean preventsBootstrap(String name) {
+    PeerRecord peer = recordOf(byName, name);
+    BootstrapReport report = peer.report(status.base(), seed == Seed.RESTORED);
+    return peer.hasEarlierCluster()
+        && (report == BootstrapReport.IN_CLUSTER
+            || (report == BootstrapReport.OTHER_BACKUP && founders.contains(name)));
   }
 
   private void review(boolean isContradicted) {

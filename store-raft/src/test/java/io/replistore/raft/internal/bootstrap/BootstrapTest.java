@@ -247,6 +247,36 @@ class BootstrapTest {
   }
 
   @Test
+  void bootstrapping_restoredAndALearnerOfTheOldClusterCalls_keepsTheDecision() {
+    MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, 9);
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 9);
+    bootstrap.onHeader(B, restored, Optional.empty());
+    bootstrap.onHeader(C, restored, Optional.empty());
+
+    bootstrap.onHeader(MemberId.of("learner"), BOOTSTRAPPED, Optional.empty());
+
+    assertThat(node.withdrawals).isZero();
+    assertThat(decisions).containsExactly(Incarnation.FIRST);
+  }
+
+  @Test
+  void bootstrapping_restoredAndAnInitialMemberHasOldData_waitsOnlyWhileItResponds() {
+    Bootstrap bootstrap = bootstrap(Rule.MAJORITY, 9);
+    MessageHeader restored = new MessageHeader(new ClusterId(6, false), false, 0, 9);
+    bootstrap.onHeader(B, restored, Optional.empty());
+    miss(bootstrap, C);
+    ticker.advance(BootstrapPolicy.WAIT_MIN);
+
+    bootstrap.onHeader(C, BOOTSTRAPPED, Optional.empty());
+    assertThat(bootstrap.reason()).get().asString().contains("different backup");
+    miss(bootstrap, C);
+    ticker.advance(Duration.ofMinutes(1));
+
+    assertThat(node.withdrawals).isOne();
+    assertThat(decisions).containsExactly(Incarnation.FIRST, Incarnation.FIRST);
+  }
+
+  @Test
   void onOlderRelease_beginsAsThatExpects() {
     Bootstrap bootstrap = bootstrap(Rule.ALL, 0);
     bootstrap.onOlderRelease(B);
