@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.simulator.Simulated;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +82,27 @@ class ConfiguredPeersTest extends ConfiguredPeersFixture {
         .atMost(Duration.ofSeconds(60))
         .until(() -> third.cluster().isReady() && voters(third) == 3);
     awaitData(second, "n0");
+  }
+
+  @Test
+  void peersAdded_originalStartsAfterTheyHaveBootstrapped_theirLeaderIsUnhealthyUntilItIsEmptied()
+      throws IOException {
+    startAlone(0).close();
+    UnaryOperator<RaftStoreConfig.Builder> plain =
+        config -> config.peers(peer(0), peer(1), peer(2));
+    List<ReplicatedStore> late = List.of(start(1, plain), start(2, plain));
+    late.get(0).kv().put("by", "n1", o -> o.timeout(Duration.ofSeconds(30)));
+    ReplicatedStore leader =
+        late.stream().filter(one -> one.status().isLeader()).findAny().orElseThrow();
+
+    ReplicatedStore original = start(0, this::withPeers);
+    await().until(() -> leader.status().alarms().contains(Alarm.CLUSTER_ID_MISMATCH));
+    original.close();
+
+    await().during(Duration.ofSeconds(5)).until(() -> !leader.cluster().localHealth().healthy());
+    TestFiles.deleteAll(root.resolve("n0"));
+    start(0, this::withPeers);
+    await().until(() -> leader.cluster().localHealth().healthy());
   }
 
   @Test

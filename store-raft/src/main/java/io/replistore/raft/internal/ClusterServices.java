@@ -118,7 +118,13 @@ final class ClusterServices {
             context, leader, others::isConfiguredAsPeer, others::awaitsAdmission, state::fail);
     state.alarmSources().raiseWhen(Alarm.PEERS_MISSING, peers::isAlarming);
     splitBrain = new SplitBrainGuard(context, others, probe, () -> probesNonMembers(state));
-    state.alarmSources().raiseWhen(Alarm.CLUSTER_ID_MISMATCH, splitBrain::isAlarming);
+    state
+        .alarmSources()
+        .raiseWhen(
+            Alarm.CLUSTER_ID_MISMATCH,
+            () ->
+                splitBrain.isAlarming()
+                    || (context.leadership().view().isLeading() && others.hasForeignMember()));
     corruptionCheck = new CorruptionCheck(context, state, standing);
     state.alarmSources().explain(Alarm.CORRUPT, corruptionCheck::describeDispute);
     state.alarmSources().checkDataWith(corruptionCheck);

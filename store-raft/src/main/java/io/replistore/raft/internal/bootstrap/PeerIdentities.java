@@ -40,6 +40,9 @@ public final class PeerIdentities {
   /** When members on 0.1.0 last asked for a vote with an empty log. */
   private final Map<MemberId, Long> emptyCandidates = new ConcurrentHashMap<>();
 
+  /** The peers whose last response had another cluster ID. Silence does not take that back. */
+  private final Set<MemberId> foreign = ConcurrentHashMap.newKeySet();
+
   private final AtomicLong reportedNanos;
   private volatile long leadingSinceNanos;
 
@@ -123,8 +126,10 @@ public final class PeerIdentities {
     }
 
     if (!own().isOtherClusterThan(header)) {
+      foreign.remove(id);
       return Optional.empty();
     }
+    foreign.add(id);
     report(id.name(), header);
     return Optional.of(describe(id, header));
   }
@@ -303,6 +308,12 @@ public final class PeerIdentities {
   boolean hasMissedRequest(MemberId id) {
     Response response = responses.get(id);
     return response != null && !response.isReachable();
+  }
+
+  /** Whether a member has last reported another cluster ID. Only a leader's answer is current. */
+  public boolean hasForeignMember() {
+    foreign.removeIf(id -> !members.contains(id));
+    return !foreign.isEmpty();
   }
 
   /** Describes a member with a different cluster ID; empty if there is none. */

@@ -56,10 +56,11 @@ public final class Standing implements AutoCloseable {
   }
 
   /**
-   * Whether this member's data is one of the versions in an open dispute, and not a copy of one.
+   * Whether this member's data is one of the versions in an open dispute, and not known to be a
+   * copy of one. Data of unknown origin, as after an upgrade, may be the original.
    */
   public boolean mayBeBestCopy() {
-    return isWitness() && isDisputed();
+    return isDisputed() && (isWitness() || copiedIndex == 0);
   }
 
   long copiedIndex() {

@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * KeptData}. The directory itself stays, because it may be a mount point.
  *
  * <p>A crash at any point leaves a directory that is either still damaged or belongs to a new
- * incarnation. It never looks unused, so its member never bootstraps a cluster.
+ * incarnation. It never looks unused, so its member bootstraps only if all initial members respond
+ * without data.
  */
 public final class DamagedDirectory {
   private static final Logger log = LoggerFactory.getLogger(DamagedDirectory.class);
