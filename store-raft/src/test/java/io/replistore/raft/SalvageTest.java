@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The last member has a damaged log. */
+/** The last member has damaged files. */
 class SalvageTest {
   private static final int KEYS = 40;
 
@@ -79,6 +79,33 @@ class SalvageTest {
 
     assertThat(remains.revision().value()).isEqualTo(1 + 25);
     assertThat(remains.findings()).singleElement().asString().contains("had reached at least");
+  }
+
+  @Test
+  void foundAnew_stateDoesNotOpen_rebuildsItFromTheLog() throws IOException {
+    Files.writeString(data.resolve("state/db/CURRENT"), "garbage");
+    RaftStoreConfig config = cluster.config("a").build();
+
+    assertThat(RaftRecovery.foundAnew(config, data).findings().get(0)).contains("damaged");
+
+    try (ReplicatedStore store = RaftStore.open(config)) {
+      assertThat(store.kv().get("key-39").exists()).isTrue();
+    }
+  }
+
+  @Test
+  void backup_identityIsUnreadable_savesEverything() throws IOException {
+    Files.writeString(data.resolve("IDENTITY"), "garbage");
+
+    assertThat(RaftRecovery.inspect(data).findings())
+        .singleElement()
+        .asString()
+        .contains("IDENTITY");
+    assertThat(RaftRecovery.backup(data, root.resolve("backup"), o -> o).keys()).isEqualTo(KEYS);
+    assertThatThrownBy(() -> RaftRecovery.foundAnew(cluster.config("a").build(), data))
+        .isInstanceOf(CorruptionException.class)
+        .hasMessageContaining("replistore backup");
+    assertThat(data.resolve("IDENTITY")).hasContent("garbage");
   }
 
   @Test

@@ -245,6 +245,10 @@ class BestCopyTest {
         .isInstanceOf(NoLeaderException.class)
         .hasMessageContaining("[b, c] damaged");
 
+    stop("b");
+    assertThat(RaftRecovery.inspect(root.resolve("b")).revision())
+        .isEqualTo(open.get("a").status().revision());
+    start("b");
     stop("a");
     assertThat(RaftRecovery.foundAnew(names.config("a").build(), root.resolve("a")).findings())
         .anyMatch(finding -> finding.contains("voter b") && finding.contains("is damaged"));

@@ -107,7 +107,7 @@ final class RecoverCommand implements Callable<Integer> {
     out.line(
         "recovered cluster " + remains.cluster() + " at revision " + remains.revision().value());
     out.line(
-        "Start %s on %s, then the other members with empty data directories."
+        "Start member %s with the data directory %s, then the other members with empty data directories."
             .formatted(remains.member(), target()));
     return Replistore.DONE;
   }
@@ -129,7 +129,7 @@ final class RecoverCommand implements Callable<Integer> {
                         source.toString(),
                         "must belong to a current member, but "
                             + remains.member()
-                            + " was removed from the cluster"));
+                            + " is not one; save the data with 'replistore backup', and restore that file"));
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder()
             .clusterName(remains.cluster())

@@ -253,7 +253,7 @@ public final class PeerIdentities {
     long last = reportedNanos.get();
     if (now - last >= REPORT_EVERY.toNanos() && reportedNanos.compareAndSet(last, now)) {
       log.error(
-          "cluster ID mismatch: the cluster was bootstrapped twice, and the two groups do not exchange data; choose which data to keep, stop the members with the other data, move their data directories away, and restart them store={} member={} other={} founding={} otherFounding={}",
+          "cluster ID mismatch: the cluster was restored, recovered or bootstrapped again, and the two groups do not exchange data; choose which data to keep, stop the members with the other data, move their data directories away, and restart them store={} member={} other={} founding={} otherFounding={}",
           members.cluster(),
           members.self(),
           other,

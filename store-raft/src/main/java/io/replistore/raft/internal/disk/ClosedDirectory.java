@@ -1,5 +1,7 @@
 package io.replistore.raft.internal.disk;
 
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.InvalidConfigException;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -9,6 +11,10 @@ import java.util.stream.Stream;
 
 /** The locked directory of a member that is not open, for disaster recovery. */
 public final class ClosedDirectory implements AutoCloseable {
+  /** Stands in for the owner of a directory whose IDENTITY is unreadable. */
+  public static final DirectoryDisk.Owner UNKNOWN =
+      new DirectoryDisk.Owner("unknown", MemberId.of("unknown"), 0, 0);
+
   private final Path root;
   private final DirectoryLock lock;
 
@@ -36,13 +42,27 @@ public final class ClosedDirectory implements AutoCloseable {
    */
   public DirectoryDisk.Owner copyTo(Path copy) throws IOException {
     DirectoryReplacement.complete(root);
-    DirectoryDisk.Owner owner = DirectoryDisk.ownerOf(root).orElseThrow();
+
+    DirectoryDisk.Owner owner = owner();
     Files.createDirectories(copy);
     copyTree(DataDirectory.FILLING, copy);
     for (String name : DataDirectory.CONTENT) {
       copyTree(name, copy);
     }
+    if (owner.equals(UNKNOWN)) {
+      DirectoryIdentity standIn =
+          new DirectoryIdentity(owner.cluster(), owner.member().name(), 0, 0);
+      Files.writeString(copy.resolve("IDENTITY"), standIn.text());
+    }
     return owner;
+  }
+
+  private DirectoryDisk.Owner owner() throws IOException {
+    try {
+      return DirectoryDisk.ownerOf(root).orElseThrow();
+    } catch (CorruptionException unreadable) {
+      return UNKNOWN;
+    }
   }
 
   private void copyTree(String name, Path copy) throws IOException {

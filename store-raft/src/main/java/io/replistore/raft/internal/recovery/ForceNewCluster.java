@@ -49,6 +49,9 @@ public final class ForceNewCluster {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final String DAMAGED = "is damaged and may contain data";
 
+  private static final String NO_IDENTITY =
+      "the IDENTITY file is unreadable, so the names of the cluster and the member are unknown";
+
   private final ClosedDirectory source;
   private final DirectoryDisk.Owner owner;
   private final Path copy;
@@ -153,6 +156,10 @@ public final class ForceNewCluster {
   }
 
   private List<String> queryOthers(RaftStoreConfig config, SurvivorCheck.Trigger trigger) {
+    if (owner.equals(ClosedDirectory.UNKNOWN)) {
+      throw new CorruptionException(NO_IDENTITY)
+          .withRemedy("save the data with 'replistore backup', and restore that file");
+    }
     if (!config.clusterName().equals(owner.cluster())) {
       throw new InvalidConfigException(
           "clusterName",
@@ -205,14 +212,20 @@ public final class ForceNewCluster {
   }
 
   private static Remains replayOrSalvage(DirectoryDisk.Owner owner, Path copy) throws IOException {
-    try {
-      return replay(owner, copy);
-    } catch (CorruptionException damage) {
-      String finding = Salvage.rebuild(configOf(owner, copy), owner.index(), damage);
-      Remains remains = withFindings(replay(owner, copy), List.of(finding));
-      log.warn("{} store={} member={}", finding, owner.cluster(), owner.member());
-      return remains;
+    List<String> findings = new ArrayList<>();
+    if (owner.equals(ClosedDirectory.UNKNOWN)) {
+      findings.add(NO_IDENTITY);
     }
+    Remains remains;
+    try {
+      remains = replay(owner, copy);
+    } catch (CorruptionException damage) {
+      findings.add(Salvage.rebuild(configOf(owner, copy), owner.index(), damage));
+      remains = replay(owner, copy);
+    }
+    findings.forEach(
+        finding -> log.warn("{} store={} member={}", finding, owner.cluster(), owner.member()));
+    return withFindings(remains, findings);
   }
 
   private static Remains withFindings(Remains remains, List<String> more) {

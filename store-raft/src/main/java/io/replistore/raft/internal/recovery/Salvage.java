@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes the copy of a directory openable whose state is intact, but whose log, vote or snapshot is
- * damaged. They are rebuilt from the state and from the readable entries that follow it.
+ * Makes the copy of a directory openable whose files are damaged. The log, the vote and the
+ * snapshot are rebuilt from the state and the readable entries that follow it. A state that does
+ * not open is rebuilt from the snapshot and the log.
  */
 final class Salvage {
   private Salvage() {}
@@ -34,7 +35,7 @@ final class Salvage {
   static String rebuild(RaftStoreConfig config, long reached, CorruptionException damage)
       throws IOException {
     try (DirectoryDisk disk = DirectoryDisk.open(config);
-        OrderedStorage state = disk.openState()) {
+        OrderedStorage state = openOrEmpty(disk, config)) {
       byte[] stored = state.get(Table.META, StoreMeta.key());
       StoreMeta meta = stored == null ? StoreMeta.EMPTY : StoreMeta.decode(stored);
       long index = Math.max(meta.appliedIndex(), disk.newestSnapshotIndex());
@@ -54,6 +55,16 @@ final class Salvage {
           + last
           + ", and any later writes are missing"
           + (reached > last ? "; the member had reached at least index " + reached : "");
+    }
+  }
+
+  private static OrderedStorage openOrEmpty(DirectoryDisk disk, RaftStoreConfig config)
+      throws IOException {
+    try {
+      return disk.openState();
+    } catch (CorruptionException unreadable) {
+      DurableFiles.deleteTree(config.dataDirectory().resolve("state"));
+      return disk.openState();
     }
   }
 

@@ -211,7 +211,7 @@ public final class ConfiguredPeers {
         id + "=" + address,
         "lists a member of a separately bootstrapped cluster, and the data cannot be merged. Choose"
             + " which data to keep, stop all members, move the other data directories away, and"
-            + " start the member with the data first");
+            + " start the member whose data you keep first. The member of the other cluster is");
   }
 
   private void change(MemberChange change) {
