@@ -63,7 +63,8 @@ public interface DoubleBarrier {
    * @throws TooManyParticipantsException if enough participants have already entered, or if the
    *     previous round is not over; this participant has not entered
    * @throws SessionLostException if the session was lost; this participant has not entered
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days
+   * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
+   *     no upper limit
    * @throws IllegalStateException if this participant has already entered, and has not left since
    */
   boolean enter(Duration timeout);
@@ -76,7 +77,8 @@ public interface DoubleBarrier {
    * @return false if not all had left within {@code timeout}
    * @throws HoldLostException if the session was lost; the other participants have then not waited
    *     for this one
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days
+   * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
+   *     no upper limit
    * @throws IllegalStateException if this participant has not entered
    */
   boolean leave(Duration timeout);

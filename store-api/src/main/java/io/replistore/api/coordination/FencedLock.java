@@ -48,7 +48,8 @@ public interface FencedLock {
    * lock was acquired at that very moment; then it is returned. In both cases the interrupt flag
    * stays set.
    *
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a year
+   * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
+   *     no upper limit
    * @throws AcquireTimeoutException if the lock was held elsewhere until the timeout expired
    * @throws NoLeaderException if the timeout expired while there was no leader, so that it is not
    *     known whether the lock is free

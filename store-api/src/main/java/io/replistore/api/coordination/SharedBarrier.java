@@ -55,7 +55,8 @@ public interface SharedBarrier {
    * thread is interrupted, this throws {@link UnavailableException}; the interrupt flag stays set.
    *
    * @return false if it was not released within {@code timeout}
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days
+   * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
+   *     no upper limit
    */
   boolean await(Duration timeout);
 }

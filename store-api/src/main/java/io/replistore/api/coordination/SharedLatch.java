@@ -68,7 +68,8 @@ public interface SharedLatch {
    * interrupt flag stays set.
    *
    * @return false if it did not become zero within {@code timeout}
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days
+   * @throws InvalidDurationException if {@code timeout} is negative; zero tries once, and there is
+   *     no upper limit
    */
   boolean await(Duration timeout);
 }

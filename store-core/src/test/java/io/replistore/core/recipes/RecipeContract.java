@@ -12,6 +12,7 @@ import io.replistore.api.coordination.Fenced;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.Sort;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -19,6 +20,8 @@ import java.util.concurrent.Callable;
 public abstract class RecipeContract {
   /** Longer than any test takes. */
   protected static final Duration LONG = Duration.ofSeconds(60);
+
+  protected static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   private static final Duration POLL = Duration.ofMillis(2);
 

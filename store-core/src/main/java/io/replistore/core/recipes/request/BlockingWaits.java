@@ -9,6 +9,7 @@ import io.replistore.core.threads.Rethrown;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -17,8 +18,6 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Waits for futures and locks on the caller's thread. */
 public final class BlockingWaits {
-  private static final Duration TIMEOUT_MAX = Duration.ofDays(365);
-
   /**
    * With a leader, a request gets at least this long even if the caller's timeout is shorter. The
    * response normally arrives within milliseconds, and only it reveals the true state. A busy
@@ -31,10 +30,13 @@ public final class BlockingWaits {
 
   private BlockingWaits() {}
 
-  /** The deadline for a caller's {@code timeout}; throws if that is not positive, or too long. */
+  /**
+   * The deadline for a caller's {@code timeout}; throws if that is negative. A deadline limits only
+   * the wait for other clients, so a recipe must make one attempt even if it has already passed.
+   */
   public static Deadline deadline(Duration timeout, Ticker ticker) {
-    if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(TIMEOUT_MAX) > 0) {
-      throw new InvalidDurationException("timeout", timeout, TIMEOUT_MAX);
+    if (timeout.isNegative()) {
+      throw new InvalidDurationException("timeout", timeout, ChronoUnit.FOREVER.getDuration());
     }
     return Deadline.after(timeout, ticker);
   }

@@ -10,6 +10,7 @@ import io.replistore.api.error.TooManyParticipantsException;
 import io.replistore.core.OwnThread;
 import io.replistore.core.recipes.ManyClientsContract;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -122,5 +123,38 @@ public abstract class BarrierContract extends ManyClientsContract {
     assertThat(alone.leave(TIMEOUT)).isTrue();
     assertThat(leaving).succeedsWithin(TIMEOUT).isEqualTo(true);
     assertThat(client(2).doubleBarrier("d", 1).enter(TIMEOUT)).isTrue();
+  }
+
+  @Test
+  public void await_zeroTimeout_checksOnce() {
+    SharedBarrier barrier = client(0).barrier("once");
+    SharedLatch latch = client(0).latch("once");
+    barrier.hold();
+    latch.trySetCount(1);
+    assertThat(barrier.await(Duration.ZERO)).isFalse();
+    assertThat(latch.await(Duration.ZERO)).isFalse();
+
+    client(1).barrier("once").release();
+    client(1).latch("once").countDown();
+
+    assertThat(barrier.await(Duration.ZERO)).isTrue();
+    assertThat(latch.await(Duration.ZERO)).isTrue();
+  }
+
+  @Test
+  public void doubleBarrier_zeroTimeout_succeedsOnlyForTheLastParticipant() {
+    DoubleBarrier alone = client(0).doubleBarrier("alone", 1);
+
+    assertThat(client(0).doubleBarrier("pair", 2).enter(Duration.ZERO)).isFalse();
+    assertThat(alone.enter(Duration.ZERO)).isTrue();
+    assertThat(alone.leave(Duration.ZERO)).isTrue();
+  }
+
+  @Test
+  public void doubleBarrier_hugeTimeout_waits() {
+    Duration forever = ChronoUnit.FOREVER.getDuration();
+
+    assertThat(together(2, number -> client(number).doubleBarrier("pair", 2).enter(forever)))
+        .containsExactly(true, true);
   }
 }

@@ -158,7 +158,7 @@ class StoreBarrierTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"PT0S", "PT-1S", "PT8760H0.000000001S"})
+  @ValueSource(strings = {"PT-0.000000001S", "PT-1S"})
   void await_badTimeout_isRejected(String timeout) {
     Duration bad = Duration.parse(timeout);
 

@@ -282,9 +282,28 @@ public abstract class LockContract extends RecipeContract {
   @Test
   void badArguments_areRejected() {
     assertThatThrownBy(() -> recipes().lock("")).isInstanceOf(InvalidArgumentException.class);
-    assertThatThrownBy(() -> lock().lock(Duration.ZERO))
+    assertThatThrownBy(() -> lock().lock(Duration.ofNanos(-1)))
         .isInstanceOf(InvalidDurationException.class);
-    assertThatThrownBy(() -> lock().lock(Duration.ofDays(366)))
-        .isInstanceOf(InvalidDurationException.class);
+  }
+
+  @Test
+  void lock_zeroTimeout_triesOnce() {
+    try (HeldLock held = lock().lock(Duration.ZERO)) {
+      assertThatThrownBy(() -> lock().lock(Duration.ZERO))
+          .isInstanceOf(AcquireTimeoutException.class);
+      awaitQueue("lock/l", 1);
+      assertThat(canWrite(held)).isTrue();
+    }
+  }
+
+  @Test
+  void lock_hugeTimeout_waits() {
+    HeldLock first = lock().lock(FOREVER);
+    Attempt<HeldLock> second = Attempt.of(() -> lock().lock(FOREVER));
+    awaitQueue("lock/l", 2);
+
+    first.close();
+
+    assertThat(canWrite(second.value())).isTrue();
   }
 }

@@ -177,4 +177,15 @@ public abstract class SemaphoreContract extends RecipeContract {
     assertThatThrownBy(() -> semaphore().acquire(4, LONG))
         .isInstanceOf(InvalidArgumentException.class);
   }
+
+  @Test
+  void acquire_zeroTimeout_triesOnce() {
+    FencedSemaphore semaphore = recipes().semaphore("once", 3);
+    assertThat(semaphore.acquire(2, FOREVER).isHeld()).isTrue();
+
+    assertThat(semaphore.acquire(Duration.ZERO).isHeld()).isTrue();
+    assertThatThrownBy(() -> semaphore.acquire(Duration.ZERO))
+        .isInstanceOf(AcquireTimeoutException.class);
+    awaitQueue("semaphore/once", 2);
+  }
 }
