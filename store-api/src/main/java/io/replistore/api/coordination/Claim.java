@@ -4,9 +4,11 @@ import io.replistore.api.Bytes;
 import io.replistore.api.Revision;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Op;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -28,7 +30,9 @@ import java.util.List;
  * }</pre>
  *
  * <p>Closing a claim that is not completed makes the item available again. So with
- * try-with-resources, an exception returns the item to the queue. Thread-safe.
+ * try-with-resources, an exception returns the item to the queue, where it is the next one to be
+ * delivered. So that failing items do not occupy all consumers, use {@link #release(Duration)} and
+ * {@link QueueOptions#deliveriesMax}. Thread-safe.
  */
 public interface Claim extends Fenced, AutoCloseable {
   /** The value of the item. */
@@ -41,6 +45,17 @@ public interface Claim extends Fenced, AutoCloseable {
 
   /** The revision at which the item was added to the queue. */
   Revision added();
+
+  /**
+   * How often the item has been claimed, including this claim; 1 for its first delivery. The count
+   * is written with the claim, so it includes consumers that crashed, and claims that were undone
+   * because their response was lost. Claims by versions before 0.4.0 are not counted.
+   *
+   * @since 0.4.0
+   */
+  default long deliveries() {
+    throw new UnsupportedOperationException("this claim does not count deliveries");
+  }
 
   /**
    * Removes the item permanently. If the response is lost, the outcome is looked up in the history
@@ -65,10 +80,31 @@ public interface Claim extends Fenced, AutoCloseable {
    * is called. Blocks for one write, at most for two seconds, and never throws: if the store cannot
    * be reached, the release is retried in the background until it succeeds or the session ends,
    * which also releases the item. Does nothing if the claim was completed or lost.
+   *
+   * <p>If this was the last delivery that {@link QueueOptions#deliveriesMax} allows, the item moves
+   * to the {@linkplain ItemQueue#deadLetters dead-letter queue} instead.
    */
   void release();
 
-  /** The same as {@link #release}. */
+  /**
+   * As {@link #release()}, but consumers skip the item until {@code delay} has passed. It then has
+   * its former position again, and counts towards the size of the queue meanwhile. After the last
+   * allowed delivery, the item becomes a dead letter without a delay.
+   *
+   * <p>The delay is measured with wall clocks, as in a {@link SharedDelayQueue}. It is lost if the
+   * session ends before the release reaches the store. Consumers before 0.4.0 ignore it.
+   *
+   * @param delay at least zero, at most {@link SharedDelayQueue#DELAY_MAX}; it is rounded up to
+   *     milliseconds
+   * @throws InvalidDurationException if {@code delay} is negative or too long; the claim is still
+   *     held
+   * @since 0.4.0
+   */
+  default void release(Duration delay) {
+    throw new UnsupportedOperationException("this claim cannot be released with a delay");
+  }
+
+  /** The same as {@link #release()}. */
   @Override
   default void close() {
     release();

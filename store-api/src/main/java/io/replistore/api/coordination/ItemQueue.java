@@ -25,7 +25,7 @@ import io.replistore.api.error.UnavailableException;
  * to wait joins a FIFO list of waiting consumers, which takes one write as well. Only the first of
  * them tries to claim a new item; if it has not done so after 100 ms, the other consumers try too.
  * The consumers of a process share an in-memory copy of the head of the queue, without the values:
- * about 400 bytes per item, by default in at most 1/16 of the heap.
+ * about 450 bytes per item, by default in at most 1/16 of the heap.
  *
  * <p><b>At most once.</b> {@code add} adds at most one item. If the response is lost, {@code add}
  * looks for the item in the store. It throws {@link IndeterminateException} only if the item is not
@@ -43,7 +43,7 @@ public interface ItemQueue {
   /** The name of the queue. */
   String name();
 
-  /** The number of items that are not completed yet, including claimed ones. */
+  /** The number of items that are not completed yet, including claimed and delayed ones. */
   long size();
 
   /**
@@ -52,4 +52,19 @@ public interface ItemQueue {
    * Coordination} that is the default session.
    */
   QueueConsumer consumer();
+
+  /**
+   * The dead-letter queue: the items that used up {@link QueueOptions#deliveriesMax}, in the order
+   * in which they did. An item moves there atomically, also in a full store, and stays until a
+   * consumer of that queue completes it.
+   *
+   * <p>It is a FIFO queue without limits that has the name and the session of this queue. Its items
+   * do not count towards this queue's size. They keep their value, but get a new {@link
+   * Claim#added} revision and delivery count.
+   *
+   * @since 0.4.0
+   */
+  default SharedQueue deadLetters() {
+    throw new UnsupportedOperationException("this queue has no dead-letter queue");
+  }
 }

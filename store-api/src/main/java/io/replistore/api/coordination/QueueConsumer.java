@@ -38,7 +38,11 @@ import java.util.Optional;
  * <pre>{@code
  * try (QueueConsumer consumer = queue.consumer()) {
  *   while (running) {
- *     consumer.take(Duration.ofSeconds(10)).ifPresent(Worker::work);
+ *     try {
+ *       consumer.take(Duration.ofSeconds(10)).ifPresent(Worker::work);
+ *     } catch (UnavailableException | IndeterminateException e) {
+ *       Thread.sleep(1_000); // for example a partition; the consumer stays usable
+ *     }
  *   }
  * }
  * }</pre>
@@ -47,9 +51,10 @@ public interface QueueConsumer extends AutoCloseable {
   /**
    * Claims the first available item, and waits for one if there is none.
    *
+   * @param timeout zero tries once, as {@link #poll} does; there is no upper limit
    * @return empty if no item became available within {@code timeout}, or if there are so many items
    *     that finding the first one takes longer; the next call then continues the search
-   * @throws InvalidDurationException if {@code timeout} is not positive, or longer than 365 days
+   * @throws InvalidDurationException if {@code timeout} is negative
    */
   Optional<Claim> take(Duration timeout);
 
@@ -59,7 +64,10 @@ public interface QueueConsumer extends AutoCloseable {
    */
   Optional<Claim> poll();
 
-  /** The first available item, without claiming it; another consumer may claim it at any time. */
+  /**
+   * The first available item, without claiming it; another consumer may claim it at any time. If it
+   * has used up its deliveries, the next claim moves it to the dead-letter queue.
+   */
   Optional<QueueItem> peek();
 
   /**

@@ -3,33 +3,46 @@ package io.replistore.api.coordination;
 import io.replistore.api.error.InvalidArgumentException;
 
 /**
- * Options for adding items to a queue.
+ * Options for the producers and consumers of a queue.
  *
  * <pre>{@code
- * store.coordination().queue("mails", o -> o.sizeMax(1_000));
+ * store.coordination().queue("mails", o -> o.sizeMax(1_000).deliveriesMax(5));
  * }</pre>
  *
  * @param sizeMax the maximum number of items in the queue, including claimed ones; positive, or
  *     {@link #UNLIMITED}. Adding an item with a limit first reads the number of items, and the
  *     limit is enforced exactly even if several members add items at the same time. Only producers
  *     that set it check it: a producer without a limit is never rejected
+ * @param deliveriesMax how often an item is {@linkplain Claim#deliveries delivered} at most;
+ *     positive, or {@link #UNLIMITED}. If the last delivery ends without a completion, the item
+ *     moves to the {@linkplain ItemQueue#deadLetters dead-letter queue}: with the release, or after
+ *     a crash when the next consumer reaches it. Only consumers that set it check it. Since 0.4.0
  */
-public record QueueOptions(long sizeMax) {
+public record QueueOptions(long sizeMax, long deliveriesMax) {
   /** No limit. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
-  /** No limit on the number of items. */
+  /** No limits. */
   public static final QueueOptions DEFAULT = new QueueOptions(UNLIMITED);
 
   /**
    * Validates the options.
    *
-   * @throws InvalidArgumentException if {@code sizeMax} is not positive
+   * @throws InvalidArgumentException if a limit is not positive
    */
   public QueueOptions {
     if (sizeMax < 1) {
       throw new InvalidArgumentException("sizeMax", Long.toString(sizeMax), "must be at least 1");
     }
+    if (deliveriesMax < 1) {
+      throw new InvalidArgumentException(
+          "deliveriesMax", Long.toString(deliveriesMax), "must be at least 1");
+    }
+  }
+
+  /** Options without a limit of deliveries. */
+  public QueueOptions(long sizeMax) {
+    this(sizeMax, UNLIMITED);
   }
 
   /**
@@ -38,6 +51,17 @@ public record QueueOptions(long sizeMax) {
    * @throws InvalidArgumentException if {@code items} is not positive
    */
   public QueueOptions sizeMax(long items) {
-    return new QueueOptions(items);
+    return new QueueOptions(items, deliveriesMax);
+  }
+
+  /**
+   * Moves an item to the dead-letter queue after {@code deliveries} deliveries without a
+   * completion.
+   *
+   * @throws InvalidArgumentException if {@code deliveries} is not positive
+   * @since 0.4.0
+   */
+  public QueueOptions deliveriesMax(long deliveries) {
+    return new QueueOptions(sizeMax, deliveries);
   }
 }

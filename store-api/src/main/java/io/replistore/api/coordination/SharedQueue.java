@@ -9,7 +9,8 @@ import io.replistore.api.Revision;
  *
  * <p><b>Keys.</b> {@code /coordination/queue/NAME/item/ID} and {@code .../value/ID} for each item,
  * where ID is unique for the item; and {@code .../claim/ID} while it is claimed, attached to the
- * lease of the consumer's session.
+ * lease of the consumer's session. The value of the {@code item} key holds the delivery count and
+ * the end of a delay. The dead-letter queue has the same keys under {@code .../undeliverable/}.
  *
  * <pre>{@code
  * SharedQueue mails = store.coordination().queue("mails");

@@ -127,6 +127,28 @@ class FullStoreTest implements CandidateListener {
   }
 
   @Test
+  void queue_delaysItems_andMovesThemToTheDeadLetterQueue() {
+    SharedQueue queue = store.namespace("/n/").coordination().queue("q", o -> o.deliveriesMax(2));
+    fill(i -> queue.add("v".repeat(2_000)));
+    fillWithKeys();
+    long items = queue.size();
+    QueueConsumer consumer = queue.consumer();
+
+    for (int round = 0; round < 2; round++) {
+      for (long i = 0; i < items; i++) {
+        consumer.poll().orElseThrow().release(MINUTE);
+      }
+      assertThat(consumer.poll()).isEmpty();
+      ticker.advance(MINUTE);
+    }
+
+    assertThat(queue.size()).isZero();
+    assertThat(queue.deadLetters().size()).isEqualTo(items);
+    drain(queue.deadLetters().consumer());
+    assertThat(queue.deadLetters().size()).isZero();
+  }
+
+  @Test
   void queue_withoutCompaction_isDrainedInANamespaceWithANewSession() {
     try (ReplicatedStore manual = open(AutoCompaction.off())) {
       Coordination recipes = manual.namespace("/n/").coordination();

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The value of a claim is a unique mark. The request is fenced by the session's {@link
  * FenceKey}, so if its outcome stays unknown, the claim is undone without affecting the next one.
  *
+ * <p>The same transaction counts the delivery, so the count includes consumers that crash. It
+ * requires the item's key to be unchanged, because a stale index may have missed a delayed release.
+ *
  * <p>A claim may use the reserve above the quota, so that consumers can drain a full store.
  */
 final class Claimer {
@@ -123,10 +126,12 @@ final class Claimer {
     return TxnRequest.when(
             session.fenceKey().unmoved(gate),
             Compare.notExists(claim),
-            Compare.createRevision(keys.item(item.mark())).isEqualTo(item.added()))
+            Compare.createRevision(keys.item(item.mark())).isEqualTo(item.added()),
+            Compare.modRevision(keys.item(item.mark())).isEqualTo(item.modified()))
         .then(
             value,
             Op.put(claim, own, o -> o.lease(session.lease())),
+            Op.put(keys.item(item.mark()), item.deliveries().next().toBytes()),
             Op.nested(TxnRequest.when().then(also)))
         .orElse(
             session.fenceKey().check(),
@@ -159,7 +164,8 @@ final class Claimer {
             storage,
             monitor,
             session,
-            new StoreClaim.Taken(item.mark(), content, item.added(), since));
+            new StoreClaim.Taken(
+                item.mark(), content, item.added(), since, item.deliveries().next().count()));
     claim.start();
     settled = since;
     return claim;

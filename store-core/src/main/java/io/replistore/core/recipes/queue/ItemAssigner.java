@@ -135,12 +135,16 @@ final class ItemAssigner {
     private final Iterator<QueueWaiter> inOrder = waiting.values().iterator();
 
     void run() {
+      index.endDelays(nowMillis, nowNanos);
+      if (index.nextDelayEndMillis() != Long.MAX_VALUE) {
+        againAt(index.nextDelayEndMillis());
+      }
       for (Item item : index.free()) {
         if (gifts.size() == waiting.size()) {
           return;
         }
         if (item.dueMillis() > nowMillis) {
-          againIn(Math.min(Nanos.ofMillis(item.dueMillis() - nowMillis), POLL_NANOS));
+          againAt(item.dueMillis());
           return;
         }
         long leftNanos = leftNanos(item);
@@ -151,6 +155,10 @@ final class ItemAssigner {
           gifts.put(next, item);
         }
       }
+    }
+
+    private void againAt(long millis) {
+      againIn(Math.min(Nanos.ofMillis(millis - nowMillis), POLL_NANOS));
     }
 
     private void againIn(long nanos) {

@@ -137,7 +137,12 @@ final class QueueFollower {
   <T> T check(ConsumerThreads threads, Function<QueueIndex, T> check) {
     QueueIndex index = monitor.index();
     return await(
-        threads, monitor.newCondition(), () -> index.isUsedUp() ? null : check.apply(index));
+        threads,
+        monitor.newCondition(),
+        () -> {
+          index.endDelays(storage.ticker().epochMillis(), storage.ticker().nanos());
+          return index.isUsedUp() ? null : check.apply(index);
+        });
   }
 
   /**

@@ -35,6 +35,11 @@ final class QueueIndex {
   /** The items that can be claimed, in their order. */
   private TreeSet<Item> free;
 
+  /** The unclaimed items that wait for the end of a delay, as of {@link #nowMillis}. */
+  private DelayedItems delayed;
+
+  private long nowMillis = Long.MIN_VALUE;
+
   /** The position from which items are unknown; null if all are known. */
   private @Nullable Item firstLeftOut;
 
@@ -57,10 +62,21 @@ final class QueueIndex {
    * An item.
    *
    * @param added its create revision
+   * @param modified the revision that wrote {@code deliveries}
    * @param dueMillis its wall-clock due time
    * @param openSinceNanos when this process saw that it was unclaimed
    */
-  record Item(String mark, Revision added, long dueMillis, long openSinceNanos) {}
+  record Item(
+      String mark,
+      Revision added,
+      Revision modified,
+      Deliveries deliveries,
+      long dueMillis,
+      long openSinceNanos) {
+    Item openSince(long nanos) {
+      return new Item(mark, added, modified, deliveries, dueMillis, nanos);
+    }
+  }
 
   private record Settled(String mark, Revision known) {}
 
@@ -68,7 +84,7 @@ final class QueueIndex {
    * Creates an empty index.
    *
    * @param freeMax its capacity for claimable items; must exceed the number of threads that claim
-   *     concurrently
+   *     concurrently. It also holds a quarter as many delayed items
    */
   QueueIndex(ItemOrder order, QueueKeys keys, int freeMax) {
     this.order = order;
@@ -79,6 +95,7 @@ final class QueueIndex {
             .thenComparing(Item::added)
             .thenComparing(Item::mark);
     this.free = new TreeSet<>(inOrder);
+    this.delayed = new DelayedItems(freeMax / 4, inOrder);
   }
 
   Revision revision() {
@@ -99,6 +116,8 @@ final class QueueIndex {
     claims = read.claims;
     line = read.line;
     free = read.free;
+    delayed = read.delayed;
+    nowMillis = read.nowMillis;
     firstLeftOut = read.firstLeftOut;
     inHand.forEach(this::update);
     settled.keySet().forEach(this::update);
@@ -139,16 +158,40 @@ final class QueueIndex {
     }
     String prefix = order.prefix(mark);
     Revision after = RevisionStamps.createdAfter(entry, mark.substring(prefix.length()));
-    Item earliestUnread = new Item(prefix, after.next(), ItemOrder.ALWAYS_DUE, 0);
+    Item earliestUnread =
+        new Item(prefix, after.next(), after.next(), Deliveries.NONE, ItemOrder.ALWAYS_DUE, 0);
     if (firstLeftOut != null && inOrder.compare(earliestUnread, firstLeftOut) > 0) {
       return true;
     }
     if (inOrder.compare(earliestUnread, lastWanted) <= 0) {
       return false;
     }
-    firstLeftOut = earliestUnread;
-    List.copyOf(free.tailSet(earliestUnread)).forEach(item -> forget(item.mark()));
+    leaveOutFrom(earliestUnread);
     return true;
+  }
+
+  private void leaveOutFrom(Item position) {
+    if (firstLeftOut == null || inOrder.compare(position, firstLeftOut) < 0) {
+      firstLeftOut = position;
+      List.copyOf(free.tailSet(position)).forEach(item -> forget(item.mark()));
+    }
+  }
+
+  /** Makes the items whose delay has ended claimable. The index may then be used up. */
+  void endDelays(long millis, long nanos) {
+    nowMillis = millis;
+    Item unknown = delayed.pollEvicted(millis);
+    if (unknown != null) {
+      leaveOutFrom(unknown);
+    }
+    for (Item item = delayed.pollEnded(millis); item != null; item = delayed.pollEnded(millis)) {
+      open(item.openSince(nanos));
+    }
+  }
+
+  /** When to call {@link #endDelays} next; {@link Long#MAX_VALUE} if no item is delayed. */
+  long nextDelayEndMillis() {
+    return delayed.nextEndMillis();
   }
 
   void apply(Event event, long nanos) {
@@ -184,7 +227,14 @@ final class QueueIndex {
       }
       case ITEM -> {
         if (order.fits(mark)) {
-          open(new Item(mark, entry.createRevision(), order.dueMillis(mark), nanos));
+          open(
+              new Item(
+                  mark,
+                  entry.createRevision(),
+                  entry.modRevision(),
+                  Deliveries.of(entry.value()),
+                  order.dueMillis(mark),
+                  nanos));
         }
       }
       case LINE -> line.add(mark, entry.createRevision());
@@ -198,7 +248,7 @@ final class QueueIndex {
         claims.remove(mark);
         Item item = items.get(mark);
         if (item != null) {
-          open(new Item(mark, item.added(), item.dueMillis(), nanos));
+          open(item.openSince(nanos));
         }
       }
       case ITEM -> forget(mark);
@@ -216,6 +266,7 @@ final class QueueIndex {
     Item item = items.remove(mark);
     if (item != null) {
       free.remove(item);
+      delayed.remove(item);
     }
   }
 
@@ -227,6 +278,13 @@ final class QueueIndex {
     }
     if (claims.containsKey(mark) || inHand.contains(mark) || settled.containsKey(mark)) {
       free.remove(item);
+      delayed.remove(item);
+    } else if (item.deliveries().notBeforeMillis() > nowMillis) {
+      free.remove(item); // it is there if the wall clock was set back
+      Item evicted = delayed.add(item);
+      if (evicted != null) {
+        items.remove(evicted.mark());
+      }
     } else {
       addFree(item);
     }

@@ -14,8 +14,9 @@ import java.util.List;
  * <pre>
  *   .../added            changes with each bounded add; deleted when the queue is empty
  *   .../claim/MARK       while an item is claimed, on the claimer's lease
- *   .../item/MARK        one for each item
+ *   .../item/MARK        one for each item; its value is the item's {@link Deliveries}
  *   .../line/CONSUMER    for each consumer that waits, on its lease
+ *   .../undeliverable/   the dead-letter queue, with the same layout
  *   .../value/MARK       the payload of the item
  * </pre>
  *
@@ -53,6 +54,11 @@ record QueueKeys(RecipeKeys keys) {
 
   Bytes value(String mark) {
     return keys.key("value/" + mark);
+  }
+
+  /** The directory sorts after {@link #followed}, where consumers expect only their own keys. */
+  QueueKeys deadLetters() {
+    return new QueueKeys(keys.inner("undeliverable"));
   }
 
   KeyRange items() {

@@ -39,6 +39,7 @@ final class QueueScan {
     this.revision = revision;
     this.index = storage.newIndex();
     this.nanos = storage.ticker().nanos();
+    index.endDelays(storage.ticker().epochMillis(), nanos);
     QueueKeys keys = storage.keys();
     this.entries =
         Stream.concat(

@@ -5,8 +5,10 @@ import io.replistore.api.KeyValue;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.QueueOptions;
+import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.QueueFullException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
@@ -25,6 +27,8 @@ import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +37,8 @@ public final class QueueStorage {
   /** This member has usually applied the history already, so only watch delivery takes time. */
   private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The heap size of an item in the consumers' index. */
-  private static final int ITEM_BYTES = 400;
+  /** The heap size of an item in the consumers' index, plus its share of the delayed items. */
+  private static final int ITEM_BYTES = 550;
 
   private final SessionSource sessions;
   private final ItemOrder order;
@@ -57,12 +61,57 @@ public final class QueueStorage {
       String name,
       QueueOptions options,
       int knownItemsMax) {
+    this(sessions, order, name, options, order.keys(name), knownItemsMax);
+  }
+
+  private QueueStorage(
+      SessionSource sessions,
+      ItemOrder order,
+      String name,
+      QueueOptions options,
+      QueueKeys keys,
+      int knownItemsMax) {
     this.knownItemsMax = knownItemsMax;
     this.sessions = sessions;
     this.order = order;
     this.name = name;
     this.options = options;
-    this.keys = order.keys(name);
+    this.keys = keys;
+  }
+
+  /** The dead-letter queue. It has no limits, so that it always accepts an item and keeps it. */
+  QueueStorage deadLetters() {
+    return new QueueStorage(
+        sessions, ItemOrder.FIFO, name, QueueOptions.DEFAULT, keys.deadLetters(), knownItemsMax);
+  }
+
+  long deliveriesMax() {
+    return options.deliveriesMax();
+  }
+
+  /** The operations that move a claimed item to the dead-letter queue. */
+  List<Op> deadLettering(String mark, Bytes value) {
+    List<Op> ops = new ArrayList<>(keys.completion(mark));
+    ops.add(Op.nested(keys.cleanUp(mark)));
+    ops.add(Op.put(keys.deadLetters().item(deadLetterMark(mark)), Bytes.empty()));
+    ops.add(Op.put(keys.deadLetters().value(deadLetterMark(mark)), value));
+    return ops;
+  }
+
+  private String deadLetterMark(String mark) {
+    return mark.substring(order.prefix(mark).length());
+  }
+
+  /**
+   * The wall-clock time after {@code delay}, rounded up.
+   *
+   * @throws InvalidDurationException if {@code delay} is negative or too long
+   */
+  long dueMillis(Duration delay) {
+    if (delay.isNegative() || delay.compareTo(SharedDelayQueue.DELAY_MAX) > 0) {
+      throw new InvalidDurationException("delay", delay, SharedDelayQueue.DELAY_MAX);
+    }
+    return ticker().epochMillis() + delay.plusNanos(999_999).toMillis();
   }
 
   SessionSource sessions() {
@@ -156,7 +205,7 @@ public final class QueueStorage {
 
   /**
    * Whether the key of the claim of revision {@code since} was deleted together with its item,
-   * which means that it was completed.
+   * which means that it was completed, unless the item became a dead letter.
    *
    * @throws IndeterminateException if the history is compacted, or this member does not know of the
    *     deletion yet, or cannot read now
@@ -166,13 +215,18 @@ public final class QueueStorage {
     try {
       Revision end = endOfClaim(mark, since);
       if (end != null) { // this member has applied that revision, so no leader is needed
-        return !store().kv().get(keys.item(mark), o -> o.serializable().atRevision(end)).exists();
+        return !existed(keys.item(mark), end)
+            && !existed(keys.deadLetters().item(deadLetterMark(mark)), end);
       }
     } catch (UnavailableException | CompactedException e) {
       failure = e;
     }
     throw new IndeterminateException(
         "cannot determine from the history whether the claim was completed", failure);
+  }
+
+  private boolean existed(Bytes key, Revision revision) {
+    return store().kv().get(key, o -> o.serializable().atRevision(revision)).exists();
   }
 
   /** The revision that deleted a claim's key; null if the history does not show it. */

@@ -9,20 +9,33 @@ import io.replistore.api.coordination.FencingToken;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.RequestException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
+import io.replistore.core.recipes.request.ReserveAccess;
+import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.LossSignal;
 import io.replistore.core.recipes.session.SessionLease;
+import io.replistore.core.util.Futures;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An item that a consumer has claimed. */
 final class StoreClaim implements Claim, SessionLease.Dependent {
+  private static final Logger log = LoggerFactory.getLogger(StoreClaim.class);
+
   private final ReplicatedStore store;
   private final QueueStorage storage;
   private final QueueMonitor monitor;
@@ -34,13 +47,17 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   /** Whether {@link #complete} may have removed the item without receiving the response. */
   private volatile boolean isInDoubt;
 
+  /** The release that is retried until it is confirmed. */
+  private volatile @Nullable TxnRequest pendingRelease;
+
   /**
    * The claimed item.
    *
    * @param added the revision that created the item
    * @param since the revision that created the claim
+   * @param deliveries how often the item was claimed, including this time
    */
-  record Taken(String mark, Bytes value, Revision added, Revision since) {}
+  record Taken(String mark, Bytes value, Revision added, Revision since, long deliveries) {}
 
   /** How the claim's key was deleted. */
   enum End {
@@ -96,6 +113,11 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
   @Override
   public Revision added() {
     return taken.added();
+  }
+
+  @Override
+  public long deliveries() {
+    return taken.deliveries();
   }
 
   @Override
@@ -250,29 +272,74 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
     }
   }
 
+  /**
+   * Moves the item to the dead-letter queue if it had used up its deliveries before this claim, as
+   * after a crash during the last one. Returns whether it had.
+   */
+  boolean releaseIfOverLimit() {
+    boolean isOver = deliveries() > storage.deliveriesMax();
+    if (isOver) {
+      release();
+    }
+    return isOver;
+  }
+
   @Override
   public void release() {
+    release(Duration.ZERO);
+  }
+
+  @Override
+  public void release(Duration delay) {
+    long dueMillis = storage.dueMillis(delay);
     if (!state.compareAndSet(State.HELD, State.RELEASED)) {
       return;
     }
     loss.forget();
+    TxnRequest request =
+        TxnRequest.when(guard()).then(releasing(delay, dueMillis).toArray(Op[]::new));
     try {
       TxnResult result =
-          store
-              .txn()
-              .when(guard())
-              .then(Op.delete(key()))
-              .commit(o -> o.timeout(session.gracePeriod().next()));
+          Txns.commit(
+              ReserveAccess.of(store), request, () -> Optional.of(session.gracePeriod().next()));
       if (result.succeeded()) {
         monitor.awaitBriefly(result.revision()); // Otherwise the next take could skip the item.
       }
-      untrack();
+      released(result);
     } catch (StoreException e) {
       // The release failed or its outcome is unknown. Retry now and after each renewal until it is
       // confirmed.
       session.gracePeriod().onNoResponse();
+      pendingRelease = request;
       onLeaseRenewed();
     }
+  }
+
+  private boolean isLastDelivery() {
+    return deliveries() >= storage.deliveriesMax();
+  }
+
+  private List<Op> releasing(Duration delay, long dueMillis) {
+    if (isLastDelivery()) {
+      return storage.deadLettering(mark(), value());
+    }
+    if (delay.isZero()) {
+      return List.of(Op.delete(key()));
+    }
+    Bytes delayed = new Deliveries(deliveries(), dueMillis).toBytes();
+    return List.of(Op.put(storage.keys().item(mark()), delayed), Op.delete(key()));
+  }
+
+  private void released(TxnResult result) {
+    pendingRelease = null;
+    if (result.succeeded() && isLastDelivery()) {
+      log.warn(
+          "queue '{}': moved the item added at revision {} to the dead-letter queue; deliveriesMax: {}",
+          storage.name(),
+          added().value(),
+          storage.deliveriesMax());
+    }
+    untrack();
   }
 
   private void untrack() {
@@ -282,14 +349,30 @@ final class StoreClaim implements Claim, SessionLease.Dependent {
 
   @Override
   public void onLeaseRenewed() {
-    if (state.get() == State.RELEASED) {
-      session.send(
-          TxnRequest.when(guard()).then(Op.delete(key())),
-          (result, failure) -> {
-            if (failure == null) {
-              untrack();
-            }
-          });
+    TxnRequest request = pendingRelease;
+    if (request == null) {
+      return;
+    }
+    CompletableFuture<?> unused =
+        Futures.of(() -> ReserveAccess.of(store).async().txn(request))
+            .whenComplete(
+                (result, failure) -> {
+                  if (failure == null) {
+                    released(result);
+                  } else {
+                    onReleaseFailed(Futures.cause(failure));
+                  }
+                });
+  }
+
+  /** Unlike an outage, a rejection may last, and the item stays claimed meanwhile. */
+  private void onReleaseFailed(Throwable cause) {
+    if (cause instanceof RequestException || cause instanceof NoSpaceException) {
+      log.warn(
+          "queue '{}': cannot release the item added at revision {}; it stays claimed, retrying: {}",
+          storage.name(),
+          added().value(),
+          cause.getMessage());
     }
   }
 }

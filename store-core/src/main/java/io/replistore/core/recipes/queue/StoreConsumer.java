@@ -32,6 +32,9 @@ final class StoreConsumer implements QueueConsumer {
 
   @Override
   public Optional<Claim> take(Duration timeout) {
+    if (timeout.isZero()) {
+      return poll(); // a single attempt must not rely on an index that may lag
+    }
     Deadline deadline = BlockingWaits.deadline(timeout, storage.ticker());
     storage.sessions().checkPermitted("take");
     BoundSession session = checked(storage.sessions().now(deadline));
@@ -45,7 +48,9 @@ final class StoreConsumer implements QueueConsumer {
           Optional<StoreClaim> claim = claimer.claim(turn.leaving());
           if (claim.isPresent()) {
             turn.hasLeft();
-            return Optional.of(claim.get());
+            if (!claim.get().releaseIfOverLimit()) {
+              return Optional.of(claim.get());
+            }
           }
           continue;
         }
@@ -73,7 +78,7 @@ final class StoreConsumer implements QueueConsumer {
       Claimer claimer =
           new Claimer(storage, follower.monitor(), session, RequestTimeouts.DEFAULT, first.get());
       Optional<StoreClaim> claim = claimer.claim();
-      if (claim.isPresent()) {
+      if (claim.isPresent() && !claim.get().releaseIfOverLimit()) {
         return Optional.of(claim.get());
       }
     }

@@ -7,7 +7,6 @@ import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
-import io.replistore.api.error.InvalidDurationException;
 import java.time.Duration;
 
 /** A queue. The variants differ in the sort prefix of their marks. */
@@ -32,6 +31,11 @@ public abstract sealed class StoreQueue implements ItemQueue
   @Override
   public QueueConsumer consumer() {
     return new StoreConsumer(storage);
+  }
+
+  @Override
+  public SharedQueue deadLetters() {
+    return new Fifo(storage.deadLetters());
   }
 
   /** Ordered by revision. */
@@ -66,15 +70,7 @@ public abstract sealed class StoreQueue implements ItemQueue
 
     @Override
     public Revision add(Bytes value, Duration delay) {
-      if (delay.isNegative() || delay.compareTo(DELAY_MAX) > 0) {
-        throw new InvalidDurationException("delay", delay, DELAY_MAX);
-      }
-      long dueMillis = storage.ticker().epochMillis() + roundedUp(delay);
-      return storage.add(ItemOrder.prefixOfDue(dueMillis), value);
-    }
-
-    private static long roundedUp(Duration delay) {
-      return delay.plusNanos(999_999).toMillis();
+      return storage.add(ItemOrder.prefixOfDue(storage.dueMillis(delay)), value);
     }
   }
 }

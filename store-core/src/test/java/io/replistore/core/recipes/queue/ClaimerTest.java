@@ -156,6 +156,28 @@ class ClaimerTest {
   }
 
   @Test
+  void claimAndRelease_outcomesLost_countOnceAndMoveOnce() {
+    SharedQueue limited = fixture.recipes.queue("q", o -> o.deliveriesMax(2));
+    QueueConsumer unlucky = limited.consumer();
+    for (Fate fate : List.of(Fate.RESPONSE_LOST, Fate.REQUEST_LOST, Fate.DELAYED)) {
+      queue.add(fate.name());
+      for (int delivery = 1; delivery <= 2; delivery++) {
+        fixture.next(fate);
+        Claim claim = unlucky.poll().orElseThrow();
+        assertThat(claim.deliveries()).isEqualTo(delivery);
+        fixture.next(fate);
+        claim.release(Duration.ofSeconds(1));
+        fixture.lossy.deliver();
+
+        assertThat(consumer.poll()).isEmpty();
+        fixture.clock.advance(Duration.ofSeconds(1));
+      }
+    }
+    assertThat(queue.size()).isZero();
+    assertThat(queue.deadLetters().size()).isEqualTo(3);
+  }
+
+  @Test
   void add_outcomeLost_isFoundOrNotKnown() {
     fixture.next(Fate.RESPONSE_LOST);
     Revision added = lossy.add("a");

@@ -1,14 +1,19 @@
 package io.replistore.core.recipes.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.coordination.Claim;
+import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.QueueConsumer;
+import io.replistore.api.coordination.QueueItem;
+import io.replistore.api.coordination.QueueOptions;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
@@ -17,11 +22,15 @@ import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.core.recipes.ManyClientsContract;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What queues promise on every store. */
 public abstract class QueueContract extends ManyClientsContract {
@@ -159,6 +168,77 @@ public abstract class QueueContract extends ManyClientsContract {
 
     assertThat(added.stream().mapToInt(Integer::intValue).sum()).isEqualTo(5);
     assertThat(client(1).queue("b").size()).isEqualTo(5);
+  }
+
+  /** The queue of that kind, which holds at most two items and delivers each at most twice. */
+  private static ItemQueue limited(SessionRecipes recipes, ItemOrder kind) {
+    UnaryOperator<QueueOptions> options = o -> o.deliveriesMax(2).sizeMax(2);
+    return switch (kind) {
+      case FIFO -> recipes.queue("q", options);
+      case PRIORITY -> recipes.priorityQueue("q", options);
+      case DELAY -> recipes.delayQueue("q", options);
+    };
+  }
+
+  private static void add(ItemQueue queue, String value) {
+    if (queue instanceof SharedPriorityQueue jobs) {
+      jobs.add(value, 1);
+    } else if (queue instanceof SharedDelayQueue reminders) {
+      reminders.add(value, Duration.ZERO);
+    } else {
+      ((SharedQueue) queue).add(value);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(ItemOrder.class)
+  public void crashedConsumers_countAsDeliveries_untilTheItemIsADeadLetter(ItemOrder kind) {
+    ItemQueue queue = limited(client(0), kind);
+    add(queue, "poison");
+    add(queue, "good");
+
+    for (int delivery = 1; delivery <= 2; delivery++) {
+      try (Session session = client(0).openSession();
+          QueueConsumer consumer = limited(session, kind).consumer()) {
+        Claim claim = consumer.take(TIMEOUT).orElseThrow();
+        assertThat(claim.utf8()).isEqualTo("poison");
+        assertThat(claim.deliveries()).isEqualTo(delivery);
+      }
+    }
+
+    assertThat(drain(limited(client(1), kind).consumer())).containsExactly("good");
+    assertThat(drain(limited(client(2), kind).deadLetters().consumer())).containsExactly("poison");
+    assertThat(store(0).kv().range(KeyRange.prefix("/coordination/")).keyValues())
+        .noneMatch(entry -> entry.keyUtf8().contains("/q/") && !entry.keyUtf8().contains("/line/"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(ItemOrder.class)
+  public void releaseWithDelay_letsOthersPass_andTheLastOneFreesASlot(ItemOrder kind) {
+    ItemQueue queue = limited(client(0), kind);
+    add(queue, "later");
+    add(queue, "poison");
+
+    try (QueueConsumer first = queue.consumer();
+        QueueConsumer second = limited(client(1), kind).consumer()) {
+      first.take(TIMEOUT).orElseThrow().release(Duration.ofDays(1));
+      second.take(TIMEOUT).orElseThrow().release(Duration.ofMillis(1));
+      Claim last = await().atMost(TIMEOUT).until(first::poll, Optional::isPresent).orElseThrow();
+      assertThat(last.utf8()).isEqualTo("poison");
+      assertThat(last.deliveries()).isEqualTo(2);
+      assertThatThrownBy(() -> add(queue, "next")).isInstanceOf(QueueFullException.class);
+
+      last.release(Duration.ofDays(1));
+
+      await().atMost(TIMEOUT).until(() -> queue.deadLetters().size() == 1);
+      assertThat(second.take(Duration.ZERO)).isEmpty();
+      add(queue, "next");
+      assertThat(second.take(Duration.ZERO).map(Claim::utf8)).contains("next");
+    }
+    try (QueueConsumer dead = queue.deadLetters().consumer()) {
+      assertThat(dead.peek().map(QueueItem::utf8)).contains("poison");
+      assertThat(dead.take(ChronoUnit.FOREVER.getDuration()).map(Claim::deliveries)).contains(1L);
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.replistore.simulator.campaign;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.Revision;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.ItemQueue;
 import io.replistore.api.coordination.QueueConsumer;
@@ -10,6 +11,7 @@ import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.coordination.SharedDelayQueue;
 import io.replistore.api.coordination.SharedPriorityQueue;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
@@ -18,6 +20,8 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,10 +29,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
-/** Each acknowledged item is completed once, and has one consumer at a time. */
+/**
+ * Each acknowledged item is either completed once or a dead letter, and has one consumer at a time.
+ * Its delivery count increases with each claim up to the limit, and no delay is cut short.
+ */
 final class QueueWorkload extends RecipeWorkload {
   private static final String NAME = "jobs";
   private static final int RETRIES_MAX = 5;
@@ -42,6 +51,14 @@ final class QueueWorkload extends RecipeWorkload {
   private final class Item {
     final String name = "item-" + items.size();
     final Holders consumers = new Holders(simulation, name, 1);
+    final boolean isPoison = deliveriesMax != QueueOptions.UNLIMITED && oneIn(6);
+
+    /** The delivery counts that consumers saw, by fencing token. */
+    final TreeMap<Long, Long> deliveries = new TreeMap<>();
+
+    /** When the delay of a release ends, by the delivery that was released. */
+    final Map<Long, Long> delayEnds = new HashMap<>();
+
     Outcome added = Outcome.UNKNOWN;
     long dueMillis;
     boolean wasDelivered;
@@ -53,6 +70,8 @@ final class QueueWorkload extends RecipeWorkload {
 
   private final Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
   private final long sizeMax = oneIn(3) ? 4 : QueueOptions.UNLIMITED;
+  private final long deliveriesMax = oneIn(3) ? QueueOptions.UNLIMITED : 1 + random.nextInt(3);
+  private final boolean hasDelays = kind == Kind.DELAY || oneIn(2);
   private final Map<String, Item> items = new LinkedHashMap<>();
   private boolean isDraining;
   private Consumer<ReplicatedStore> beforeCompletion = store -> {};
@@ -65,17 +84,18 @@ final class QueueWorkload extends RecipeWorkload {
   @Override
   Set<Fault> faults() {
     Set<Fault> faults = super.faults();
-    if (kind == Kind.DELAY) {
+    if (hasDelays) {
       faults.remove(Fault.CLOCK_SKEW); // Due times need synchronized clocks.
     }
     return faults;
   }
 
   private ItemQueue queue(SessionRecipes recipes) {
+    UnaryOperator<QueueOptions> options = o -> o.sizeMax(sizeMax).deliveriesMax(deliveriesMax);
     return switch (kind) {
-      case FIFO -> recipes.queue(NAME, o -> o.sizeMax(sizeMax));
-      case PRIORITY -> recipes.priorityQueue(NAME, o -> o.sizeMax(sizeMax));
-      case DELAY -> recipes.delayQueue(NAME, o -> o.sizeMax(sizeMax));
+      case FIFO -> recipes.queue(NAME, options);
+      case PRIORITY -> recipes.priorityQueue(NAME, options);
+      case DELAY -> recipes.delayQueue(NAME, options);
     };
   }
 
@@ -130,18 +150,54 @@ final class QueueWorkload extends RecipeWorkload {
   private void process(ReplicatedStore store, Claim claim, Item item) {
     item.wasDelivered = true;
     check(System.currentTimeMillis() >= item.dueMillis, item.name + " was delivered early");
+    checkDeliveries(claim, item);
+    checkDelay(store, claim, item);
     Holders.Holder holder = item.consumers.add(claim, 1);
     holder.observe();
     if (!isDraining) {
       work();
     }
     holder.observe();
-    if (oneIn(6)) {
-      return; // The item returns to the queue.
+    if (item.isPoison || oneIn(6)) {
+      if (hasDelays) {
+        int delay = random.nextInt(3_000);
+        item.delayEnds.put(claim.deliveries(), System.currentTimeMillis() + delay);
+        claim.release(Duration.ofMillis(delay));
+      }
+      return; // The item returns to the queue, or becomes a dead letter.
     }
     beforeCompletion.accept(store);
     if (oneIn(2) ? complete(claim, item) : completeInTransaction(store, claim, item)) {
       check(++item.completions == 1, item.name + " was completed twice");
+    }
+  }
+
+  private void checkDeliveries(Claim claim, Item item) {
+    item.deliveries.put(claim.token().value(), claim.deliveries());
+    long previous = 0;
+    for (long count : item.deliveries.values()) {
+      check(
+          count > previous && count <= deliveriesMax,
+          item.name + " has the delivery counts " + item.deliveries.values());
+      previous = count;
+    }
+  }
+
+  /** A delay is lost if the session ends first, so an early delivery is checked in the history. */
+  private void checkDelay(ReplicatedStore store, Claim claim, Item item) {
+    if (System.currentTimeMillis() >= item.delayEnds.getOrDefault(claim.deliveries() - 1, 0L)) {
+      return;
+    }
+    Revision before = Revision.of(claim.token().value() - 1);
+    try {
+      boolean wasDelayed =
+          store.kv().stream(
+                  KeyRange.prefix("/coordination/"), o -> o.serializable().atRevision(before))
+              .filter(key -> key.createRevision().equals(claim.added()))
+              .anyMatch(key -> key.value().utf8().startsWith((claim.deliveries() - 1) + " "));
+      check(!wasDelayed, item.name + " was delivered before the end of its delay");
+    } catch (CompactedException e) {
+      simulation.note("cannot check the delay of " + item.name);
     }
   }
 
@@ -211,16 +267,35 @@ final class QueueWorkload extends RecipeWorkload {
     Map<String, Long> transactions = new HashMap<>();
     store.kv().stream(KeyRange.prefix("/done/"))
         .forEach(done -> transactions.put(done.key().utf8(), done.version()));
+    List<String> deadLetters = drain(queue.deadLetters());
+    check(
+        deliveriesMax != QueueOptions.UNLIMITED || deadLetters.isEmpty(),
+        "dead letters without a limit: " + deadLetters);
     for (Item item : items.values()) {
+      int dead = Collections.frequency(deadLetters, item.name);
       long committed = transactions.getOrDefault("/done/" + item.name, 0L);
       check(committed <= 1, item.name + " was completed by " + committed + " transactions");
+      check(
+          dead == 0 || dead + committed + item.completions == 1,
+          item.name + " is a dead letter, and was also completed or moved twice");
       check(
           item.added != Outcome.REJECTED || !item.wasDelivered,
           item.name + " was delivered although adding it was rejected");
       check(
           !acknowledged.contains(item)
-              || committed + item.completions + item.possibleCompletions > 0,
+              || dead + committed + item.completions + item.possibleCompletions > 0,
           item.name + " is lost");
     }
+  }
+
+  private static List<String> drain(SharedQueue queue) {
+    List<String> names = new ArrayList<>();
+    try (QueueConsumer consumer = queue.consumer()) {
+      for (Optional<Claim> next = consumer.poll(); next.isPresent(); next = consumer.poll()) {
+        names.add(next.get().utf8());
+        next.get().complete();
+      }
+    }
+    return names;
   }
 }
