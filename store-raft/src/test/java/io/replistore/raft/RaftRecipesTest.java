@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.core.recipes.KeyTtlContract;
 import io.replistore.core.recipes.election.ElectionContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
@@ -31,6 +32,21 @@ class RaftRecipesTest {
   private static ReplicatedStore newPart() {
     String prefix = "/part-" + parts.incrementAndGet() + "/";
     return cluster.followers().get(0).store().namespace(prefix);
+  }
+
+  @Nested
+  class KeyTtls extends KeyTtlContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      // It passes by itself.
+    }
   }
 
   @Nested

@@ -19,9 +19,14 @@ import java.util.Optional;
  *     LeaseMode#ATTACH}
  * @param previous whether to return the previous entry
  * @param timeout the request timeout; empty for the store's default
+ * @param ttl the TTL of the key; empty unless the mode is {@link LeaseMode#TTL}
  */
 public record PutOptions(
-    LeaseMode leaseMode, LeaseId lease, boolean previous, Optional<Duration> timeout) {
+    LeaseMode leaseMode,
+    LeaseId lease,
+    boolean previous,
+    Optional<Duration> timeout,
+    Optional<Duration> ttl) {
 
   /** What a put does with the lease of its key. */
   public enum LeaseMode {
@@ -30,7 +35,13 @@ public record PutOptions(
     /** The key is attached to the given lease afterwards, and to no other. */
     ATTACH,
     /** The key stays attached to its current lease, if it has one; the key must exist. */
-    KEEP
+    KEEP,
+    /**
+     * The key is attached to a new lease of its own; see {@link PutOptions#ttl(Duration)}.
+     *
+     * @since 0.4.0
+     */
+    TTL
   }
 
   /** No lease, no previous entry. */
@@ -41,7 +52,7 @@ public record PutOptions(
    * Validates the options.
    *
    * @throws InvalidArgumentException if the mode is {@link LeaseMode#ATTACH} and no lease is given,
-   *     or if a lease is given with any other mode
+   *     or if a lease is given with any other mode; likewise for {@link LeaseMode#TTL} and the TTL
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
   public PutOptions {
@@ -51,7 +62,31 @@ public record PutOptions(
       throw new InvalidArgumentException(
           "lease", lease.toString(), "must be given if the mode is to attach, and only then");
     }
+    if (ttl.isPresent() != (leaseMode == LeaseMode.TTL)) {
+      throw new InvalidArgumentException(
+          "ttl",
+          ttl.map(Duration::toString).orElse("none"),
+          "must be given if the mode is TTL, and only then");
+    }
     Timeouts.check(timeout);
+  }
+
+  /** Options without a TTL. */
+  public PutOptions(
+      LeaseMode leaseMode, LeaseId lease, boolean previous, Optional<Duration> timeout) {
+    this(leaseMode, lease, previous, timeout, Optional.empty());
+  }
+
+  /**
+   * Deletes the key once {@code ttl} has elapsed. The put grants a lease for this key alone, in the
+   * same write. That lease ends when the key is deleted or overwritten, unless the later put uses
+   * {@link #keepLease}. The TTL has the limits of a lease's, which the put checks. Replaces {@link
+   * #lease(LeaseId)} and {@link #keepLease}.
+   *
+   * @since 0.4.0
+   */
+  public PutOptions ttl(Duration ttl) {
+    return new PutOptions(LeaseMode.TTL, LeaseId.NONE, previous, timeout, Optional.of(ttl));
   }
 
   /** Attaches the key to {@code lease}; {@link LeaseId#NONE} detaches it. */
@@ -67,7 +102,7 @@ public record PutOptions(
 
   /** Returns the entry as it was before the put. */
   public PutOptions withPrevious() {
-    return new PutOptions(leaseMode, lease, true, timeout);
+    return new PutOptions(leaseMode, lease, true, timeout, ttl);
   }
 
   /**
@@ -76,6 +111,6 @@ public record PutOptions(
    * @throws InvalidDurationException if {@code timeout} is not positive, or longer than a day
    */
   public PutOptions timeout(Duration timeout) {
-    return new PutOptions(leaseMode, lease, previous, Optional.of(timeout));
+    return new PutOptions(leaseMode, lease, previous, Optional.of(timeout), ttl);
   }
 }

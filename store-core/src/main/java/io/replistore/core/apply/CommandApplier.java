@@ -44,13 +44,16 @@ final class CommandApplier {
     this.members = members;
     this.entry = entry;
     this.requests =
-        new RequestApplier(writer, leases.table()::contains, this::header, entry.awaited());
+        new RequestApplier(
+            writer, leases.ofPuts(writer, entry.index()), this::header, entry.awaited());
     this.space = new QuotaGuard(writer);
+    writer.whenDetached(leases::onDetached);
   }
 
   Outcome apply() {
     try {
       Result result = apply(entry.command());
+      leases.endOrphans(writer);
       space.clearAlarmIfSpace();
       return new Outcome.Done(entry.awaited() ? result : acknowledged());
     } catch (RequestException

@@ -34,6 +34,9 @@ final class LeaseApplier {
   /** The notifications in {@link #notifications} that report a grant. */
   private final Map<LeaseId, Runnable> grants = new TreeMap<>();
 
+  /** The leases of single keys that have lost their key in the current request. */
+  private final List<LeaseId> orphans = new ArrayList<>();
+
   LeaseApplier(MvccStore store, LeaseTable leases, LeaseListener listener) {
     this.store = store;
     this.leases = leases;
@@ -55,13 +58,78 @@ final class LeaseApplier {
     if (leases.contains(id)) {
       throw new LeaseExistsException(id);
     }
-    LeaseCodec.Entry lease = new LeaseCodec.Entry(ttlMillis, 0, index);
+    add(writer, id, new LeaseCodec.Entry(ttlMillis, 0, index));
+  }
+
+  private void add(MvccWriter writer, LeaseId id, LeaseCodec.Entry lease) {
     writer.addLease(id, lease);
     leases.put(id, lease);
-    GrantedLease granted = new GrantedLease(id, index);
-    Runnable reported = () -> listener.onGranted(granted, ttlMillis);
+    GrantedLease granted = new GrantedLease(id, lease.grantedIndex());
+    Runnable reported = () -> listener.onGranted(granted, lease.ttlMillis());
     notifications.add(reported);
     grants.put(id, reported);
+  }
+
+  /** The leases as the puts of log entry {@code index} use them. */
+  RequestApplier.Leases ofPuts(MvccWriter writer, long index) {
+    return new RequestApplier.Leases() {
+      @Override
+      public boolean exists(LeaseId id) {
+        return leases.contains(id);
+      }
+
+      @Override
+      public LeaseId grantForKey(LeaseId preferred, long ttlMillis) {
+        LeaseId id = preferred;
+        while (leases.contains(id)) {
+          id = LeaseId.of(id.value() % Long.MAX_VALUE + 1);
+        }
+        add(writer, id, new LeaseCodec.Entry(ttlMillis, 0, index, true));
+        return id;
+      }
+
+      @Override
+      public void onAttached(LeaseId id) {
+        LeaseCodec.Entry lease = leases.get(id);
+        if (lease != null && lease.isOfKey()) {
+          // A lease that keys share must not end with one of them.
+          replace(
+              writer,
+              id,
+              new LeaseCodec.Entry(
+                  lease.ttlMillis(), lease.remainingMillis(), lease.grantedIndex()));
+        }
+      }
+    };
+  }
+
+  private void replace(MvccWriter writer, LeaseId id, LeaseCodec.Entry changed) {
+    writer.putLease(id, changed);
+    leases.put(id, changed);
+  }
+
+  /** See {@link MvccWriter#whenDetached}. */
+  void onDetached(long lease) {
+    if (isOfKey(LeaseId.of(lease))) {
+      orphans.add(LeaseId.of(lease));
+    }
+  }
+
+  /**
+   * Ends the leases that have lost their key. A later put of the request may have taken one over.
+   */
+  void endOrphans(MvccWriter writer) {
+    for (LeaseId id : orphans) {
+      if (isOfKey(id)) {
+        remove(writer, id);
+      }
+    }
+    orphans.clear();
+  }
+
+  private boolean isOfKey(LeaseId id) {
+    LeaseCodec.Entry lease = leases.get(id);
+    return lease != null && lease.isOfKey();
   }
 
   void revoke(MvccWriter writer, LeaseId id, KeyRange within) {
@@ -104,6 +172,10 @@ final class LeaseApplier {
             writer.deleteUnlisted(key, entry);
           }
         });
+    remove(writer, id);
+  }
+
+  private void remove(MvccWriter writer, LeaseId id) {
     writer.deleteLease(id);
     leases.remove(id);
     Runnable unreported = grants.remove(id);
@@ -135,10 +207,11 @@ final class LeaseApplier {
       if (lease != null) {
         LeaseId id = entry.lease().id();
         long remaining = entry.remainingMillis();
-        LeaseCodec.Entry changed =
-            new LeaseCodec.Entry(lease.ttlMillis(), remaining, lease.grantedIndex());
-        writer.putLease(id, changed);
-        leases.put(id, changed);
+        replace(
+            writer,
+            id,
+            new LeaseCodec.Entry(
+                lease.ttlMillis(), remaining, lease.grantedIndex(), lease.isOfKey()));
         notifications.add(() -> listener.onCheckpointed(id, remaining));
       }
     }

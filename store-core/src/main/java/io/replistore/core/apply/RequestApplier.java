@@ -22,7 +22,6 @@ import io.replistore.core.mvcc.read.ResponseSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +30,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestApplier extends TxnRunner {
   private final MvccWriter writer;
-  private final Predicate<LeaseId> isLease;
+  private final Leases leases;
   private final boolean awaited;
 
-  RequestApplier(
-      MvccWriter writer,
-      Predicate<LeaseId> isLease,
-      LongFunction<Header> headers,
-      boolean awaited) {
+  /** What puts need of the lease table. The defaults are for a replay, which changes nothing. */
+  interface Leases {
+    /** The leases at that time are unknown but irrelevant: the original passed this check. */
+    default boolean exists(LeaseId id) {
+      return true;
+    }
+
+    /** Grants the lease of a key with a TTL, under {@code preferred} if that ID is free. */
+    default LeaseId grantForKey(LeaseId preferred, long ttlMillis) {
+      return preferred;
+    }
+
+    /** A key that did not have this lease is attached to it. */
+    default void onAttached(LeaseId id) {}
+  }
+
+  RequestApplier(MvccWriter writer, Leases leases, LongFunction<Header> headers, boolean awaited) {
     super(writer, headers, ResponseSize.unlimited());
     this.writer = writer;
-    this.isLease = isLease;
+    this.leases = leases;
     this.awaited = awaited;
   }
 
@@ -86,7 +97,7 @@ final class RequestApplier extends TxnRunner {
   private void checkPut(Op.Put put, @Nullable IndexEntry previous) {
     PutOptions options = put.options();
     boolean keeps = put.value() == null || options.leaseMode() == LeaseMode.KEEP;
-    if (options.leaseMode() == LeaseMode.ATTACH && !isLease.test(options.lease())) {
+    if (options.leaseMode() == LeaseMode.ATTACH && !leases.exists(options.lease())) {
       throw new LeaseNotFoundException(options.lease());
     }
     if (keeps && previous == null) {
@@ -114,10 +125,21 @@ final class RequestApplier extends TxnRunner {
     return writer.keyValue(new Found(put.key(), previous)).value();
   }
 
-  private static LeaseId newLease(PutOptions options, @Nullable IndexEntry previous) {
-    return options.leaseMode() == LeaseMode.KEEP && previous != null
-        ? LeaseId.of(previous.lease())
-        : options.lease();
+  private LeaseId newLease(PutOptions options, @Nullable IndexEntry previous) {
+    LeaseId before = previous == null ? LeaseId.NONE : LeaseId.of(previous.lease());
+    return switch (options.leaseMode()) {
+      case DETACH -> LeaseId.NONE;
+      case KEEP -> before;
+      case TTL ->
+          leases.grantForKey(
+              LeaseId.of(writer.hashOfNextChange()), options.ttl().orElseThrow().toMillis());
+      case ATTACH -> {
+        if (!options.lease().equals(before)) {
+          leases.onAttached(options.lease());
+        }
+        yield options.lease();
+      }
+    };
   }
 
   DeleteResult delete(Op.Delete delete, long answerBytesMax) {

@@ -72,9 +72,10 @@ record ResponseReplayer(MemberId self, MvccStore store) {
   private Outcome dryRun(Command command, RememberedOutcome then, Outcome otherwise) {
     long before = then.kind() == Kind.CHANGED ? then.revision() - 1 : then.revision();
     try (DryRun past = store.dryRun(before)) {
-      // The leases at that time are unknown but irrelevant: the original passed that check.
+
       RequestApplier requests =
-          new RequestApplier(past, lease -> true, revision -> header(revision, then), true);
+          new RequestApplier(
+              past, new RequestApplier.Leases() {}, revision -> header(revision, then), true);
       return new Outcome.Done(execute(command, requests));
     } catch (KeyNotFoundException e) {
       return new Outcome.Rejected(e);

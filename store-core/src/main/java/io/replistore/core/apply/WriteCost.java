@@ -37,7 +37,8 @@ public final class WriteCost {
   private long of(Op.Put put) {
     Bytes given = put.value();
     int valueBytes = given == null ? storedValueBytes.applyAsInt(put.key()) : given.length();
-    return StoreSize.ofVersion(put.key().length(), valueBytes);
+    long leaseBytes = put.options().ttl().isPresent() ? StoreSize.LEASE_BYTES : 0;
+    return StoreSize.ofVersion(put.key().length(), valueBytes) + leaseBytes;
   }
 
   /** The puts of the more expensive branch, whichever branch is taken. */

@@ -11,11 +11,14 @@ import java.util.Arrays;
  * lease:      'L' id(8)      -> version(1) ttlMillis(8) remainingMillis(8) grantedIndex(8)
  * attachment: 'K' id(8) key  -> nothing
  * </pre>
+ *
+ * <p>Version 2 has the same layout, and means that the lease belongs to one key.
  */
 public final class LeaseCodec {
   private static final byte LEASES = 'L';
   private static final byte ATTACHMENTS = 'K';
   private static final byte[] NOTHING = new byte[0];
+  private static final byte OF_KEY_VERSION = 2;
   private static final int ID_END = 9;
   private static final int VALUE_LENGTH = 25;
 
@@ -27,8 +30,13 @@ public final class LeaseCodec {
    * @param ttlMillis the granted TTL
    * @param remainingMillis the remaining TTL at the last checkpoint; zero means the full TTL
    * @param grantedIndex the index of the log entry that granted it
+   * @param isOfKey whether a put has granted it for its only key, so that it ends with that key
    */
-  public record Entry(long ttlMillis, long remainingMillis, long grantedIndex) {}
+  public record Entry(long ttlMillis, long remainingMillis, long grantedIndex, boolean isOfKey) {
+    public Entry(long ttlMillis, long remainingMillis, long grantedIndex) {
+      this(ttlMillis, remainingMillis, grantedIndex, false);
+    }
+  }
 
   public static byte[] key(long id) {
     return prefixed(LEASES, id, 0);
@@ -52,7 +60,7 @@ public final class LeaseCodec {
 
   public static byte[] encode(Entry lease) {
     byte[] value = new byte[VALUE_LENGTH];
-    value[0] = Layout.VERSION;
+    value[0] = lease.isOfKey() ? OF_KEY_VERSION : Layout.VERSION;
     BigEndian.putLong(value, 1, lease.ttlMillis());
     BigEndian.putLong(value, 9, lease.remainingMillis());
     BigEndian.putLong(value, 17, lease.grantedIndex());
@@ -60,9 +68,13 @@ public final class LeaseCodec {
   }
 
   public static Entry decode(byte[] value) {
-    Layout.checkExact(value, VALUE_LENGTH, "a lease");
+    int version = Layout.versionOf(value, OF_KEY_VERSION, "a lease");
+    Layout.checkExactLength(value, VALUE_LENGTH, "a lease");
     return new Entry(
-        BigEndian.getLong(value, 1), BigEndian.getLong(value, 9), BigEndian.getLong(value, 17));
+        BigEndian.getLong(value, 1),
+        BigEndian.getLong(value, 9),
+        BigEndian.getLong(value, 17),
+        version == OF_KEY_VERSION);
   }
 
   /** The table key that records that {@code key} is attached to lease {@code id}. */

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>While the cluster has no cluster ID ({@code founding}), the table is written as version 1,
- * which 0.1.0 can read. Version 4 has the same layout as 3, and means {@link ClusterVersion#V0_3}.
+ * which 0.1.0 can read. Versions 4 and 5 have the same layout as 3, and mean {@link
+ * ClusterVersion#V0_3} and {@link ClusterVersion#V0_4}.
  */
 public final class MembersCodec {
   private static final byte[] KEY = "members".getBytes(UTF_8);
@@ -52,6 +53,9 @@ public final class MembersCodec {
 
   /** The first version that 0.2.0 rejects. */
   private static final byte FORMAT_3_VERSION = 4;
+
+  /** The first version that 0.3.0 rejects. */
+  private static final byte FORMAT_4_VERSION = 5;
 
   private static final byte NONE = 0;
   private static final byte ADD = 1;
@@ -75,6 +79,7 @@ public final class MembersCodec {
           case V0_1 -> Layout.VERSION;
           case V0_2 -> INCARNATIONS_VERSION;
           case V0_3 -> FORMAT_3_VERSION;
+          case V0_4 -> FORMAT_4_VERSION;
         });
     out.putInt(table.members().size());
     for (MemberEntry member : table.members()) {
@@ -181,7 +186,7 @@ public final class MembersCodec {
   }
 
   public static MemberTable decode(byte[] value) {
-    int version = Layout.versionOf(value, FORMAT_3_VERSION, "the member table");
+    int version = Layout.versionOf(value, FORMAT_4_VERSION, "the member table");
     ByteBuffer in = ByteBuffer.wrap(value, 1, value.length - 1);
     try {
       MemberTable table =
@@ -194,7 +199,13 @@ public final class MembersCodec {
       if (version >= INCARNATIONS_VERSION) {
         table =
             takeIncarnations(
-                in, table, version < FORMAT_3_VERSION ? ClusterVersion.V0_2 : ClusterVersion.V0_3);
+                in,
+                table,
+                switch (version) {
+                  case FORMAT_4_VERSION -> ClusterVersion.V0_4;
+                  case FORMAT_3_VERSION -> ClusterVersion.V0_3;
+                  default -> ClusterVersion.V0_2;
+                });
       }
       if (in.hasRemaining()) {
         throw malformed(null);

@@ -124,7 +124,9 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
     this.seams = seams;
     Duration timeout = seams.requestTimeout();
     this.reader = new LocalReader(state, seams.barrier(), seams.cluster(), timeout);
-    this.requests = new RequestProposer(state, seams.proposer(), seams.barrier(), timeout);
+    this.requests =
+        new RequestProposer(
+            state, seams.proposer(), seams.barrier(), seams.cluster()::version, timeout);
     this.keyValues = new EngineKeyValueStore(reader, requests);
     this.committer = new EngineTxn.Committer(reader, requests, timeout);
     this.leases = new EngineLeases(state, reader, requests, seams.leases(), timeout);

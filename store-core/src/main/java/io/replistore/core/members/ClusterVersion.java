@@ -14,10 +14,12 @@ public enum ClusterVersion {
   /** All members run at least 0.2.0. */
   V0_2(2),
   /** All members run at least 0.3.0. */
-  V0_3(3);
+  V0_3(3),
+  /** All members run at least 0.4.0. */
+  V0_4(4);
 
   /** The version of this release. */
-  public static final ClusterVersion CURRENT = V0_3;
+  public static final ClusterVersion CURRENT = V0_4;
 
   private final int format;
 
@@ -48,7 +50,9 @@ public enum ClusterVersion {
     /** Commands that carry a {@link io.replistore.api.WriteCondition}. */
     CONDITIONAL_WRITES(V0_3),
     /** Longer intervals between the heartbeats to an idle learner. */
-    RARE_LEARNER_HEARTBEATS(V0_3);
+    RARE_LEARNER_HEARTBEATS(V0_3),
+    /** Puts that grant a lease for their key. */
+    KEY_TTL(V0_4);
 
     private final ClusterVersion since;
 

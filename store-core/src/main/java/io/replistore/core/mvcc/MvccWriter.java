@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,8 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
 
   /** The number of changes in the current request, which is the sub revision of the next one. */
   private int sub;
+
+  private LongConsumer detached = lease -> {};
 
   MvccWriter(MvccStore store, ReadView base) {
     this(store, base, base.revision(), new WriterBatch(store, true), store.counts());
@@ -94,6 +97,20 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     sub = 0;
     size.endRequest();
     events.endRequest(revision);
+  }
+
+  /** Calls {@code listener} with the lease of each key that is deleted or gets another lease. */
+  public void whenDetached(LongConsumer listener) {
+    detached = listener;
+  }
+
+  /**
+   * A positive number that identifies the next change. It is spread like a random lease ID, and is
+   * the same on all members and in a replay.
+   */
+  public long hashOfNextChange() {
+    long hash = ((revision + 1) * 0x9E3779B97F4A7C15L + sub) * 0xBF58476D1CE4E5B9L;
+    return Math.max(1, (hash ^ (hash >>> 31)) >>> 1);
   }
 
   /** The size of the store including the uncommitted changes. */
@@ -181,6 +198,15 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     size.put(key, value, previous);
     counts.onPut();
     sub++;
+    if (previous != null && previous.lease() != lease.value()) {
+      onDetached(previous);
+    }
+  }
+
+  private void onDetached(IndexEntry previous) {
+    if (previous.lease() != 0) {
+      detached.accept(previous.lease());
+    }
   }
 
   /** Whether the tracked changes have reached their memory limit. */
@@ -286,6 +312,7 @@ public class MvccWriter extends KeyReader implements AutoCloseable {
     events.delete(key, main, previous);
     size.delete(key, previous);
     sub++;
+    onDetached(previous);
   }
 
   @Override

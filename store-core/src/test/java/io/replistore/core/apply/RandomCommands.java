@@ -11,6 +11,7 @@ import io.replistore.api.kv.Sort;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
+import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,8 @@ final class RandomCommands {
       options = options.lease(lease());
     } else if (random.nextInt(8) == 0) {
       options = options.keepLease();
+    } else if (random.nextInt(6) == 0) {
+      options = options.ttl(Duration.ofSeconds(5));
     }
     if (random.nextInt(3) == 0) {
       options = options.withPrevious();

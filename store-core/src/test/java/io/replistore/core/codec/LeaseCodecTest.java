@@ -70,9 +70,9 @@ class LeaseCodecTest {
 
   @Test
   void decode_newerLayout_isRejected() {
-    assertThatThrownBy(() -> LeaseCodec.decode(Hex.bytes("02" + VALUE.substring(2))))
+    assertThatThrownBy(() -> LeaseCodec.decode(Hex.bytes("03" + VALUE.substring(2))))
         .isInstanceOf(UnsupportedFormatException.class)
-        .hasMessageContaining("format version 2");
+        .hasMessageContaining("format version 3");
   }
 
   @Test

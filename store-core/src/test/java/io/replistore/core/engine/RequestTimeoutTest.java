@@ -16,6 +16,7 @@ import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.request.LocalReader;
 import io.replistore.core.engine.request.RequestProposer;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.ManualTicker;
 import java.time.Duration;
@@ -92,7 +93,8 @@ class RequestTimeoutTest {
 
   private RequestProposer requests(
       CompletableFuture<Outcome> applied, CompletableFuture<Void> fresh) {
-    return new RequestProposer(state, (command, time) -> applied, time -> fresh, TIMEOUT);
+    return new RequestProposer(
+        state, (command, time) -> applied, time -> fresh, () -> ClusterVersion.CURRENT, TIMEOUT);
   }
 
   private static Outcome compactedBy(MemberId member) {

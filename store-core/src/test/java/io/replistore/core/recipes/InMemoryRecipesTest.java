@@ -22,6 +22,19 @@ class InMemoryRecipesTest {
   }
 
   @Nested
+  class KeyTtls extends KeyTtlContract {
+    @Override
+    protected ReplicatedStore store() {
+      return store;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      ticker.advance(duration);
+    }
+  }
+
+  @Nested
   class Locks extends LockContract {
     @Override
     protected ReplicatedStore store() {

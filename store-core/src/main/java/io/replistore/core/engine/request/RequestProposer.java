@@ -19,6 +19,7 @@ import io.replistore.api.lease.LeaseId;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Outcome;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import io.replistore.core.util.StackGuard;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the writes that applications request, and proposes them as commands. */
@@ -38,8 +40,17 @@ public final class RequestProposer {
   private final long quotaBytes;
 
   public RequestProposer(
-      LocalState state, Proposer proposer, ReadBarrier barrier, Duration defaultTimeout) {
-    this(state, proposer, barrier, defaultTimeout, state.quota().bytes());
+      LocalState state,
+      Proposer proposer,
+      ReadBarrier barrier,
+      Supplier<ClusterVersion> version,
+      Duration defaultTimeout) {
+    this(
+        state,
+        new KeyTtls(state, proposer, barrier, version),
+        barrier,
+        defaultTimeout,
+        state.quota().bytes());
   }
 
   private RequestProposer(
@@ -159,6 +170,10 @@ public final class RequestProposer {
 
   /** A random id that no lease known to this member has. */
   public LeaseId newLeaseId() {
+    return newLeaseId(state);
+  }
+
+  static LeaseId newLeaseId(LocalState state) {
     while (true) {
       LeaseId id = LeaseId.of(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
       if (!state.leases().contains(id)) {

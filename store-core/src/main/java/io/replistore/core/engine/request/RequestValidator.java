@@ -103,6 +103,7 @@ public final class RequestValidator {
   private long opBytes(Op op) {
     if (op instanceof Op.Put put) {
       checkKey(put.key());
+      put.options().ttl().ifPresent(this::leaseTtlMillis);
       return OP_OVERHEAD_BYTES + put.key().length() + valueBytes(put.value());
     }
     if (op instanceof Op.Range range) {

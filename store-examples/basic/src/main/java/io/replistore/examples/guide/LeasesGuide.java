@@ -2,7 +2,6 @@ package io.replistore.examples.guide;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Session;
-import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.time.ManualTicker;
@@ -23,8 +22,7 @@ public final class LeasesGuide {
   }
 
   private static void expire(ReplicatedStore store, ManualTicker clock) {
-    Lease lease = store.leases().grant(Duration.ofSeconds(10));
-    store.kv().put("/tokens/ann", "secret", o -> o.lease(lease.id()));
+    store.kv().put("/tokens/ann", "secret", o -> o.ttl(Duration.ofSeconds(10)));
 
     clock.advance(Duration.ofSeconds(11));
     System.out.println(store.kv().get("/tokens/ann").exists()); // false

@@ -10,6 +10,11 @@ import org.junit.jupiter.api.Test;
 @Tag("heavy")
 class RecipesCampaignTest {
   @Test
+  void keysWithTtl(Simulation simulation) {
+    new KeyTtlWorkload(simulation).run();
+  }
+
+  @Test
   void queues(Simulation simulation) {
     new QueueWorkload(simulation).run();
   }

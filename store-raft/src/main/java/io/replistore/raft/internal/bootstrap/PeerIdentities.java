@@ -382,6 +382,7 @@ public final class PeerIdentities {
    * in {@link #idFor}, only responses to this leader count for an existing cluster.
    */
   public ClusterVersion commonVersion(MemberTable table) {
+    ClusterVersion common = ClusterVersion.CURRENT;
     for (MemberId id : members.others()) {
       Response response = responses.get(id);
       if (response == null
@@ -389,7 +390,10 @@ public final class PeerIdentities {
           || (!table.isEmpty() && response.nanos() - leadingSinceNanos < 0)) {
         return ClusterVersion.V0_2;
       }
+      if (response.header().version().isBefore(common)) {
+        common = response.header().version();
+      }
     }
-    return ClusterVersion.V0_3;
+    return common;
   }
 }

@@ -396,7 +396,7 @@ final class DataDirectory implements AutoCloseable {
    * @throws StorageException if it cannot be written
    */
   synchronized void recordVersion(ClusterVersion version) {
-    if (identity.with(version).isFormat3() != identity.isFormat3()) {
+    if (identity.with(version).version() != identity.version()) {
       record(identity.with(version));
     }
   }

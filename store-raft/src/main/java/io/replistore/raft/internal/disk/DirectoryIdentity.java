@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Records which member owns a data directory, and which term and log index it must have reached, so
@@ -34,8 +35,9 @@ import java.util.stream.IntStream;
  * or {@code offered=...} while it is not certain. A directory that replaces a lost one, or belongs
  * to an added member, has a line such as {@code incarnation=719264213}. A restored directory has
  * {@code base=} with a prefix of the backup's digest. With any of these lines the format is 2.
- * Older releases then reject the directory, because they would not check cluster IDs. Format 3 has
- * the same lines; it marks a cluster whose log may contain commands that 0.2.0 cannot read.
+ * Older releases then reject the directory, because they would not check cluster IDs. Formats 3 and
+ * 4 have the same lines; each marks a cluster whose log may contain commands that the release
+ * before it cannot read.
  *
  * <p>The first term is written before this member votes in it, later terms with the next change or
  * at the next start. The index is that of an entry that is committed and durable on this disk. It
@@ -50,7 +52,7 @@ import java.util.stream.IntStream;
  * @param incarnation the incarnation that owns this directory; also {@link Incarnation#FIRST} while
  *     undecided
  * @param base identifies the backup that the cluster was restored from; 0 if it started empty
- * @param isFormat3 whether the cluster version is 0.3.0
+ * @param version the cluster version, if it is at least 0.3.0; the other lines imply older ones
  */
 record DirectoryIdentity(
     String cluster,
@@ -60,7 +62,7 @@ record DirectoryIdentity(
     ClusterId clusterId,
     int incarnation,
     long base,
-    boolean isFormat3) {
+    ClusterVersion version) {
   private static final int FORMAT = ClusterVersion.CURRENT.format();
   private static final Pattern FORMAT_LINE = Pattern.compile("format=([0-9]{1,9})");
   private static final Pattern CLUSTER_LINE = Pattern.compile("cluster=([A-Za-z0-9._-]{1,64})");
@@ -74,7 +76,7 @@ record DirectoryIdentity(
 
   /** The identity of a member without a cluster ID. */
   DirectoryIdentity(String cluster, String member, long term, long index) {
-    this(cluster, member, term, index, ClusterId.NONE, Incarnation.FIRST, 0, false);
+    this(cluster, member, term, index, ClusterId.NONE, Incarnation.FIRST, 0, ClusterVersion.V0_1);
   }
 
   /**
@@ -119,11 +121,18 @@ record DirectoryIdentity(
             matches(BASE_LINE, lines, line)
                 ? Long.parseUnsignedLong(match(BASE_LINE, lines, line), 16)
                 : 0,
-            version == ClusterVersion.V0_3.format());
+            versionOf(version));
     if (!identity.text().equals(text)) {
       throw new IllegalArgumentException("the checksum does not match");
     }
     return identity;
+  }
+
+  private static ClusterVersion versionOf(int format) {
+    return Stream.of(ClusterVersion.values())
+        .filter(one -> one.format() == format && !one.isBefore(ClusterVersion.V0_3))
+        .findFirst()
+        .orElse(ClusterVersion.V0_1);
   }
 
   /** Whether the checksum proves that the text was written with a known format number. */
@@ -152,11 +161,9 @@ record DirectoryIdentity(
   }
 
   private ClusterVersion oldestReader() {
-    if (isFormat3) {
-      return ClusterVersion.V0_3;
-    }
+
     boolean hasNewerLines = clusterId.id() != 0 || incarnation != Incarnation.FIRST || base != 0;
-    return hasNewerLines ? ClusterVersion.V0_2 : ClusterVersion.V0_1;
+    return version.orLater(hasNewerLines ? ClusterVersion.V0_2 : ClusterVersion.V0_1);
   }
 
   String text() {
@@ -189,31 +196,31 @@ record DirectoryIdentity(
         clusterId,
         incarnation,
         base,
-        isFormat3);
+        version);
   }
 
   /** A copy that does not require any log entry. */
   DirectoryIdentity withoutIndex() {
-    return new DirectoryIdentity(cluster, member, term, 0, clusterId, incarnation, base, isFormat3);
+    return new DirectoryIdentity(cluster, member, term, 0, clusterId, incarnation, base, version);
   }
 
   DirectoryIdentity with(ClusterId other) {
-    return new DirectoryIdentity(cluster, member, term, index, other, incarnation, base, isFormat3);
+    return new DirectoryIdentity(cluster, member, term, index, other, incarnation, base, version);
   }
 
   DirectoryIdentity with(int other) {
-    return new DirectoryIdentity(cluster, member, term, index, clusterId, other, base, isFormat3);
+    return new DirectoryIdentity(cluster, member, term, index, clusterId, other, base, version);
   }
 
   /** A copy for a directory restored from a backup. */
   DirectoryIdentity withBase(long restored) {
     return new DirectoryIdentity(
-        cluster, member, term, index, clusterId, incarnation, restored, isFormat3);
+        cluster, member, term, index, clusterId, incarnation, restored, version);
   }
 
-  /** A copy that releases older than {@code version} reject. */
-  DirectoryIdentity with(ClusterVersion version) {
-    boolean raised = isFormat3 || !version.isBefore(ClusterVersion.V0_3);
+  /** A copy that releases older than {@code oldest} reject. */
+  DirectoryIdentity with(ClusterVersion oldest) {
+    ClusterVersion raised = version.orLater(versionOf(oldest.format()));
     return new DirectoryIdentity(
         cluster, member, term, index, clusterId, incarnation, base, raised);
   }

@@ -38,7 +38,9 @@ public final class CommandCodec {
   // Since format 3. Older releases report an unknown kind of command as an unsupported format.
   private static final int BOOTSTRAP_FORMAT_3 = 12;
   private static final int CONDITIONAL = 13;
-  private static final int KIND_MAX = CONDITIONAL;
+  // Since format 4.
+  private static final int BOOTSTRAP_FORMAT_4 = 14;
+  private static final int KIND_MAX = BOOTSTRAP_FORMAT_4;
 
   /** The length of the format version that precedes each command. */
   private static final int FORMAT_LENGTH = 1;
@@ -148,10 +150,18 @@ public final class CommandCodec {
 
   private static void writeMemberChange(HessianWriter out, Command command) {
     if (command instanceof Command.BeginMemberChange begin) {
-      boolean isFormat3 =
+      ClusterVersion version =
           begin.change() instanceof MemberChange.Bootstrap found
-              && found.version() == ClusterVersion.V0_3;
-      out.putInt(isFormat3 ? BOOTSTRAP_FORMAT_3 : BEGIN_MEMBER_CHANGE).putLong(begin.number());
+              ? found.version()
+              : ClusterVersion.V0_1;
+      int kind =
+          switch (version) {
+            case V0_1, V0_2 -> BEGIN_MEMBER_CHANGE;
+            case V0_3 -> BOOTSTRAP_FORMAT_3;
+            case V0_4 -> BOOTSTRAP_FORMAT_4;
+          };
+      out.putInt(kind).putLong(begin.number());
+
       MemberChangeCodec.write(out, begin.change());
     } else if (command instanceof Command.SettleMemberChange settle) {
       out.putInt(SETTLE_MEMBER_CHANGE).putLong(settle.number()).putBoolean(settle.done());
@@ -247,16 +257,20 @@ public final class CommandCodec {
       case SETTLE_MEMBER_CHANGE ->
           new Command.SettleMemberChange(in.takeLong("number"), in.takeBoolean("done"));
       case BOOTSTRAP_FORMAT_3 ->
-          new Command.BeginMemberChange(in.takeLong("number"), readBootstrapFormat3(in));
+          new Command.BeginMemberChange(
+              in.takeLong("number"), readBootstrap(in, ClusterVersion.V0_3));
+      case BOOTSTRAP_FORMAT_4 ->
+          new Command.BeginMemberChange(
+              in.takeLong("number"), readBootstrap(in, ClusterVersion.V0_4));
       case CONDITIONAL -> readConditional(in);
       default -> throw HessianReader.malformed("command kind");
     };
   }
 
-  private static MemberChange readBootstrapFormat3(HessianReader in) {
+  private static MemberChange readBootstrap(HessianReader in, ClusterVersion version) {
     if (MemberChangeCodec.read(in) instanceof MemberChange.Bootstrap found
         && found.clusterId() != 0) {
-      return new MemberChange.Bootstrap(found.members(), found.clusterId(), ClusterVersion.V0_3);
+      return new MemberChange.Bootstrap(found.members(), found.clusterId(), version);
     }
     throw HessianReader.malformed("bootstrap");
   }

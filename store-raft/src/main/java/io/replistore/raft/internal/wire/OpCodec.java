@@ -16,6 +16,7 @@ import io.replistore.api.kv.RevisionFilter;
 import io.replistore.api.kv.Sort;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.lease.LeaseId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,10 @@ final class OpCodec {
       new EnumCode<>(
           "lease mode",
           List.of(
-              PutOptions.LeaseMode.DETACH, PutOptions.LeaseMode.ATTACH, PutOptions.LeaseMode.KEEP));
+              PutOptions.LeaseMode.DETACH,
+              PutOptions.LeaseMode.ATTACH,
+              PutOptions.LeaseMode.KEEP,
+              PutOptions.LeaseMode.TTL));
   private static final EnumCode<Sort.Target> SORT_TARGET =
       new EnumCode<>(
           "sort target",
@@ -82,6 +86,7 @@ final class OpCodec {
     LEASE_MODE.write(out, options.leaseMode());
     out.putLong(options.lease().value());
     out.putBoolean(options.previous());
+    options.ttl().ifPresent(ttl -> out.putLong(ttl.toMillis()));
   }
 
   static Op.Put readPut(HessianReader in) {
@@ -90,10 +95,16 @@ final class OpCodec {
     PutOptions.LeaseMode mode = LEASE_MODE.read(in);
     LeaseId lease = LeaseId.of(in.takeLong("put lease"));
     boolean previous = in.takeBoolean("put previous");
-    if (key.isEmpty() || lease.isNone() == (mode == PutOptions.LeaseMode.ATTACH)) {
+    Optional<Duration> ttl =
+        mode == PutOptions.LeaseMode.TTL
+            ? Optional.of(Duration.ofMillis(in.takeLong("put TTL")))
+            : Optional.empty();
+    if (key.isEmpty()
+        || lease.isNone() == (mode == PutOptions.LeaseMode.ATTACH)
+        || ttl.filter(given -> given.toMillis() <= 0).isPresent()) {
       throw HessianReader.malformed("put");
     }
-    return new Op.Put(key, value, new PutOptions(mode, lease, previous, Optional.empty()));
+    return new Op.Put(key, value, new PutOptions(mode, lease, previous, Optional.empty(), ttl));
   }
 
   static void writeDelete(HessianWriter out, Op.Delete delete) {

@@ -264,14 +264,14 @@ class DataDirectoryTest {
   @Test
   void open_ofANewerRelease_isRejected() throws IOException {
     Files.createDirectories(root());
-    Files.writeString(root().resolve("IDENTITY"), "format=4\nsomething else\n");
+    Files.writeString(root().resolve("IDENTITY"), "format=5\nsomething else\n");
 
     assertThatThrownBy(this::open)
         .isInstanceOfSatisfying(
             UnsupportedFormatException.class,
             e -> {
-              assertThat(e.found()).isEqualTo(4);
-              assertThat(e.supported()).isEqualTo(3);
+              assertThat(e.found()).isEqualTo(5);
+              assertThat(e.supported()).isEqualTo(4);
             });
   }
 

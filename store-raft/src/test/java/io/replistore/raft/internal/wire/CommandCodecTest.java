@@ -89,7 +89,7 @@ class CommandCodecTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"9294e046", "919e94e046"})
+  @ValueSource(strings = {"9294e046", "919f94e046"})
   void decodeEntry_ofANewerRelease_reportsIt(String hex) {
     assertThatThrownBy(() -> CommandCodec.decodeEntry(HexFormat.of().parseHex(hex)))
         .isInstanceOf(UnsupportedFormatException.class)

@@ -95,7 +95,9 @@ public final class RandomValues {
           new Command.BeginMemberChange(
               random.nextLong(),
               new MemberChange.Bootstrap(
-                  List.of(new MemberEntry(member(), "h:1", true)), 7, ClusterVersion.V0_3));
+                  List.of(new MemberEntry(member(), "h:1", true)),
+                  7,
+                  random.nextBoolean() ? ClusterVersion.V0_3 : ClusterVersion.V0_4));
       case 8 -> new Command.BeginMemberChange(random.nextLong(), memberChange());
       case 9 -> new Command.SettleMemberChange(random.nextLong(), random.nextBoolean());
       case 0 -> new Command.Put(put(), nonNegative());
@@ -190,7 +192,8 @@ public final class RandomValues {
 
   private Op.Put put() {
     PutOptions options =
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
+          case 3 -> PutOptions.DEFAULT.ttl(Duration.ofMillis(1 + random.nextInt(100_000)));
           case 0 -> PutOptions.DEFAULT;
           case 1 -> PutOptions.DEFAULT.lease(lease());
           default -> PutOptions.DEFAULT.keepLease();

@@ -1,0 +1,157 @@
+package io.replistore.core.engine.request;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.PutOptions;
+import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.core.command.Command;
+import io.replistore.core.command.Outcome;
+import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.members.ClusterVersion;
+import io.replistore.core.time.Deadline;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Prepares the puts with a TTL for the log: it applies this member's limits to the TTL. While some
+ * member cannot read such puts, it grants ordinary leases first. The keys then expire as usual, but
+ * a lease outlasts a key that is overwritten.
+ */
+final class KeyTtls implements Proposer {
+  private static final Duration VERSION_POLL = Duration.ofMillis(10);
+
+  /** A new cluster gets its version right after its first election. */
+  private static final int VERSION_POLLS_MAX = 50;
+
+  private final LocalState state;
+  private final Proposer proposer;
+  private final ReadBarrier barrier;
+  private final Supplier<ClusterVersion> version;
+  private final RequestValidator validator;
+
+  KeyTtls(
+      LocalState state, Proposer proposer, ReadBarrier barrier, Supplier<ClusterVersion> version) {
+    this.state = state;
+    this.proposer = proposer;
+    this.barrier = barrier;
+    this.version = version;
+    validator = new RequestValidator(state.limits());
+  }
+
+  @Override
+  public CompletableFuture<Outcome> propose(Command command, Duration timeout) {
+    if (firstTtl(command).isEmpty()) {
+      return proposer.propose(command, timeout);
+    }
+    Command limited = map(command, put -> put.ttl().map(ttl -> put.ttl(granted(ttl))).orElse(put));
+    if (isSupported()) {
+      return proposer.propose(limited, timeout);
+    }
+    Deadline deadline = Deadline.after(timeout, state.ticker());
+    return barrier
+        .await(timeout)
+        .thenCompose(caughtUp -> whenVersionIsKnown(VERSION_POLLS_MAX))
+        .thenCompose(known -> proposeCompatibly(limited, deadline));
+  }
+
+  private Duration granted(Duration ttl) {
+    return Duration.ofMillis(validator.leaseTtlMillis(ttl));
+  }
+
+  private boolean isSupported() {
+    return version.get().supports(ClusterVersion.Feature.KEY_TTL);
+  }
+
+  private CompletableFuture<Void> whenVersionIsKnown(int polls) {
+    if (polls == 0 || version.get() != ClusterVersion.V0_1) {
+      return completedFuture(null);
+    }
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    state.ticker().schedule(VERSION_POLL, () -> due.complete(null));
+    return due.thenCompose(none -> whenVersionIsKnown(polls - 1));
+  }
+
+  /** Replaces one TTL after the other by a lease, which the puts with that TTL share. */
+  private CompletableFuture<Outcome> proposeCompatibly(Command command, Deadline deadline) {
+    Optional<Duration> ttl = firstTtl(command);
+    if (ttl.isEmpty() || isSupported()) {
+      return proposer.propose(command, deadline.left());
+    }
+    LeaseId id = RequestProposer.newLeaseId(state);
+    Command attached = map(command, put -> put.ttl().equals(ttl) ? put.lease(id) : put);
+    return proposer
+        .propose(
+            new Command.LeaseGrant(id, ttl.get().toMillis(), state.quota().bytes()),
+            deadline.left())
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Rejected
+                    ? completedFuture(outcome)
+                    : proposeCompatibly(attached, deadline));
+  }
+
+  private static Optional<Duration> firstTtl(Command command) {
+    if (command.unconditional() instanceof Command.Put put) {
+      return put.op().options().ttl();
+    }
+    return command.unconditional() instanceof Command.Txn txn
+        ? firstTtl(txn.request())
+        : Optional.empty();
+  }
+
+  private static Optional<Duration> firstTtl(TxnRequest request) {
+    Optional<Duration> ttl = firstTtl(request.success());
+    return ttl.isPresent() ? ttl : firstTtl(request.failure());
+  }
+
+  private static Optional<Duration> firstTtl(List<Op> ops) {
+    for (Op op : ops) {
+      Optional<Duration> ttl = Optional.empty();
+      if (op instanceof Op.Put put) {
+        ttl = put.options().ttl();
+      } else if (op instanceof Op.Nested nested) {
+        ttl = firstTtl(nested.request());
+      }
+      if (ttl.isPresent()) {
+        return ttl;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** {@code command} with {@code change} applied to the options of all its puts. */
+  private static Command map(Command command, UnaryOperator<PutOptions> change) {
+    if (command instanceof Command.Conditional conditional) {
+      return new Command.Conditional(conditional.condition(), map(conditional.write(), change));
+    }
+    if (command instanceof Command.Put put) {
+      return new Command.Put(map(put.op(), change), put.quotaBytes());
+    }
+    Command.Txn txn = (Command.Txn) command;
+    return new Command.Txn(map(txn.request(), change), txn.answerBytesMax(), txn.quotaBytes());
+  }
+
+  private static TxnRequest map(TxnRequest request, UnaryOperator<PutOptions> change) {
+    UnaryOperator<Op> ofOp =
+        op -> {
+          if (op instanceof Op.Nested nested) {
+            return new Op.Nested(map(nested.request(), change));
+          }
+          return op instanceof Op.Put put ? map(put, change) : op;
+        };
+    return new TxnRequest(
+        request.compares(),
+        request.success().stream().map(ofOp).toList(),
+        request.failure().stream().map(ofOp).toList());
+  }
+
+  private static Op.Put map(Op.Put put, UnaryOperator<PutOptions> change) {
+    return new Op.Put(put.key(), put.value(), change.apply(put.options()));
+  }
+}
