@@ -11,11 +11,15 @@ import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.SystemTicker;
 import io.replistore.core.time.Ticker;
+import java.lang.reflect.Constructor;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * The recipes of the store, on the leases of the clients. Clients know a recipe by a name under
@@ -44,19 +48,31 @@ final class ClientRecipes {
     this.context = context(listeners, new SystemTicker("recipes"));
   }
 
-  /** {@link RollingUpgradeTest} also runs this class on 0.2.0, which has another constructor. */
+  /** {@link RollingUpgradeTest} also runs this class on releases, whose constructors differ. */
   private static RecipeContext context(Executor listeners, Ticker ticker) {
+    Constructor<?> constructor = RecipeContext.class.getConstructors()[0];
+    Object[] arguments =
+        Stream.of(constructor.getParameterTypes())
+            .map(type -> argument(type, listeners, ticker))
+            .toArray();
     try {
-      return RecipeContext.class
-          .getConstructor(Executor.class, Ticker.class)
-          .newInstance(listeners, ticker);
-    } catch (NoSuchMethodException e) {
-      RevisionAges ages = new RevisionAges(ticker, () -> {});
-      return new RecipeContext(
-          listeners, listeners, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap(), () -> 0);
+      return (RecipeContext) constructor.newInstance(arguments);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  private static Object argument(Class<?> type, Executor listeners, Ticker ticker) {
+    return switch (type.getSimpleName()) {
+      case "Executor" -> listeners;
+      case "Ticker" -> ticker;
+      case "StoreLimits" -> StoreLimits.DEFAULT;
+      case "RevisionAges" -> new RevisionAges(ticker, () -> {});
+      case "MemoryBudget" -> MemoryBudget.onHeap();
+      case "LongSupplier" -> (LongSupplier) () -> 0;
+      case "Duration" -> Duration.ofSeconds(15);
+      default -> throw new IllegalStateException("no argument of " + type);
+    };
   }
 
   /** What the keys of the recipes of that name begin with. */
