@@ -6,6 +6,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.api.kv.Sort;
+import io.replistore.core.recipes.config.RejectionText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,13 @@ record ApplicationState(ReplicatedStore store, Supplier<List<String>> elections)
                     prefix.utf8(),
                     Map.of(
                         "revision", rejection.revision().value(),
-                        "reason", String.valueOf(rejection.cause().getMessage()))));
+                        "reason", reason(rejection.cause()))));
     return rejected;
+  }
+
+  private static String reason(RuntimeException cause) {
+    return cause instanceof IllegalArgumentException && cause.getMessage() != null
+        ? RejectionText.of(cause.getMessage())
+        : RejectionText.of(cause);
   }
 }

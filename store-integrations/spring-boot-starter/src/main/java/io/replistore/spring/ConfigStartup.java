@@ -9,11 +9,14 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.core.recipes.config.RequiredConfigReader;
+import io.replistore.core.recipes.config.StoreConfig;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -41,23 +44,41 @@ final class ConfigStartup {
     this.failFast = failFast;
   }
 
-  /** Does not fail the start, since values can only be put while the application runs. */
-  private static final class NoValuesException extends IllegalArgumentException {
+  /** A rejection that does not fail the start, because the remedy needs a running application. */
+  static final class CorrectableException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    NoValuesException(RuntimeException cause) {
-      super("no values are stored, and the defaults are rejected: " + cause.getMessage(), cause);
+    CorrectableException(String context, RuntimeException cause) {
+      super(context + ": " + cause.getMessage(), cause);
     }
   }
 
   <T> ConfigView<T> open(Coordination coordination, String prefix, ConfigReader<T> reader) {
-    ConfigView<T> view = coordination.config(prefix, values -> read(reader, values));
+    return open(coordination, prefix, reader, () -> false);
+  }
+
+  /**
+   * Opens a view.
+   *
+   * @param relax called while no valid configuration is known; true if the reader now accepts more
+   */
+  <T> ConfigView<T> open(
+      Coordination coordination, String prefix, ConfigReader<T> reader, BooleanSupplier relax) {
+    ConfigReader<T> explained =
+        reader instanceof RequiredConfigReader
+            ? (RequiredConfigReader<T>) values -> read(reader, values)
+            : values -> read(reader, values);
+    ConfigView<T> view = coordination.config(prefix, explained);
     boolean isUsable = current(view).filter(now -> now.revision().isAfter(EMPTY_STORE)).isPresent();
-    if (isUsable || !awaitReady(view) || !failFast || current(view).isPresent()) {
+    boolean isCurrent = !isUsable && awaitReady(view);
+    while (current(view).isEmpty() && relax.getAsBoolean()) {
+      reread(view);
+    }
+    if (!isCurrent || !failFast || current(view).isPresent()) {
       return view;
     }
     RuntimeException cause = view.rejected().map(ConfigRejection::cause).orElse(null);
-    if (cause == null || cause instanceof NoValuesException) {
+    if (cause == null || cause instanceof CorrectableException) {
       return view;
     }
     view.close();
@@ -74,7 +95,16 @@ final class ConfigStartup {
     try {
       return reader.read(values);
     } catch (RuntimeException e) {
-      throw values.names().isEmpty() ? new NoValuesException(e) : e;
+      throw values.names().isEmpty()
+          ? new CorrectableException("no values are stored, and the defaults are rejected", e)
+          : e;
+    }
+  }
+
+  /** Evaluates the stored values again, after a change of something else that the reader uses. */
+  static void reread(ConfigView<?> view) {
+    if (view instanceof StoreConfig<?> config) {
+      config.reread();
     }
   }
 

@@ -8,6 +8,8 @@ import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.config.RequiredConfigReader;
+import io.replistore.spring.ConfigStartup.CorrectableException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -16,6 +18,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -61,6 +65,9 @@ public final class LiveConfigurations implements ApplicationContextAware {
   private final Set<Function<Revision, CompletableFuture<Void>>> followers =
       ConcurrentHashMap.newKeySet();
 
+  /** For each open view, an action that resolves its placeholders again. */
+  private final Set<Runnable> resolvers = ConcurrentHashMap.newKeySet();
+
   private volatile @Nullable ConfigurableApplicationContext context;
 
   /** Created on first use, when the beans that it needs can be looked up. */
@@ -91,7 +98,7 @@ public final class LiveConfigurations implements ApplicationContextAware {
    * @throws IllegalStateException as {@link #view} does
    */
   public <T> T bean(String prefix, Class<T> type, Class<? extends T> values) {
-    ConfigView<? extends T> view = view(prefix, values);
+    ConfigView<? extends T> view = view(prefix, values, true);
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           // Its identity must not depend on the stored values.
@@ -114,23 +121,49 @@ public final class LiveConfigurations implements ApplicationContextAware {
    *     known, unless {@code replistore.config.fail-fast} is false
    */
   public <T> ConfigView<T> view(String prefix, Class<T> type) {
+    return view(prefix, type, false);
+  }
+
+  private <T> ConfigView<T> view(String prefix, Class<T> type, boolean isRequired) {
     Tools with = tools();
     Function<Binder, T> creator = with.binding().creator(ROOT, type);
-    PropertySources placeholders = with.context().getEnvironment().getPropertySources();
+    PropertySources environment = with.context().getEnvironment().getPropertySources();
+    boolean hasPropertySource = with.context().containsBean(PropertySourceConfiguration.BEAN);
+    AtomicBoolean hasPlaceholders = new AtomicBoolean();
+    ConfigReader<T> reader =
+        values -> {
+          StoredProperties stored = new StoredProperties(prefix, values, ROOT + ".");
+          hasPlaceholders.compareAndSet(false, stored.hasPlaceholders());
+          PropertySource<?> source = new MapPropertySource(prefix, stored.asMap());
+          BoundValues bound = new BoundValues(environment);
+          try {
+            return creator.apply(with.binding().binder(List.of(source), bound));
+          } catch (BindException e) {
+            RuntimeException rejection = StoredProperties.rejection(stored.explain(e, bound));
+            // The property source cannot check its values against views that open after it.
+            throw hasPropertySource && stored.hasPlaceholders()
+                ? new CorrectableException("with placeholders resolved", rejection)
+                : rejection;
+          }
+        };
     ConfigView<T> view =
-        open(
-            prefix,
-            values -> {
-              StoredProperties stored = new StoredProperties(prefix, values, ROOT + ".");
-              PropertySource<?> source = new MapPropertySource(prefix, stored.asMap());
-              try {
-                return creator.apply(with.binding().binder(List.of(source), placeholders));
-              } catch (BindException e) {
-                throw stored.explain(e);
-              }
-            });
+        open(prefix, isRequired ? (RequiredConfigReader<T>) reader::read : reader, () -> false);
+    Runnable resolver =
+        () -> {
+          if (hasPropertySource && hasPlaceholders.get()) {
+            ConfigStartup.reread(view);
+          }
+        };
+    resolvers.add(resolver);
+    whenClosed(view, () -> resolvers.remove(resolver));
+    resolver.run(); // the environment may have changed while the view was opening
     track(view, view::await);
     return view;
+  }
+
+  /** Updates the views whose values have placeholders, after the environment has changed. */
+  void resolvePlaceholders() {
+    resolvers.forEach(Runnable::run);
   }
 
   /**
@@ -147,8 +180,8 @@ public final class LiveConfigurations implements ApplicationContextAware {
         followers.stream().map(one -> one.apply(revision)).toArray(CompletableFuture<?>[]::new));
   }
 
-  <T> ConfigView<T> open(String prefix, ConfigReader<T> reader) {
-    return tools().startup().open(coordination, prefix, reader);
+  <T> ConfigView<T> open(String prefix, ConfigReader<T> reader, BooleanSupplier relax) {
+    return tools().startup().open(coordination, prefix, reader, relax);
   }
 
   PropertyBinding binding() {
@@ -161,6 +194,10 @@ public final class LiveConfigurations implements ApplicationContextAware {
     Function<Revision, CompletableFuture<Void>> whileOpen =
         revision -> follower.apply(revision).exceptionallyCompose(LiveConfigurations::unlessClosed);
     followers.add(whileOpen);
+    whenClosed(view, () -> followers.remove(whileOpen));
+  }
+
+  private static <T> void whenClosed(ConfigView<T> view, Runnable action) {
     view.addListener(
         new ConfigListener<>() {
           @Override
@@ -168,7 +205,7 @@ public final class LiveConfigurations implements ApplicationContextAware {
 
           @Override
           public void onClosed(@Nullable StoreException failure) {
-            followers.remove(whileOpen);
+            action.run();
           }
         });
   }

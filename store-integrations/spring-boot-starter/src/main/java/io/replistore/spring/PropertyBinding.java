@@ -14,7 +14,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
@@ -84,15 +83,11 @@ final class PropertyBinding {
         .toList();
   }
 
-  /**
-   * A binder for {@code sources}.
-   *
-   * @param placeholders where placeholders in the values are looked up
-   */
-  Binder binder(Iterable<PropertySource<?>> sources, Iterable<PropertySource<?>> placeholders) {
+  /** A binder for {@code sources}. */
+  Binder binder(Iterable<PropertySource<?>> sources, BoundValues placeholders) {
     return new Binder(
         ConfigurationPropertySources.from(sources),
-        new PropertySourcesPlaceholdersResolver(placeholders),
+        placeholders,
         conversions,
         context.getBeanFactory()::copyRegisteredEditorsTo,
         null,

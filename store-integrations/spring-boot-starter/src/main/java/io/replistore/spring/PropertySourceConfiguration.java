@@ -13,9 +13,10 @@ import org.springframework.util.StringUtils;
 @Configuration(proxyBeanMethods = false)
 @Conditional(PropertySourceConfiguration.HasPrefix.class)
 class PropertySourceConfiguration {
+  static final String BEAN = "replistorePropertySource";
   private static final String PREFIX = "replistore.config.prefix";
 
-  @Bean
+  @Bean(BEAN)
   StorePropertySource replistorePropertySource(
       ConfigurableApplicationContext context, LiveConfigurations live) {
     return new StorePropertySource(

@@ -1,58 +1,123 @@
 package io.replistore.spring;
 
-import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigValues;
+import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.config.RequiredConfigReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.util.ClassUtils;
 
 /**
  * Validates the values of the store's property source. A value that fails a bean's binding would
  * otherwise stop every instance from starting, and with them the store in which to correct it. So
- * each affected {@code ConfigurationProperties} class is bound on trial, as are the log levels.
+ * every {@code ConfigurationProperties} class and {@code Value} is bound on trial, as are the log
+ * levels. No trial is skipped by its prefix: a deleted key or a placeholder can affect any of them.
+ *
+ * <p>A trial can fail although the bean works, for example if a {@code Bean} method sets a required
+ * property. Trials are therefore {@linkplain #relax relaxed}, but only if no known values pass
+ * them.
  */
-final class StorePropertiesReader implements ConfigReader<Map<String, Object>> {
+final class StorePropertiesReader implements RequiredConfigReader<Map<String, Object>> {
+  private static final Logger log = LoggerFactory.getLogger(StorePropertiesReader.class);
+
   private final String prefix;
   private final MutablePropertySources environment;
   private final PropertyBinding binding;
   private final List<Trial> trials = new ArrayList<>();
+  private final Set<Trial> passed = ConcurrentHashMap.newKeySet();
+  private volatile Tolerance tolerance = Tolerance.NONE;
 
-  /** A binding of the properties below {@code name}. */
-  private record Trial(String name, Function<Binder, ?> bind) {}
+  /** Which problems of a trial are ignored, if that trial also fails without the store. */
+  private enum Tolerance {
+    NONE,
+    /** Those that it has without the store, unless some stored values have passed it. */
+    SAME_PROBLEMS,
+    ALL_PROBLEMS
+  }
+
+  private interface Trial {
+    /** Why the binding fails with {@code stored}; empty if it succeeds. */
+    List<String> problems(StoredProperties stored, MutablePropertySources sources);
+  }
 
   StorePropertiesReader(
       String prefix, ConfigurableApplicationContext context, PropertyBinding binding) {
     this.prefix = prefix;
     this.environment = context.getEnvironment().getPropertySources();
     this.binding = binding;
-    trials.add(new Trial("logging.level", LogLevels::read));
+    addTrial(LogLevels::read);
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
-    Stream.of(beans.getBeanDefinitionNames())
-        .<Class<?>>map(name -> beans.getType(name, false))
-        .filter(Objects::nonNull)
-        .<Class<?>>map(ClassUtils::getUserClass)
-        .distinct()
-        .forEach(this::addTrial);
+    for (String name : beans.getBeanDefinitionNames()) {
+      Class<?> type = beans.getType(name, false);
+      if (type != null
+          && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
+          && !definition.isAbstract()) {
+        addClassTrial(ClassUtils.getUserClass(type), definition);
+        addValueTrials(ClassUtils.getUserClass(type), definition, beans);
+      }
+    }
   }
 
-  private void addTrial(Class<?> type) {
+  private void addClassTrial(Class<?> type, RootBeanDefinition definition) {
     ConfigurationProperties bound =
         AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
-    if (bound != null) {
-      trials.add(new Trial(bound.prefix(), binding.creator(bound.prefix(), type)));
+    if (bound != null && canInstantiate(type, definition)) {
+      addTrial(binding.creator(bound.prefix(), type));
     }
+  }
+
+  /** False for a class that only the context can create, for example from other beans. */
+  private static boolean canInstantiate(Class<?> type, RootBeanDefinition definition) {
+    return Stream.of(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0)
+        || (definition.getFactoryMethodName() == null
+            && BindConstructorProvider.DEFAULT.getBindConstructor(type, false) != null);
+  }
+
+  private void addValueTrials(
+      Class<?> type, RootBeanDefinition definition, ConfigurableListableBeanFactory beans) {
+    boolean isCreatedAtStartup =
+        !definition.isLazyInit()
+            && (definition.isSingleton() || "refresh".equals(definition.getScope()));
+    if (isCreatedAtStartup) {
+      for (InjectedValue value : InjectedValue.of(type, definition.getResolvedFactoryMethod())) {
+        trials.add(
+            (stored, sources) ->
+                value.problems(new BoundValues(sources), beans.getTypeConverter()));
+      }
+    }
+  }
+
+  private void addTrial(Function<Binder, ?> bind) {
+    trials.add(
+        (stored, sources) -> {
+          BoundValues values = new BoundValues(sources);
+          try {
+            Object unused = bind.apply(binding.binder(sources, values));
+            return List.of();
+          } catch (BindException e) {
+            return stored.explain(e, values);
+          } catch (RuntimeException | LinkageError e) {
+            return List.of(values.mask(StoreException.describe(e)));
+          }
+        });
   }
 
   @Override
@@ -64,39 +129,66 @@ final class StorePropertiesReader implements ConfigReader<Map<String, Object>> {
               + prefix
               + "\", because they are read before the store opens; delete these keys");
     }
-    Binder binder = binderWith(stored.asMap());
-    for (Trial trial : trials) {
-      try {
-        if (stored.hasAnyIn(trial.name())) {
-          Object unused = trial.bind().apply(binder);
-        }
-      } catch (BindException e) {
-        if (bindsWithoutTheStore(trial)) {
-          throw stored.explain(e);
-        }
-      }
+    MutablePropertySources sources = sourcesWith(stored.asMap());
+    List<String> problems =
+        trials.stream()
+            .flatMap(trial -> problems(trial, stored, sources).stream())
+            .distinct()
+            .toList();
+    if (!problems.isEmpty()) {
+      throw StoredProperties.rejection(problems);
     }
     return stored.asMap();
   }
 
-  /** False for a class that only the context can create, for example from other beans. */
-  private boolean bindsWithoutTheStore(Trial trial) {
-    try {
-      Object unused = trial.bind().apply(binderWith(Map.of()));
-      return true;
-    } catch (BindException e) {
+  private List<String> problems(
+      Trial trial, StoredProperties stored, MutablePropertySources sources) {
+    List<String> problems = trial.problems(stored, sources);
+    if (problems.isEmpty()) {
+      passed.add(trial);
+      return problems;
+    }
+    if (tolerance == Tolerance.NONE
+        || (tolerance == Tolerance.SAME_PROBLEMS && passed.contains(trial))) {
+      return problems;
+    }
+    List<String> withoutStore = trial.problems(new StoredProperties(prefix), sourcesWith(Map.of()));
+    return tolerance == Tolerance.ALL_PROBLEMS && !withoutStore.isEmpty()
+        ? List.of()
+        : problems.stream().filter(problem -> !withoutStore.contains(problem)).toList();
+  }
+
+  /**
+   * Ignores more of the problems that the store may not have caused; false if there are no more.
+   */
+  boolean relax() {
+    if (tolerance == Tolerance.ALL_PROBLEMS) {
       return false;
     }
+    if (tolerance == Tolerance.NONE) {
+      log.warn(
+          "no known stored values pass all checks; ignoring the checks that also fail without the store prefix={}",
+          prefix);
+    }
+    tolerance = tolerance == Tolerance.NONE ? Tolerance.SAME_PROBLEMS : Tolerance.ALL_PROBLEMS;
+    return true;
   }
 
   /** A binder for the environment as it would be with {@code properties} from the store. */
   Binder binderWith(Map<String, Object> properties) {
+    MutablePropertySources sources = sourcesWith(properties);
+    return binding.binder(sources, new BoundValues(sources));
+  }
+
+  private MutablePropertySources sourcesWith(Map<String, Object> properties) {
     MutablePropertySources sources = new MutablePropertySources();
     environment.stream()
         .filter(
             source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
         .forEach(sources::addLast);
     StorePropertySource.put(sources, properties);
-    return binding.binder(sources, sources);
+    // As in the application's environment, this lets placeholders use relaxed names.
+    ConfigurationPropertySources.attach(new AbstractEnvironment(sources) {});
+    return sources;
   }
 }

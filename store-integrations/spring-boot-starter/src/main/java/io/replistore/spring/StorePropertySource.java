@@ -45,7 +45,7 @@ final class StorePropertySource
     this.live = live;
     this.reader = new StorePropertiesReader(prefix, context, live.binding());
     this.logLevels = new LogLevels(context);
-    this.view = live.open(prefix, reader);
+    this.view = live.open(prefix, reader, reader::relax);
   }
 
   /**
@@ -99,6 +99,7 @@ final class StorePropertySource
       applied = after;
       logLevels.change(
           LogLevels.read(reader.binderWith(before)), LogLevels.read(reader.binderWith(after)));
+      live.resolvePlaceholders();
     }
     return changed;
   }

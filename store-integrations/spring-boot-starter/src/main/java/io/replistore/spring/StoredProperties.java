@@ -2,12 +2,13 @@ package io.replistore.spring;
 
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.recipes.config.RejectionText;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -18,22 +19,33 @@ import org.springframework.util.StringUtils;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
-/** The values under a prefix as Spring properties, and their binding errors in terms of keys. */
+/**
+ * The values under a prefix as Spring properties, and their binding errors in terms of keys. Errors
+ * reach the log and the actuator, so they contain no values.
+ */
 final class StoredProperties {
   private final String prefix;
+  private final String root;
   private final Map<String, Object> properties = new LinkedHashMap<>();
   private final Map<ConfigurationPropertyName, String> descriptions = new HashMap<>();
+
+  /** No values. */
+  StoredProperties(String prefix) {
+    this.prefix = prefix;
+    this.root = "";
+  }
 
   /** Converts {@code values}; {@code root} is prepended to each property name. */
   StoredProperties(String prefix, ConfigValues values, String root) {
     this.prefix = prefix;
+    this.root = root;
     for (String name : values.names()) {
       String value = values.find(name).orElseThrow().utf8().strip();
       String property = root + dotted(name);
       properties.put(property, value);
       descriptions.put(
           ConfigurationPropertyName.adapt(property, '.'),
-          "key \"" + prefix + name + "\" has the invalid value \"" + value + "\"");
+          "key \"" + prefix + name + "\" has an invalid value");
     }
   }
 
@@ -53,54 +65,68 @@ final class StoredProperties {
         .anyMatch(own -> parent.equals(own) || parent.isAncestorOf(own));
   }
 
-  /** {@code failure} with a message that names the key, the value and the reason. */
-  IllegalArgumentException explain(BindException failure) {
+  /** Whether a value refers to another property. */
+  boolean hasPlaceholders() {
+    return properties.values().stream().anyMatch(value -> value.toString().contains("${"));
+  }
+
+  /**
+   * The exception for {@code problems}. It has no cause, because Spring's exceptions quote values.
+   */
+  static IllegalArgumentException rejection(List<String> problems) {
+    return new IllegalArgumentException(RejectionText.of(String.join("; ", problems)));
+  }
+
+  /** The key and the reason of each error in {@code failure}. */
+  List<String> explain(BindException failure, BoundValues values) {
     Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
     if (cause instanceof BindValidationException invalid) {
       ConfigurationPropertyName parent = invalid.getValidationErrors().getName();
-      return new IllegalArgumentException(
-          invalid.getValidationErrors().getAllErrors().stream()
-              .map(error -> explain(parent, error))
-              .collect(Collectors.joining("; ")),
-          failure);
+      return invalid.getValidationErrors().getAllErrors().stream()
+          .map(error -> explain(parent, error, values))
+          .toList();
     }
     ConfigurationProperty property = failure.getProperty();
-    String subject =
-        descriptions.getOrDefault(
-            property == null ? failure.getName() : property.getName(), allValues());
-    return new IllegalArgumentException(subject + ": " + reason(failure, cause), failure);
+    String subject = subject(property == null ? failure.getName() : property.getName());
+    return List.of(subject + ": " + reason(failure, cause, values));
   }
 
-  /** Lists the constants of an enum, unless the application's converter gave its own reason. */
-  private static String reason(BindException failure, Throwable root) {
-    if (String.valueOf(root.getMessage()).startsWith("No enum constant")) {
-      for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-        if (cause instanceof ConversionFailedException conversion
-            && conversion.getTargetType().getType().isEnum()) {
-          return "must be " + PropertyFormats.expected(conversion.getTargetType().getType());
-        }
+  /** Only the application's own converters keep their message: others quote parts of the value. */
+  private static String reason(BindException failure, Throwable root, BoundValues values) {
+    String cannotBind = "cannot bind to " + failure.getTarget().getType().toClass().getSimpleName();
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof ConversionFailedException conversion && isFromLibrary(root)) {
+        Class<?> type = conversion.getTargetType().getType();
+        return type.isEnum() ? "must be " + PropertyFormats.expected(type) : cannotBind;
       }
     }
-    String type = failure.getTarget().getType().toClass().getSimpleName();
-    return "cannot bind to " + type + ": " + StoreException.describe(root);
+    return cannotBind + ": " + values.mask(StoreException.describe(root));
   }
 
-  private String explain(ConfigurationPropertyName parent, ObjectError error) {
+  private static boolean isFromLibrary(Throwable failure) {
+    StackTraceElement[] stack = failure.getStackTrace();
+    return stack.length == 0
+        || stack[0].getClassName().matches("(java|jdk|sun|org\\.springframework)\\..*");
+  }
+
+  private String explain(ConfigurationPropertyName parent, ObjectError error, BoundValues values) {
     String reason = Objects.requireNonNullElse(error.getDefaultMessage(), "" + error.getCode());
-    if (!(error instanceof FieldError field)) {
-      return allValues() + ": " + reason;
-    }
-    String stored =
-        descriptions.get(ConfigurationPropertyName.adapt(parent + "." + field.getField(), '.'));
-    return stored != null
-        ? stored + ": " + reason
-        : allValues()
-            + ": "
-            + field.getField()
-            + " is \""
-            + field.getRejectedValue()
-            + "\": "
-            + reason;
+    String subject =
+        error instanceof FieldError field
+            ? subject(ConfigurationPropertyName.adapt(parent + "." + field.getField(), '.'))
+            : allValues();
+    return subject + ": " + values.mask(reason);
+  }
+
+  /** The key of {@code property}, or its name if its value is missing or comes from elsewhere. */
+  private String subject(ConfigurationPropertyName property) {
+    String name = property.toString();
+    String relative =
+        (name + ".").startsWith(root)
+            ? name.substring(Math.min(root.length(), name.length()))
+            : name;
+    return descriptions.getOrDefault(
+        property, allValues() + (relative.isEmpty() ? "" : ": " + relative));
   }
 
   private String allValues() {

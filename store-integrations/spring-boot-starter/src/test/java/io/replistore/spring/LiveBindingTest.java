@@ -119,17 +119,20 @@ class LiveBindingTest {
   }
 
   @Test
-  void error_namesTheKeyTheValueAndTheReason() {
+  void error_namesTheKeyAndTheReason_butNotTheValue() {
     runner.run(
         context -> {
           ConfigView<Settings> view = view(context, Settings.class);
           put(context, "max-rate", "-5");
-          assertThat(rejection(view)).hasMessageContainingAll("\"/s/max-rate\"", "\"-5\"", " 1");
+          assertThat(rejection(view))
+              .hasMessageContainingAll("\"/s/max-rate\"", " 1")
+              .hasMessageNotContaining("-5");
           assertThat(view.value().maxRate()).isEqualTo(100);
 
           put(context, "db/pool", "7,5");
           assertThat(rejection(view))
-              .hasMessageContainingAll("\"/s/db/pool\"", "\"7,5\"", "cannot bind to int");
+              .hasMessageContainingAll("\"/s/db/pool\"", "cannot bind to int")
+              .hasMessageNotContaining("7,5");
           assertThatThrownBy(() -> view.change(edit -> edit.delete("db/pool")))
               .isInstanceOf(ConfigRejectedException.class)
               .hasMessageContaining("/s/max-rate");

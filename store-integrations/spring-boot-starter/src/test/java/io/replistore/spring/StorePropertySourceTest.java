@@ -187,11 +187,12 @@ class StorePropertySourceTest {
         context -> {
           put(context, "shop/rate", "7");
           put(context, "shop/rate", "0");
-          assertThat(rejection()).contains("\"/app/shop/rate\"", "\"0\"");
+          assertThat(rejection()).contains("\"/app/shop/rate\"").doesNotContain("\"0\"");
           put(context, "logging/level/root", "loud");
           assertThat(rejection())
-              .contains("\"/app/logging/level/root\"", "\"loud\"")
-              .endsWith("must be one of [trace, debug, info, warn, error, fatal, off]");
+              .contains("\"/app/logging/level/root\"")
+              .doesNotContain("loud")
+              .contains("value: must be one of [trace, debug, info, warn, error, fatal, off]; key");
           put(context, "replistore/quota", "1GB");
           assertThat(rejection()).contains("replistore.*");
 
@@ -211,7 +212,10 @@ class StorePropertySourceTest {
     store.kv().put("/app/shop/rate", "many");
     runner.run(
         context ->
-            assertThat(context).getFailure().hasMessageContainingAll("/app/shop/rate", "many"));
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("/app/shop/rate", "cannot bind to int")
+                .hasMessageNotContaining("many"));
   }
 
   @Test

@@ -39,14 +39,20 @@ final class ConfigListeners<T> {
     newest = new State<>(known, false, null);
   }
 
-  /** Reports a new state. Must not be called concurrently. */
+  /** Reports {@code now}, unless a later state was reported or the view is closed. */
   void report(ConfigState<T> now) {
-    newest = new State<>(now, false, null);
+    synchronized (this) {
+      if (!newest.isClosed() && now.number() >= newest.known().number()) {
+        newest = new State<>(now, false, null);
+      }
+    }
     turns.forEach(Notification::signal);
   }
 
   void close(@Nullable StoreException failure) {
-    newest = new State<>(newest.known(), true, failure);
+    synchronized (this) {
+      newest = new State<>(newest.known(), true, failure);
+    }
     turns.forEach(Notification::signal);
   }
 

@@ -42,16 +42,26 @@ final class Fallbacks {
   private final Bytes prefix;
   private final RecipeKeys keys;
   private final Ticker ticker;
+  private final boolean isRequired;
   private volatile Update newest =
       new Update(ConfigState.nothing(), new ConfigContent(new TreeMap<>()));
   private volatile boolean isClosed;
 
-  Fallbacks(ReplicatedStore store, Bytes prefix, Ticker ticker) {
+  Fallbacks(ReplicatedStore store, Bytes prefix, Ticker ticker, boolean isRequired) {
     this.store = store;
     this.prefix = prefix;
     // Unlike UTF-8, this charset maps distinct prefixes to distinct names.
     this.keys = RecipeKeys.of("config", new String(prefix.toByteArray(), ISO_8859_1));
     this.ticker = ticker;
+    this.isRequired = isRequired;
+  }
+
+  /**
+   * Whether earlier content replaces {@code rejected}. A configuration whose values were all
+   * deleted is gone, and leaves no copy behind, unless it has a {@link RequiredConfigReader}.
+   */
+  boolean appliesTo(ConfigContent rejected) {
+    return isRequired || !rejected.isEmpty();
   }
 
   /** The copies in this member's data. */
@@ -138,9 +148,8 @@ final class Fallbacks {
       }
     }
 
-    /** A configuration whose values were all deleted is gone, and leaves no copy behind. */
     private boolean needsCopy() {
-      return state.rejected().isPresent() && !content.isEmpty();
+      return state.rejected().isPresent() && appliesTo(content);
     }
 
     private List<Op> save(List<KeyValue> copies) {

@@ -35,8 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A configuration on top of a live view. Several threads may find new content, and each passes it
- * to the reader; the newest content wins. Listeners are notified only from the listener of the live
- * view, which keeps their calls in order.
+ * to the reader; the newest content wins.
  */
 public final class StoreConfig<T> implements ConfigView<T> {
   private static final Logger log = LoggerFactory.getLogger(StoreConfig.class);
@@ -85,7 +84,8 @@ public final class StoreConfig<T> implements ConfigView<T> {
     }
     this.prefix = prefix;
     this.reader = Objects.requireNonNull(reader, "reader");
-    this.fallbacks = new Fallbacks(store, prefix, context.ticker());
+    this.fallbacks =
+        new Fallbacks(store, prefix, context.ticker(), reader instanceof RequiredConfigReader);
     this.lastValid = new LastValid<>(store.kv(), prefix, reader, fallbacks);
     this.monitored = monitored;
     KeyRange range = KeyRange.prefix(prefix);
@@ -124,10 +124,16 @@ public final class StoreConfig<T> implements ConfigView<T> {
       return new ConfigState<>(
           number, revision, Optional.of(new ValidContent<>(version, content)), Optional.empty());
     } catch (RuntimeException e) {
+      boolean isReread =
+          before.valid().isPresent()
+              && revision.equals(before.revision())
+              && content.equals(knownContent);
       return new ConfigState<>(
           number,
           revision,
-          content.isEmpty() ? before.valid() : lastValid.before(revision, before, wasLive),
+          isReread || !fallbacks.appliesTo(content)
+              ? before.valid()
+              : lastValid.before(revision, before, wasLive),
           Optional.of(new ConfigRejection(revision, e)));
     }
   }
@@ -182,6 +188,33 @@ public final class StoreConfig<T> implements ConfigView<T> {
     }
   }
 
+  /**
+   * Passes the known content to the reader again. For the Spring Boot starter, whose readers also
+   * depend on the application's environment.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  public void reread() {
+    while (true) {
+      boolean wasLive = isLive;
+      ConfigState<T> before = known;
+      ConfigContent content =
+          knownContent; // if this is newer than the state, the check below fails
+      ConfigState<T> next = evaluate(content, before.revision(), before, wasLive).reusing(before);
+      synchronized (lock) {
+        if (known != before) {
+          continue;
+        }
+        known = next;
+      }
+      logRejection(next);
+      if (wasLive) {
+        CompletableFuture<Void> unused = fallbacks.update(next, content);
+      }
+      listeners.report(next);
+      return;
+    }
+  }
+
   private CompletableFuture<Void> processAndSave() {
     process();
     return saved;
@@ -200,7 +233,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
                         .orElse("no valid one is known, so reading it fails"),
                     prefix,
                     rejection.revision(),
-                    StoreException.describe(rejection.cause())));
+                    RejectionText.of(rejection.cause())));
   }
 
   private final class Following implements ViewListener {
@@ -251,7 +284,7 @@ public final class StoreConfig<T> implements ConfigView<T> {
         "the configuration under "
             + prefix
             + " is invalid, and no earlier valid one is known; correct the stored values: "
-            + StoreException.describe(cause),
+            + RejectionText.of(cause),
         cause);
   }
 
