@@ -11,7 +11,6 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.lease.LeaseStatus;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -131,12 +130,15 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
     }
     Matcher rest = REST.matcher(lock.value().utf8());
     Duration ttl = rest.find() ? Duration.ofMillis(Long.parseLong(rest.group(1))) : lease.granted();
-    Duration age = lease.granted().minus(lease.remaining());
-    if (age.compareTo(ttl) < 0) {
+    if (age(lease).compareTo(ttl) < 0) {
       return false;
     }
     revoke(lock.lease());
     return true;
+  }
+
+  private static Duration age(LeaseStatus lease) {
+    return lease.granted().minus(lease.remaining());
   }
 
   /** Revokes a lease, which deletes the lock that is attached to it. */
@@ -234,12 +236,23 @@ public final class ReplistoreLockProvider implements ExtensibleLockProvider, Aut
           });
     }
 
-    /** What is left of {@code lockAtLeastFor}: never more, even if the clock was set back since. */
+    /**
+     * What is left of {@code lockAtLeastFor} by the store's clock, or by ShedLock's if that is
+     * less: a Raft failover restarts the age of a lease.
+     */
     private long restMillis() {
-      Instant until = lockConfiguration.getLockAtLeastUntil();
-      Duration left = Duration.between(ClockProvider.now(), until);
-      Duration rest = Collections.min(List.of(left, lockConfiguration.getLockAtLeastFor()));
-      return rest.plusNanos(999_999).toMillis();
+      Duration left =
+          Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
+      Duration atLeast = lockConfiguration.getLockAtLeastFor();
+      if (atLeast.isZero() || left.isNegative()) {
+        return 0;
+      }
+      try {
+        Duration byStore = atLeast.minus(age(store.leases().timeToLive(leases.get(0))));
+        return Collections.min(List.of(left, byStore)).plusNanos(999_999).toMillis();
+      } catch (LeaseNotFoundException e) {
+        return 0; // lockAtMostFor is over, and lockAtLeastFor is no longer than that.
+      }
     }
 
     @Override

@@ -112,6 +112,23 @@ class ReplistoreLockProviderTest extends AbstractExtensibleLockProviderIntegrati
     assertUnlocked("rests");
   }
 
+  @Test
+  void unlock_onlyTheStoresClockHasAdvanced_keepsTheRestOfLockAtLeastFor() {
+    ClockProvider.setClock(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
+    SimpleLock over = lock("over", Duration.ofHours(2), Duration.ofMinutes(1));
+    SimpleLock rests = lock("rests", Duration.ofHours(2), Duration.ofMinutes(3));
+    sleepFor(Duration.ofMinutes(2));
+
+    over.unlock();
+    rests.unlock();
+
+    assertUnlocked("over");
+    sleepFor(Duration.ofSeconds(59));
+    assertLocked("rests");
+    sleepFor(Duration.ofSeconds(2));
+    assertUnlocked("rests");
+  }
+
   private SimpleLock lock(String name, Duration atMost, Duration atLeast) {
     return getLockProvider().lock(lockConfig(name, atMost, atLeast)).orElseThrow();
   }
