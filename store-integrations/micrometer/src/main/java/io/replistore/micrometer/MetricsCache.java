@@ -12,6 +12,8 @@ import io.replistore.api.error.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,11 @@ final class MetricsCache {
   private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final ReplicatedStore store;
-  // @GuardedBy("this")
-  private @Nullable Reading last;
+
+  /** Not a monitor: a reading waits for the store's locks, which would pin a virtual thread. */
+  private final Lock lock = new ReentrantLock();
+
+  private volatile @Nullable Reading last;
 
   /** One snapshot. */
   record Reading(
@@ -53,7 +58,7 @@ final class MetricsCache {
   }
 
   /** For a counter: the total, which is kept after the store is closed. */
-  synchronized double total(ToDoubleFunction<Reading> metric) {
+  double total(ToDoubleFunction<Reading> metric) {
     Reading present = read();
     return of(present == null ? last : present, metric);
   }
@@ -62,7 +67,16 @@ final class MetricsCache {
     return reading == null ? Double.NaN : metric.applyAsDouble(reading);
   }
 
-  private synchronized @Nullable Reading read() {
+  private @Nullable Reading read() {
+    lock.lock();
+    try {
+      return readIfOutdated();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private @Nullable Reading readIfOutdated() {
     Reading present = last;
     long now = System.nanoTime();
     if (present != null && now - present.readNanos < VALID_NANOS) {
