@@ -10,18 +10,27 @@ import io.replistore.api.registry.ServiceRegistry;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 
 /**
- * Registers this instance once its web server is listening, and deregisters it before the server
- * stops. Registers on a background thread, so that the application can start without a leader.
+ * Registers this instance while its web server is listening and Spring's readiness state accepts
+ * traffic. Registers on a background thread, so that the application can start without a leader.
  */
-final class InstanceRegistration implements SmartLifecycle, DisposableBean {
+final class InstanceRegistration
+    implements SmartLifecycle,
+        DisposableBean,
+        ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
   private static final Logger log = LoggerFactory.getLogger(InstanceRegistration.class);
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
@@ -33,18 +42,26 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
   private final ReplistoreProperties properties;
   private final Environment environment;
   private final StoreFactory stores;
-  private volatile @Nullable Attempts attempts;
+
+  /** Not a monitor, because it is held while deregistering. Guards the fields below. */
+  private final Lock lock = new ReentrantLock();
+
+  private volatile @Nullable ServiceInstance started;
+  private boolean isReady;
+  private @Nullable Attempts attempts;
 
   InstanceRegistration(
       MemberId self,
       ServiceRegistry registry,
       ReplistoreProperties properties,
-      Environment environment,
+      ApplicationContext context,
       StoreFactory stores) {
     this.self = self;
     this.registry = registry;
     this.properties = properties;
-    this.environment = environment;
+    this.environment = context.getEnvironment();
+    // Only a context that SpringApplication runs is ever reported as ready.
+    this.isReady = !context.containsLocalBean("springApplicationArguments");
     this.stores = stores;
   }
 
@@ -56,7 +73,31 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
       log.info("not registering because there is no web server service={}", registration.service());
       return;
     }
-    attempts = new Attempts(instance(registration));
+    ServiceInstance instance = instance(registration);
+    log.info("registering while the application accepts traffic service={}", instance.service());
+    update(() -> started = instance);
+  }
+
+  @Override
+  public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
+    update(() -> isReady = event.getState() == ReadinessState.ACCEPTING_TRAFFIC);
+  }
+
+  /** Applies {@code change}, and then registers or deregisters accordingly. */
+  private void update(Runnable change) {
+    lock.lock();
+    try {
+      change.run();
+      ServiceInstance wanted = isReady ? started : null;
+      boolean isActive = attempts != null && !attempts.isEnded;
+      if (wanted != null && !isActive) {
+        attempts = new Attempts(wanted, attempts == null ? null : attempts.thread);
+      } else if (wanted == null && attempts != null) {
+        attempts.end();
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   private ServiceInstance instance(ReplistoreProperties.Registration registration) {
@@ -87,11 +128,7 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
 
   @Override
   public void stop() {
-    Attempts running = attempts;
-    attempts = null;
-    if (running != null) {
-      running.end();
-    }
+    update(() -> started = null);
   }
 
   /** A context whose start fails late destroys its beans without stopping them. */
@@ -102,23 +139,25 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
 
   @Override
   public boolean isRunning() {
-    return attempts != null;
+    return started != null;
   }
 
   /** One registration, from the first attempt to its end. */
   private final class Attempts {
     private final ServiceInstance instance;
     private final Thread thread;
+    private boolean isEnded;
 
-    Attempts(ServiceInstance instance) {
+    /** Waits for {@code previous}, whose deregistration must not delete the new registration. */
+    Attempts(ServiceInstance instance, @Nullable Thread previous) {
       this.instance = instance;
-      thread = new Thread(this::run, "replistore-registration");
+      thread = new Thread(() -> run(previous), "replistore-registration");
       thread.setDaemon(true);
       thread.start();
     }
 
-    private void run() {
-      try (Registration registered = register()) {
+    private void run(@Nullable Thread previous) {
+      try (Registration registered = register(previous)) {
         log.debug("registered {}", registered.instance());
         new CountDownLatch(1).await(); // until the thread is interrupted
       } catch (InterruptedException | StoreClosedException e) {
@@ -126,7 +165,10 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
       }
     }
 
-    private Registration register() throws InterruptedException {
+    private Registration register(@Nullable Thread previous) throws InterruptedException {
+      if (previous != null) {
+        previous.join();
+      }
       while (true) {
         try {
           // An instance that was killed is still registered when it starts again.
@@ -143,6 +185,10 @@ final class InstanceRegistration implements SmartLifecycle, DisposableBean {
     }
 
     void end() {
+      if (isEnded) {
+        return; // A second interrupt would abort the deregistration.
+      }
+      isEnded = true;
       thread.interrupt();
       try {
         // Longer than it takes to remove the registration.

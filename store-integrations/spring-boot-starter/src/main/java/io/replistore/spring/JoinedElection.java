@@ -9,11 +9,14 @@ import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +25,8 @@ import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * This instance's candidacy in one election, and the {@link OnLeader} runs that depend on it. The
- * monitor is never held while calling the application, or during a request to the store.
+ * monitor is never held while calling the application, during a request to the store, or while
+ * waiting or logging: on JDK 21 that would pin the carrier of a virtual thread.
  */
 final class JoinedElection implements CandidateListener {
   private static final Logger log = LoggerFactory.getLogger(JoinedElection.class);
@@ -30,6 +34,19 @@ final class JoinedElection implements CandidateListener {
   /** The body of an {@link OnLeader} method. */
   interface Job {
     void run() throws Throwable;
+  }
+
+  /** A scheduled method of one bean, whatever that bean's {@code equals} is. */
+  record Schedule(@Nullable Object bean, Method method) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Schedule that && bean == that.bean && method.equals(that.method);
+    }
+
+    @Override
+    public int hashCode() {
+      return method.hashCode();
+    }
   }
 
   private final Election election;
@@ -50,9 +67,14 @@ final class JoinedElection implements CandidateListener {
 
   // Guarded by this.
   private final Set<LeaderRun> runs = new HashSet<>();
+  private CountDownLatch changed = new CountDownLatch(1);
   private boolean leaving;
   private boolean rejectedForGood;
   private boolean otherLeads;
+  private boolean hasWarned;
+
+  /** The schedules with a run that has had to wait for the election, until that run returns. */
+  private final Set<Schedule> delayed = new HashSet<>();
 
   /** Shared by all runs until the election is decided, so an outage blocks a scheduler once. */
   private @Nullable Long waitDeadline;
@@ -90,8 +112,13 @@ final class JoinedElection implements CandidateListener {
         .filter(Leadership::isHeld);
   }
 
-  /** Runs {@code job} on this thread if this instance leads. */
-  void runIfLeader(Job job) throws Throwable {
+  /**
+   * Runs {@code job} on this thread if this instance leads.
+   *
+   * @param schedule set if a scheduler calls. With virtual threads it starts each run on a new
+   *     thread, so runs are skipped while one is delayed; otherwise all would start at once.
+   */
+  void runIfLeader(@Nullable Schedule schedule, Job job) throws Throwable {
     if (LeaderRun.current(this).isPresent()) {
       // A nested call is part of a run that has already begun, so shutdown does not skip it.
       if (leadership().isPresent()) {
@@ -99,54 +126,85 @@ final class JoinedElection implements CandidateListener {
       }
       return;
     }
-    LeaderRun run = begin();
-    if (run != null) {
-      try {
+    LeaderRun run;
+    boolean isDelayed;
+    synchronized (this) {
+      if (delayed.contains(schedule)) {
+        return;
+      }
+      run = tryBegin();
+      isDelayed = run == null && schedule != null && isUndecided() && delayed.add(schedule);
+      if (run == null && !isUndecided()) {
+        return;
+      }
+    }
+    try {
+      run = run == null ? awaitBegin() : run;
+      if (run != null) {
         job.run();
-      } finally {
+      }
+    } finally {
+      if (isDelayed) {
+        synchronized (this) {
+          delayed.remove(schedule);
+        }
+      }
+      if (run != null) {
         end(run);
       }
     }
   }
 
-  /** Waits while the election is undecided. Returns null if the run is to be skipped. */
-  private synchronized @Nullable LeaderRun begin() {
-    while (!leaving) {
-      Leadership held = leadership().orElse(null);
-      if (held != null) {
-        LeaderRun run = LeaderRun.begin(this, held);
-        runs.add(run);
-        return run;
-      }
-      if (otherLeads || rejectedForGood || !awaitChange()) {
-        break;
-      }
+  private synchronized @Nullable LeaderRun tryBegin() {
+    Leadership held = leaving ? null : leadership().orElse(null);
+    if (held == null) {
+      return null;
     }
-    return null;
+    LeaderRun run = LeaderRun.begin(this, held);
+    runs.add(run);
+    return run;
   }
 
-  /** Returns false if the wait is over without a decision. */
-  private synchronized boolean awaitChange() {
-    if (waitDeadline == null) {
-      waitDeadline = System.nanoTime() + waitMax.toNanos();
+  private synchronized boolean isUndecided() {
+    return !leaving && !otherLeads && !rejectedForGood;
+  }
+
+  /** Waits while the election is undecided. Returns null if the run is to be skipped. */
+  private @Nullable LeaderRun awaitBegin() {
+    while (true) {
+      CountDownLatch change;
+      long remaining;
+      synchronized (this) {
+        LeaderRun run = tryBegin();
+        if (run != null || !isUndecided() || hasWarned) {
+          return run;
+        }
+        if (waitDeadline == null) {
+          waitDeadline = System.nanoTime() + waitMax.toNanos();
+        }
+        change = changed;
+        remaining = waitDeadline - System.nanoTime();
+        hasWarned = remaining <= 0;
+      }
+      if (remaining <= 0) {
+        log.warn(
+            "skipping @OnLeader runs until a leader is elected election={} waited={}",
+            election.name(),
+            waitMax);
+        return null;
+      }
+      try {
+        boolean unused = change.await(remaining, TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return null;
+      }
     }
-    long remaining = waitDeadline - System.nanoTime();
-    if (remaining <= 0) {
-      return false;
-    }
-    try {
-      TimeUnit.NANOSECONDS.timedWait(this, remaining);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-    if (waitDeadline != null && waitDeadline - System.nanoTime() <= 0) {
-      log.warn(
-          "skipping @OnLeader runs until a leader is elected election={} waited={}",
-          election.name(),
-          waitMax);
-    }
-    return true;
+  }
+
+  private synchronized void wakeWaiters() {
+    changed.countDown();
+    changed = new CountDownLatch(1);
   }
 
   private void end(LeaderRun run) {
@@ -165,7 +223,7 @@ final class JoinedElection implements CandidateListener {
   CompletableFuture<Void> leave() {
     synchronized (this) {
       leaving = true;
-      notifyAll();
+      wakeWaiters();
     }
     withdrawIfDrained();
     boolean isInside = publisher == Thread.currentThread() || LeaderRun.current(this).isPresent();
@@ -182,13 +240,17 @@ final class JoinedElection implements CandidateListener {
   }
 
   /** Interrupts all runs except the caller's own, because the shutdown cannot wait longer. */
-  synchronized void interruptRuns() {
+  void interruptRuns() {
     LeaderRun own = LeaderRun.current(this).orElse(null);
-    runs.stream().filter(run -> run != own).forEach(run -> interrupt(run, "shutdown"));
+    running().stream().filter(run -> run != own).forEach(run -> interrupt(run, "shutdown"));
   }
 
-  private synchronized void interruptDeposedRuns(LossReason reason) {
-    runs.stream()
+  private synchronized List<LeaderRun> running() {
+    return List.copyOf(runs);
+  }
+
+  private void interruptDeposedRuns(LossReason reason) {
+    running().stream()
         .filter(run -> !run.leadership().isHeld())
         .forEach(run -> interrupt(run, "leadership lost: " + reason));
   }
@@ -212,7 +274,8 @@ final class JoinedElection implements CandidateListener {
 
   private synchronized void onDecided() {
     waitDeadline = null;
-    notifyAll();
+    hasWarned = false;
+    wakeWaiters();
   }
 
   @Override
@@ -234,7 +297,7 @@ final class JoinedElection implements CandidateListener {
   public void onJoinRejected(StoreException cause) {
     synchronized (this) {
       rejectedForGood = !(cause instanceof UnavailableException);
-      notifyAll();
+      wakeWaiters();
     }
     publish(new ElectionJoinRejected(election.name(), cause));
   }

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -28,8 +32,8 @@ import org.springframework.context.SmartLifecycle;
  * property {@code replistore.elections}, and those that were {@link #join}ed. Publishes {@link
  * LeadershipGranted}, {@link LeadershipRevoked} and {@link ElectionJoinRejected}.
  *
- * <p>Participates from the start of the application until its web server has stopped and its {@link
- * OnLeader} methods have returned. Thread-safe.
+ * <p>Participates from the start of the application, or an earlier {@link OnLeader} call, until its
+ * web server has stopped and its {@link OnLeader} methods have returned. Thread-safe.
  */
 public final class LeaderElections implements SmartLifecycle, DisposableBean {
   private static final Logger log = LoggerFactory.getLogger(LeaderElections.class);
@@ -57,10 +61,20 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   /** Entries stay after a stop, because running jobs still need their guards. */
   private final Map<String, JoinedElection> joined = new ConcurrentHashMap<>();
 
-  /** The elections that have been joined since the last start. Guarded by this. */
+  /** Not a monitor: joining may wait for the store's locks, which would pin a virtual thread. */
+  private final Lock lock = new ReentrantLock();
+
+  /** The elections that have been joined since the last stop. Guarded by the lock. */
   private final Map<String, JoinedElection> active = new HashMap<>();
 
+  /** The number of calls that need each temporary candidacy. Guarded by the lock. */
+  private final Map<JoinedElection, Integer> temporary = new HashMap<>();
+
+  /** Released at the start; never for a temporary candidacy. Guarded by the lock. */
+  private final Map<String, DeferredEvents> publishers = new HashMap<>();
+
   private volatile boolean running;
+  private volatile boolean stopped;
 
   /**
    * For an application that declares its own bean.
@@ -76,23 +90,62 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /** Joins {@code election}, unless already joined. Does not block. */
-  public synchronized void join(String election) {
+  public void join(String election) {
     names.add(election);
-    if (running && !active.containsKey(election)) {
-      JoinedElection next =
-          new JoinedElection(
-              store.coordination().election(election), self.value(), events, UNDECIDED_WAIT_MAX);
-      // Before joining: a listener may be called, and ask for the guard, before that returns.
-      active.put(election, next);
-      joined.put(election, next);
-      try {
-        next.join();
-      } catch (RuntimeException e) {
-        active.remove(election);
-        joined.remove(election);
-        throw e;
-      }
+    if (running) {
+      enter(election, false);
     }
+  }
+
+  /** The candidacy in {@code election}, which is joined if necessary; null after a stop. */
+  private @Nullable JoinedElection enter(String election, boolean forOneRun) {
+    lock.lock();
+    try {
+      if (stopped) {
+        return null;
+      }
+      boolean isTemporary = forOneRun && !names.contains(election);
+      JoinedElection candidate = active.get(election);
+      if (candidate == null) {
+        candidate = newCandidate(election);
+        if (isTemporary) {
+          temporary.put(candidate, 0);
+        }
+      }
+      if (isTemporary) {
+        temporary.computeIfPresent(candidate, (same, calls) -> calls + 1);
+      } else {
+        temporary.remove(candidate);
+        if (running) {
+          Objects.requireNonNull(publishers.get(election)).release();
+        }
+      }
+      return candidate;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private JoinedElection newCandidate(String election) {
+    DeferredEvents publisher = new DeferredEvents(events);
+    if (running && names.contains(election)) {
+      publisher.release();
+    }
+    JoinedElection next =
+        new JoinedElection(
+            store.coordination().election(election), self.value(), publisher, UNDECIDED_WAIT_MAX);
+    // Before joining: a listener may be called, and ask for the guard, before that returns.
+    publishers.put(election, publisher);
+    active.put(election, next);
+    joined.put(election, next);
+    try {
+      next.join();
+    } catch (RuntimeException e) {
+      active.remove(election);
+      joined.remove(election);
+      throw e;
+    }
+    return next;
   }
 
   /** The names of the application's elections, sorted. Never blocks. */
@@ -101,10 +154,50 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /** Runs {@code job} on this thread if this instance leads; see {@link OnLeader}. */
-  void runIfLeader(String election, JoinedElection.Job job) throws Throwable {
-    JoinedElection candidate = joined.get(election);
+  void runIfLeader(
+      String election, JoinedElection.@Nullable Schedule schedule, JoinedElection.Job job)
+      throws Throwable {
+    names.add(election);
+    JoinedElection candidate = running ? joined.get(election) : null;
+    run(election, candidate == null ? enter(election, false) : candidate, schedule, job);
+  }
+
+  /**
+   * The same for a method whose schedule is disabled here. This instance is a candidate only during
+   * the call, so that it does not keep the leadership from instances that run the schedule.
+   */
+  void joinForOneRun(String election, JoinedElection.Job job) throws Throwable {
+    JoinedElection candidate = enter(election, true);
+    try {
+      run(election, candidate, null, job);
+    } finally {
+      if (candidate != null && endTemporaryCall(election, candidate)) {
+        CompletableFuture<?> unused = candidate.leave();
+      }
+    }
+  }
+
+  private void run(
+      String election,
+      @Nullable JoinedElection entered,
+      JoinedElection.@Nullable Schedule schedule,
+      JoinedElection.Job job)
+      throws Throwable {
+    // After a stop, the last candidacy still admits the nested calls of its runs.
+    JoinedElection candidate = entered == null ? joined.get(election) : entered;
     if (candidate != null) {
-      candidate.runIfLeader(job);
+      candidate.runIfLeader(schedule, job);
+    }
+  }
+
+  /** Returns whether it was the last call that needed a temporary candidacy. */
+  private boolean endTemporaryCall(String election, JoinedElection candidate) {
+    lock.lock();
+    try {
+      temporary.computeIfPresent(candidate, (same, calls) -> calls - 1);
+      return temporary.remove(candidate, 0) && active.remove(election, candidate);
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -135,6 +228,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
 
   @Override
   public void start() {
+    stopped = false;
     running = true;
     names.forEach(this::join);
   }
@@ -173,11 +267,17 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   }
 
   /** Only one caller gets them: listeners that stop this at once do not wait for each other. */
-  private synchronized List<JoinedElection> takeActive() {
-    running = false;
-    List<JoinedElection> all = List.copyOf(active.values());
-    active.clear();
-    return all;
+  private List<JoinedElection> takeActive() {
+    lock.lock();
+    try {
+      running = false;
+      stopped = true;
+      List<JoinedElection> all = List.copyOf(active.values());
+      active.clear();
+      return all;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private static CompletableFuture<Void> leave(Collection<JoinedElection> elections) {

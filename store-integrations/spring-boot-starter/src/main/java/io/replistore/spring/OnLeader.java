@@ -8,8 +8,10 @@ import java.lang.annotation.Target;
 
 /**
  * Runs a method only on the instance that leads an election; on all others a call does nothing.
- * Each instance joins the election as soon as the bean exists. The method must return {@code void},
- * and must not be private, static or final. A call from within the same object is not intercepted.
+ * Each instance joins the election at startup. The method must return {@code void}, and must not be
+ * private, static or final. A call from within the same object is not intercepted. An init or
+ * destroy method, such as one with {@code @PostConstruct}, cannot be intercepted either: it fails
+ * the start if the cluster has more than one member.
  *
  * <pre>{@code
  * @Scheduled(fixedDelay = 10_000)
@@ -21,6 +23,9 @@ import java.lang.annotation.Target;
  *
  * <ul>
  *   <li>While the election is undecided, as at startup, a call waits up to 30 s for the outcome.
+ *       Further scheduled runs of the method are skipped until that call has returned.
+ *   <li>An instance on which the method's schedule is disabled does not join for that method,
+ *       except for the duration of a direct call.
  *   <li>At shutdown no new run starts, and the instance resigns when the running ones have
  *       returned. A run that outlasts Spring's shutdown timeout is interrupted.
  *   <li>If the leadership is lost, the thread is interrupted, and {@link LeaderElections#isLeader}

@@ -6,9 +6,12 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.registry.ServiceRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -35,8 +38,15 @@ public class ReplistoreAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static OnLeaderPostProcessor replistoreOnLeaderPostProcessor(
-      ObjectProvider<LeaderElections> elections) {
-    return new OnLeaderPostProcessor(elections);
+      ObjectProvider<LeaderElections> elections, ConfigurableListableBeanFactory beans) {
+    return new OnLeaderPostProcessor(elections, beans);
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static MergedBeanDefinitionPostProcessor replistoreOnLeaderCycleCompleter(
+      OnLeaderPostProcessor processor) {
+    return processor.cycleCompleter();
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -113,10 +123,10 @@ public class ReplistoreAutoConfiguration {
         ReplicatedStore store,
         ServiceRegistry registry,
         ReplistoreProperties properties,
-        Environment environment,
+        ApplicationContext context,
         StoreFactory replistoreFactory) {
       return new InstanceRegistration(
-          store.cluster().self(), registry, properties, environment, replistoreFactory);
+          store.cluster().self(), registry, properties, context, replistoreFactory);
     }
   }
 }

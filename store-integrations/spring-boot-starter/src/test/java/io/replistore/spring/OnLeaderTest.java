@@ -10,6 +10,7 @@ import io.replistore.api.error.NoSpaceException;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.OwnThread;
 import io.replistore.core.time.ManualTicker;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /** Runs of {@link OnLeader} methods at startup, at shutdown, and when the leadership is lost. */
 class OnLeaderTest {
@@ -295,6 +299,73 @@ class OnLeaderTest {
         });
   }
 
+  /** On JDK 21, waiting on a monitor or inside one pins the carrier of a virtual thread. */
+  @Test
+  void run_waitsForTheElection_usesNoMonitor() {
+    leaveStaleLeader(store.cluster().self().name());
+    run(
+        (job, elections, context) -> {
+          long[] id = {startWaiting(job).getId()};
+          var waiter = ManagementFactory.getThreadMXBean().getThreadInfo(id, true, false)[0];
+
+          assertThat(waiter.getLockedMonitors()).isEmpty();
+          assertThat(waiter.getStackTrace()[0].getMethodName()).isEqualTo("park");
+        });
+  }
+
+  static class Rare {
+    private final Runnable work;
+
+    Rare(Runnable work) {
+      this.work = work;
+    }
+
+    @Scheduled(initialDelay = 1_000_000_000, fixedRate = 1_000_000_000)
+    @OnLeader("eu-billing")
+    public void run() {
+      work.run();
+    }
+  }
+
+  @Test
+  void run_scheduledRunIsDelayed_skipsFurtherScheduledRunsButNoDirectCall() {
+    leaveStaleLeader(store.cluster().self().name());
+    Runnable work =
+        () -> {
+          runs.incrementAndGet();
+          mayReturn.join();
+        };
+    application()
+        .withPropertyValues("region=eu")
+        .withBean(ScheduledAnnotationBeanPostProcessor.class)
+        .withBean(Rare.class, () -> new Rare(work))
+        .run(
+            context -> {
+              Rare job = context.getBean(Rare.class);
+              Runnable due = new ScheduledMethodRunnable(job, "run");
+              List<Thread> waiting = List.of(new Thread(due), new Thread(job::run));
+              for (Thread thread : waiting) {
+                thread.start();
+                await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+              }
+
+              CompletableFuture<Void> whileWaiting = OwnThread.run(due::run);
+              await().until(whileWaiting::isDone);
+              clock.advance(Duration.ofSeconds(16));
+              await().until(() -> runs.get() == 2);
+              CompletableFuture<Void> whileRunning = OwnThread.run(due::run);
+              await().until(whileRunning::isDone);
+              mayReturn.complete(null);
+              for (Thread thread : waiting) {
+                thread.join();
+              }
+              assertThat(runs).hasValue(2);
+
+              due.run();
+              assertThat(runs).hasValue(3);
+            });
+  }
+
   @Test
   void run_waitsForTheElection_endsOnInterruptAndOnStop() {
     leaveStaleLeader(store.cluster().self().name());
@@ -318,7 +389,7 @@ class OnLeaderTest {
             part.coordination().election("eu-billing"), "a", event -> {}, Duration.ofMillis(10));
     election.join();
 
-    election.runIfLeader(runs::incrementAndGet);
+    election.runIfLeader(null, runs::incrementAndGet);
 
     assertThat(runs).hasValue(0);
   }
@@ -331,7 +402,7 @@ class OnLeaderTest {
             part.coordination().election("eu-billing"), "a", event -> {}, Duration.ofDays(1));
     election.join();
 
-    election.runIfLeader(runs::incrementAndGet);
+    election.runIfLeader(null, runs::incrementAndGet);
 
     assertThat(runs).hasValue(0);
   }

@@ -1,0 +1,118 @@
+package io.replistore.spring;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ObjectUtils;
+
+/** Finds the {@link OnLeader} methods of a bean, and determines how Spring calls them. */
+final class OnLeaderMethods {
+  private static final Set<String> LIFECYCLE_ANNOTATIONS =
+      Set.of(
+          "jakarta.annotation.PostConstruct",
+          "jakarta.annotation.PreDestroy",
+          "javax.annotation.PostConstruct",
+          "javax.annotation.PreDestroy");
+
+  private OnLeaderMethods() {}
+
+  static Map<Method, OnLeader> of(Object bean) {
+    Class<?> type = AopUtils.getTargetClass(bean);
+    if (!AnnotationUtils.isCandidateClass(type, OnLeader.class)) {
+      return Map.of(); // skips scanning JDK and Spring classes
+    }
+    return MethodIntrospector.selectMethods(
+        type, (MethodIntrospector.MetadataLookup<OnLeader>) OnLeaderMethods::annotationOf);
+  }
+
+  static @Nullable OnLeader annotationOf(Method method) {
+    return AnnotatedElementUtils.findMergedAnnotation(method, OnLeader.class);
+  }
+
+  /** Rejects a method that a proxy cannot skip. */
+  static void check(Method method, Class<?> type) {
+    if (method.getReturnType() != void.class) {
+      throw new IllegalStateException(
+          "@OnLeader needs a method that returns void, because it may not run: " + method);
+    }
+    if (!isOverridable(method, type)) {
+      throw new IllegalStateException(
+          "@OnLeader needs a method that a proxy can override, so none that is private, static or"
+              + " final: "
+              + method);
+    }
+  }
+
+  /** Whether a subclass in the package of {@code type} can override it. */
+  private static boolean isOverridable(Method method, Class<?> type) {
+    int modifiers = method.getModifiers();
+    if ((modifiers & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) != 0) {
+      return false;
+    }
+    return (modifiers & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
+        || method.getDeclaringClass().getPackageName().equals(type.getPackageName());
+  }
+
+  /** Whether it is an init or destroy method, which Spring calls on the bean, not on its proxy. */
+  static boolean isLifecycleCallback(
+      Method method, Object bean, @Nullable AbstractBeanDefinition definition) {
+    if (method.getParameterCount() > 0) {
+      return false;
+    }
+    String name = method.getName();
+    String[] init = definition == null ? null : definition.getInitMethodNames();
+    String[] destroy = definition == null ? null : definition.getDestroyMethodNames();
+    boolean isInferred = ObjectUtils.containsElement(destroy, AbstractBeanDefinition.INFER_METHOD);
+    return ObjectUtils.containsElement(init, name)
+        || ObjectUtils.containsElement(destroy, name)
+        || (name.equals("afterPropertiesSet") && bean instanceof InitializingBean)
+        || (name.equals("destroy") && bean instanceof DisposableBean)
+        || (name.equals("close") && destroy == null && bean instanceof AutoCloseable)
+        || (isInferred
+            && Modifier.isPublic(method.getModifiers())
+            && Set.of("close", "shutdown").contains(name))
+        || MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.SUPERCLASS).stream()
+            .anyMatch(found -> LIFECYCLE_ANNOTATIONS.contains(found.getType().getName()));
+  }
+
+  static Set<Scheduled> schedules(Method method) {
+    return AnnotatedElementUtils.getMergedRepeatableAnnotations(
+        method, Scheduled.class, Schedules.class);
+  }
+
+  /** Whether {@code cron = "-"} leaves the schedule without a trigger. */
+  static boolean isDisabled(Scheduled schedule, UnaryOperator<String> placeholders) {
+    return placeholders.apply(schedule.cron()).equals(Scheduled.CRON_DISABLED)
+        && schedule.fixedDelay() < 0
+        && schedule.fixedRate() < 0
+        && placeholders.apply(schedule.fixedDelayString()).isEmpty()
+        && placeholders.apply(schedule.fixedRateString()).isEmpty();
+  }
+
+  /** Whether this thread calls {@code method} for its schedule, and not for the application. */
+  static boolean isScheduledCall(Method method) {
+    return !schedules(method).isEmpty()
+        && StackWalker.getInstance()
+            .walk(
+                frames ->
+                    frames
+                        .map(StackWalker.StackFrame::getClassName)
+                        .anyMatch(
+                            name ->
+                                name.endsWith(".ScheduledMethodRunnable")
+                                    || name.endsWith(".AsyncExecutionInterceptor")));
+  }
+}

@@ -1,0 +1,72 @@
+package io.replistore.spring;
+
+import io.replistore.api.ReplicatedStore;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * {@link OnLeader} methods that cannot be restricted to the leader. They fail the start of an
+ * instance in a cluster. A single instance is its own leader, so it only logs a warning.
+ */
+final class OnLeaderMisuse {
+  private static final Logger log = LoggerFactory.getLogger(OnLeaderMisuse.class);
+
+  private final ConfigurableListableBeanFactory beans;
+  private final Set<String> unreported = ConcurrentHashMap.newKeySet();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+  OnLeaderMisuse(ConfigurableListableBeanFactory beans) {
+    this.beans = beans;
+  }
+
+  /** Reports it at once if the store can be opened by now, so that the method has not run yet. */
+  void add(Method method, String problemAndRemedy) {
+    unreported.add("@OnLeader on " + method + " " + problemAndRemedy);
+    try {
+      if (beans.isConfigurationFrozen()) {
+        report();
+      }
+    } catch (BeansException e) {
+      if (!e.contains(BeanCurrentlyInCreationException.class)) {
+        throw e;
+      }
+      // The store needs the bean. It is reported when all singletons exist.
+    }
+  }
+
+  void report() {
+    for (String message : Set.copyOf(unreported)) {
+      boolean fails = isClustered();
+      unreported.remove(message);
+      if (fails) {
+        throw new IllegalStateException(message);
+      }
+      if (warned.add(message)) {
+        log.warn("{}. The start will fail once the cluster has a second member", message);
+      }
+    }
+  }
+
+  /** The properties count too: a new member does not know the others before it has joined. */
+  private boolean isClustered() {
+    ReplicatedStore store = beans.getBeanProvider(ReplicatedStore.class).getIfUnique();
+    ReplistoreProperties set = beans.getBeanProvider(ReplistoreProperties.class).getIfUnique();
+    if (store == null || set == null) {
+      return false;
+    }
+    int founders =
+        set.founders().isEmpty()
+            ? Objects.requireNonNullElse(set.voters(), 1)
+            : set.founders().size();
+    boolean expectsOthers = !set.join().isEmpty() || (set.discover() != null && founders > 1);
+    return store.cluster().members().size() > 1
+        || (set.mode() == ReplistoreProperties.Mode.RAFT && expectsOthers);
+  }
+}
