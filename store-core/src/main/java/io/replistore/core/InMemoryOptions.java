@@ -1,6 +1,7 @@
 package io.replistore.core;
 
 import io.replistore.api.StoreLimits;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.time.Ticker;
 import java.time.Duration;
@@ -19,18 +20,30 @@ import java.util.OptionalLong;
  * @param limits the limits of the store
  * @param autoCompaction the retention policy for automatic compaction
  * @param memoryBytes the memory budget; empty for the default
+ * @param sessionTtl the TTL of the default session, and of sessions that set none
  */
 public record InMemoryOptions(
     Optional<Ticker> ticker,
     StoreLimits limits,
     AutoCompaction autoCompaction,
-    OptionalLong memoryBytes) {
+    OptionalLong memoryBytes,
+    Duration sessionTtl) {
   /** Checks that no component is null. */
   public InMemoryOptions {
     Objects.requireNonNull(ticker, "ticker");
     Objects.requireNonNull(limits, "limits");
     Objects.requireNonNull(autoCompaction, "autoCompaction");
     Objects.requireNonNull(memoryBytes, "memoryBytes");
+    Objects.requireNonNull(sessionTtl, "sessionTtl");
+  }
+
+  /** Creates options with the default session TTL. */
+  public InMemoryOptions(
+      Optional<Ticker> ticker,
+      StoreLimits limits,
+      AutoCompaction autoCompaction,
+      OptionalLong memoryBytes) {
+    this(ticker, limits, autoCompaction, memoryBytes, SessionOptions.DEFAULT.ttl());
   }
 
   /** Creates options with the default memory budget. */
@@ -55,7 +68,8 @@ public record InMemoryOptions(
    * that call returns. Closing the store does not close the ticker.
    */
   public InMemoryOptions ticker(Ticker changed) {
-    return new InMemoryOptions(Optional.of(changed), limits, autoCompaction, memoryBytes);
+    return new InMemoryOptions(
+        Optional.of(changed), limits, autoCompaction, memoryBytes, sessionTtl);
   }
 
   /**
@@ -63,12 +77,12 @@ public record InMemoryOptions(
    * never queued in this store.
    */
   public InMemoryOptions limits(StoreLimits changed) {
-    return new InMemoryOptions(ticker, changed, autoCompaction, memoryBytes);
+    return new InMemoryOptions(ticker, changed, autoCompaction, memoryBytes, sessionTtl);
   }
 
   /** Sets the compaction rule. With a manual clock, scheduled compactions run when it is moved. */
   public InMemoryOptions autoCompaction(AutoCompaction changed) {
-    return new InMemoryOptions(ticker, limits, changed, memoryBytes);
+    return new InMemoryOptions(ticker, limits, changed, memoryBytes, sessionTtl);
   }
 
   /**
@@ -76,6 +90,16 @@ public record InMemoryOptions(
    * itself is not counted. At least 48 MiB; by default, and at most, 3/4 of the heap.
    */
   public InMemoryOptions memoryBytes(long bytes) {
-    return new InMemoryOptions(ticker, limits, autoCompaction, OptionalLong.of(bytes));
+    return new InMemoryOptions(ticker, limits, autoCompaction, OptionalLong.of(bytes), sessionTtl);
+  }
+
+  /**
+   * Sets the TTL of the default session, and of sessions and registrations that set none. It must
+   * be within the limits for a lease TTL; the default is 15 s.
+   *
+   * @since 0.4.0
+   */
+  public InMemoryOptions sessionTtl(Duration ttl) {
+    return new InMemoryOptions(ticker, limits, autoCompaction, memoryBytes, ttl);
   }
 }

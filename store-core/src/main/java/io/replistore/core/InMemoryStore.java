@@ -2,6 +2,7 @@ package io.replistore.core;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.RestoreOptions;
+import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.state.StateRestorer;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.standalone.LocalStore;
@@ -69,8 +70,14 @@ public final class InMemoryStore {
   }
 
   private static ReplicatedStore open(InMemoryStorage storage, InMemoryOptions options) {
+    StoreEngine.checkSessionTtl(options.sessionTtl(), options.limits());
     MemoryBudget memory = MemoryBudget.onHeap(options.memoryBytes());
     return LocalStore.open(
-        storage, options.limits(), options.ticker(), options.autoCompaction(), memory);
+        storage,
+        options.limits(),
+        options.ticker(),
+        options.autoCompaction(),
+        memory,
+        options.sessionTtl());
   }
 }

@@ -108,6 +108,7 @@ final class Replica {
         Runnable::run,
         Runnable::run,
         Duration.ofSeconds(1),
+        Duration.ofSeconds(15),
         state::close,
         () -> false);
   }

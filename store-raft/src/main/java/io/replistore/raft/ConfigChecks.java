@@ -1,6 +1,7 @@
 package io.replistore.raft;
 
 import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.members.MemberTable;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.raft.internal.wire.MemberSettings;
@@ -33,6 +34,7 @@ final class ConfigChecks {
         "electionTimeout", config.electionTimeout(), ELECTION_TIMEOUT_MIN, ELECTION_TIMEOUT_MAX);
     requireRange(
         "requestTimeout", config.requestTimeout(), Duration.ofMillis(1), Duration.ofDays(1));
+    StoreEngine.checkSessionTtl(config.sessionTtl(), config.limits());
     requireAtMost(
         "limits.requestBytesMax", config.limits().requestBytesMax(), REQUEST_BYTES_CEILING);
     requireAtLeast("snapshotEntries", config.snapshotEntries(), 1);

@@ -3,6 +3,7 @@ package io.replistore.raft;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.BackupTarget;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.memory.MemoryBudget;
@@ -51,6 +52,7 @@ public final class RaftStoreConfig {
   private final Optional<TlsConfig> tls;
   private final StoreLimits limits;
   private final Duration requestTimeout;
+  private final Duration sessionTtl;
   private final Duration electionTimeout;
   private final long snapshotEntries;
   private final long snapshotLogBytes;
@@ -86,6 +88,7 @@ public final class RaftStoreConfig {
     this.tls = builder.tls;
     this.limits = ConfigChecks.require("limits", builder.limits);
     this.requestTimeout = builder.requestTimeout;
+    this.sessionTtl = builder.sessionTtl;
     this.electionTimeout = builder.electionTimeout;
     this.snapshotEntries = builder.snapshotEntries;
     this.snapshotLogBytes = builder.snapshotLogBytes;
@@ -180,6 +183,15 @@ public final class RaftStoreConfig {
   /** The timeout of requests whose options have none. */
   public Duration requestTimeout() {
     return requestTimeout;
+  }
+
+  /**
+   * The TTL of the default session.
+   *
+   * @since 0.4.0
+   */
+  public Duration sessionTtl() {
+    return sessionTtl;
   }
 
   /**
@@ -301,6 +313,7 @@ public final class RaftStoreConfig {
             "tls=" + tls,
             "limits=" + limits,
             "requestTimeout=" + requestTimeout,
+            "sessionTtl=" + sessionTtl,
             "electionTimeout=" + electionTimeout,
             "snapshotEntries=" + snapshotEntries,
             "snapshotLogBytes=" + snapshotLogBytes,
@@ -343,6 +356,7 @@ public final class RaftStoreConfig {
     private boolean plaintextAllowed;
     private StoreLimits limits = StoreLimits.DEFAULT;
     private Duration requestTimeout = Duration.ofSeconds(5);
+    private Duration sessionTtl = SessionOptions.DEFAULT.ttl();
     private Duration electionTimeout = Duration.ofMillis(400);
     private long snapshotEntries = 100_000;
     private long snapshotLogBytes = 256L << 20;
@@ -591,6 +605,18 @@ public final class RaftStoreConfig {
      */
     public Builder requestTimeout(Duration timeout) {
       requestTimeout = Objects.requireNonNull(timeout, "timeout");
+      return this;
+    }
+
+    /**
+     * The TTL of this member's default session, and of sessions and registrations that set none.
+     * Within the {@link #limits} for a lease TTL; default 15 s. A longer pause or failover loses
+     * the session.
+     *
+     * @since 0.4.0
+     */
+    public Builder sessionTtl(Duration ttl) {
+      sessionTtl = Objects.requireNonNull(ttl, "ttl");
       return this;
     }
 

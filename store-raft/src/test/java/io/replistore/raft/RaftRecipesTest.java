@@ -3,6 +3,7 @@ package io.replistore.raft;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.recipes.KeyTtlContract;
 import io.replistore.core.recipes.election.ElectionContract;
+import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
 import io.replistore.core.recipes.lock.SemaphoreContract;
@@ -96,6 +97,21 @@ class RaftRecipesTest {
 
   @Nested
   class Elections extends ElectionContract {
+    private final ReplicatedStore part = newPart();
+
+    @Override
+    protected ReplicatedStore store() {
+      return part;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      // It passes by itself.
+    }
+  }
+
+  @Nested
+  class EphemeralKeys extends EphemeralKeyContract {
     private final ReplicatedStore part = newPart();
 
     @Override

@@ -4,13 +4,17 @@ import io.replistore.api.Bytes;
 import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
+import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.InvalidDurationException;
+import io.replistore.api.error.KeyExistsException;
+import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.api.keyspace.KeySpace;
+import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.stm.Stm;
 import io.replistore.api.topic.Topic;
@@ -23,10 +27,10 @@ import java.util.function.UnaryOperator;
  *
  * <p><b>Sessions.</b> A lock, or anything else that one process holds, is held with a session: a
  * lease that the store keeps alive for this process. Recipes that are created here use the default
- * session, which has the options {@link SessionOptions#DEFAULT}. It is opened on first use and
- * closed with the store; if it is lost, the next use opens a new one. To choose another TTL, or to
- * release everything that is held at once, open your own {@link Session}, which offers the same
- * recipes.
+ * session, whose TTL is the store's option {@code sessionTtl}, 15 s by default. It is opened on
+ * first use and closed with the store; if it is lost, the next use opens a new one. To choose
+ * another TTL for some recipes, or to release everything that is held at once, open your own {@link
+ * Session}, which offers the same recipes.
  *
  * <p><b>Names and keys.</b> A recipe is identified by its kind and its name, which can be any
  * non-empty string. Its keys begin with {@code /coordination/KIND/NAME/}, where slashes and percent
@@ -53,7 +57,7 @@ import java.util.function.UnaryOperator;
  */
 public interface Coordination extends SessionRecipes {
   /**
-   * Opens a session with {@link SessionOptions#DEFAULT}; see {@link #openSession(UnaryOperator)}.
+   * Opens a session with the store's {@code sessionTtl}; see {@link #openSession(UnaryOperator)}.
    */
   default Session openSession() {
     return openSession(o -> o);
@@ -72,7 +76,8 @@ public interface Coordination extends SessionRecipes {
    */
   Session openSession(UnaryOperator<SessionOptions> options);
 
-  // These work on the data of the application, and need no session, except for the registry.
+  // These work on the data of the application, and need no session, except for the registry and
+  // ephemeral keys.
 
   /** Software transactional memory: runs functions over keys as transactions; see {@link Stm}. */
   Stm stm();
@@ -106,6 +111,44 @@ public interface Coordination extends SessionRecipes {
   /** As {@link #config(Bytes, ConfigReader)}, for the UTF-8 encoding of {@code prefix}. */
   default <T> ConfigView<T> config(String prefix, ConfigReader<T> reader) {
     return config(Bytes.utf8(prefix), reader);
+  }
+
+  /**
+   * Puts a key that exists until the result is closed or this process dies, and that returns after
+   * a lost session; see {@link EphemeralKey}. Blocks until the key exists. With {@link
+   * RegistrationOptions#retrying} it also returns if the store does not respond. If this throws,
+   * the key was not put, or is deleted again at the latest when its lease expires.
+   *
+   * @throws KeyExistsException if the key exists, and the options do not allow replacing it
+   * @throws LimitExceededException if the key or the value is too large
+   * @throws NotPermittedException if the store is read-only
+   * @throws NoSpaceException if the store is full
+   * @throws UnavailableException if the store cannot be reached, or the thread was interrupted
+   * @throws IndeterminateException if it is not known whether the key was put
+   * @since 0.4.0
+   */
+  default EphemeralKey ephemeralKey(
+      Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no ephemeral keys");
+  }
+
+  /**
+   * As {@link #ephemeralKey(Bytes, Bytes, UnaryOperator)}, for UTF-8 strings.
+   *
+   * @since 0.4.0
+   */
+  default EphemeralKey ephemeralKey(
+      String key, String value, UnaryOperator<RegistrationOptions> options) {
+    return ephemeralKey(Bytes.utf8(key), Bytes.utf8(value), options);
+  }
+
+  /**
+   * As {@link #ephemeralKey(String, String, UnaryOperator)}, with the default options.
+   *
+   * @since 0.4.0
+   */
+  default EphemeralKey ephemeralKey(String key, String value) {
+    return ephemeralKey(key, value, o -> o);
   }
 
   /**

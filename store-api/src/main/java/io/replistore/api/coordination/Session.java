@@ -58,6 +58,10 @@ public interface Session extends SessionRecipes, AutoCloseable {
    * clients need not wait for them to expire. Blocks for at most two seconds, and never throws: if
    * the store cannot be reached, the lease is no longer renewed, and expires after its TTL. Does
    * nothing if the session was already closed or lost.
+   *
+   * <p>A session that was opened in a namespace never deletes keys outside of it. If its lease has
+   * such a key, this deletes the keys inside the namespace one by one and logs a warning; the
+   * others remain until the lease expires.
    */
   @Override
   void close();

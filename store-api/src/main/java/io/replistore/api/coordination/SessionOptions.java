@@ -15,7 +15,7 @@ import java.util.Objects;
  *     io.replistore.api.StoreLimits#leaseTtlMin()} is raised to that minimum
  */
 public record SessionOptions(Duration ttl) {
-  /** A TTL of 15 seconds. */
+  /** A TTL of 15 seconds. A store's option {@code sessionTtl} replaces it. */
   public static final SessionOptions DEFAULT = new SessionOptions(Duration.ofSeconds(15));
 
   /** Checks that {@code ttl} is not null. */

@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Options for registering a service instance.
+ * Options for registering a service instance. They also apply to an {@link
+ * io.replistore.api.coordination.EphemeralKey}, whose key takes the place of the ID.
  *
  * <pre>{@code
  * registry.register(self, o -> o.ttl(Duration.ofSeconds(5)).replacing());
@@ -17,7 +18,10 @@ import java.util.Objects;
  * @param retries whether to keep retrying if the store does not respond at first
  */
 public record RegistrationOptions(Duration ttl, boolean replaces, boolean retries) {
-  /** A TTL of 15 seconds; fails if the ID is in use, or the store does not respond. */
+  /**
+   * A TTL of 15 seconds, which a store's option {@code sessionTtl} replaces; fails if the ID is in
+   * use, or the store does not respond.
+   */
   public static final RegistrationOptions DEFAULT =
       new RegistrationOptions(SessionOptions.DEFAULT.ttl(), false);
 

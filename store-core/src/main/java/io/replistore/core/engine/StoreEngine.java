@@ -4,6 +4,7 @@ import io.replistore.api.AsyncStore;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.WriteCondition;
 import io.replistore.api.cluster.Cluster;
 import io.replistore.api.cluster.Monitoring;
@@ -12,6 +13,8 @@ import io.replistore.api.cluster.Role;
 import io.replistore.api.cluster.StoreMetrics;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.SessionOptions;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.AsyncKeyValueStore;
 import io.replistore.api.kv.KeyValueStore;
@@ -85,6 +88,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
    *     block
    * @param ownCallbacks runs those of the library itself; must not be the apply thread
    * @param requestTimeout how long a request without its own timeout may take
+   * @param sessionTtl the TTL of the default session, and of sessions that set none
    * @param onClose closes all these parts and the local state; called once
    * @param isWaitedFor whether the calling thread is one that {@code onClose} may wait for
    */
@@ -97,6 +101,7 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
       Executor callbacks,
       Executor ownCallbacks,
       Duration requestTimeout,
+      Duration sessionTtl,
       Runnable onClose,
       BooleanSupplier isWaitedFor) {}
 
@@ -154,12 +159,26 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.limits(),
                 state.ages(),
                 state.memory(),
-                state.serving()::epoch));
+                state.serving()::epoch),
+            seams.sessionTtl());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);
     this.closing =
         new CloseOnce(
             this::end, () -> state.hub().isInsideListener() || seams.isWaitedFor().getAsBoolean());
+  }
+
+  /** Validates the option {@code sessionTtl}. Its default is adjusted to the limits instead. */
+  public static void checkSessionTtl(Duration ttl, StoreLimits limits) {
+    Duration min = limits.leaseTtlMin();
+    Duration max = limits.leaseTtlMax();
+    boolean fits = ttl.compareTo(min) >= 0 && ttl.compareTo(max) <= 0;
+    if (!fits && !ttl.equals(SessionOptions.DEFAULT.ttl())) {
+      throw new InvalidConfigException(
+          "sessionTtl",
+          ttl.toString(),
+          "must be within the store's limits for a lease TTL, from " + min + " to " + max);
+    }
   }
 
   private InternalStore newInner(

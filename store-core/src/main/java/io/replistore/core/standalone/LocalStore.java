@@ -4,6 +4,7 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.maintenance.AutoCompaction;
 import io.replistore.core.command.Command;
 import io.replistore.core.command.Command.GrantedLease;
@@ -51,7 +52,8 @@ public final class LocalStore {
       StoreLimits limits,
       Optional<Ticker> given,
       AutoCompaction autoCompaction,
-      MemoryBudget memory) {
+      MemoryBudget memory,
+      Duration sessionTtl) {
     threads =
         given.isPresent()
             ? Optional.empty()
@@ -90,7 +92,7 @@ public final class LocalStore {
               autoCompaction, state, log, NO_BARRIER, lessor::isInCharge, REQUEST_TIMEOUT);
       closer.add(space::close);
       closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
-      engine = newEngine(space.writes());
+      engine = newEngine(space.writes(), sessionTtl);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;
@@ -114,10 +116,21 @@ public final class LocalStore {
       Optional<Ticker> ticker,
       AutoCompaction autoCompaction,
       MemoryBudget memory) {
-    return new LocalStore(storage, limits, ticker, autoCompaction, memory).engine;
+    return open(storage, limits, ticker, autoCompaction, memory, SessionOptions.DEFAULT.ttl());
   }
 
-  private StoreEngine newEngine(Proposer writes) {
+  /** The same with another TTL for the default session. */
+  public static ReplicatedStore open(
+      OrderedStorage storage,
+      StoreLimits limits,
+      Optional<Ticker> ticker,
+      AutoCompaction autoCompaction,
+      MemoryBudget memory,
+      Duration sessionTtl) {
+    return new LocalStore(storage, limits, ticker, autoCompaction, memory, sessionTtl).engine;
+  }
+
+  private StoreEngine newEngine(Proposer writes, Duration sessionTtl) {
     Executor callbacks = threads.<Executor>map(StoreThreads::callbacks).orElse(this::callInline);
     Executor ownCallbacks = threads.<Executor>map(StoreThreads::dispatch).orElse(this::callInline);
     Executor listeners =
@@ -133,6 +146,7 @@ public final class LocalStore {
             callbacks,
             ownCallbacks,
             REQUEST_TIMEOUT,
+            sessionTtl,
             closer::run,
             () -> threads.map(StoreThreads::isInside).orElse(false)));
   }

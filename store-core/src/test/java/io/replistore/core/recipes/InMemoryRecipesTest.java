@@ -3,6 +3,7 @@ package io.replistore.core.recipes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.election.ElectionContract;
+import io.replistore.core.recipes.ephemeral.EphemeralKeyContract;
 import io.replistore.core.recipes.lock.LockContract;
 import io.replistore.core.recipes.lock.ReadWriteLockContract;
 import io.replistore.core.recipes.lock.SemaphoreContract;
@@ -78,6 +79,32 @@ class InMemoryRecipesTest {
     @Override
     protected ReplicatedStore store() {
       return store;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      ticker.advance(duration);
+    }
+  }
+
+  @Nested
+  class EphemeralKeys extends EphemeralKeyContract {
+    @Override
+    protected ReplicatedStore store() {
+      return store;
+    }
+
+    @Override
+    protected void letPass(Duration duration) {
+      ticker.advance(duration);
+    }
+  }
+
+  @Nested
+  class EphemeralKeysInANamespace extends EphemeralKeyContract {
+    @Override
+    protected ReplicatedStore store() {
+      return store.namespace("/part/");
     }
 
     @Override

@@ -40,6 +40,8 @@ import org.springframework.util.unit.DataSize;
  * @param plaintextAllowed Whether to listen beyond loopback without TLS. Anyone who reaches the
  *     port can then read and write all data.
  * @param requestTimeout Timeout for requests to the store.
+ * @param sessionTtl How long the leaderships, locks and registration of a crashed or partitioned
+ *     instance last.
  * @param electionTimeout Time without a heartbeat from the leader before an election starts.
  * @param corruptionCheckInterval How often the instances compare hashes of their data. Zero turns
  *     the check off.
@@ -75,6 +77,7 @@ record ReplistoreProperties(
     @Nullable Integer bindPort,
     @DefaultValue("false") boolean plaintextAllowed,
     @DefaultValue("5s") Duration requestTimeout,
+    @DefaultValue("15s") Duration sessionTtl,
     @DefaultValue("400ms") Duration electionTimeout,
     @DefaultValue("1h") Duration corruptionCheckInterval,
     @DefaultValue("true") boolean selfRepair,

@@ -96,7 +96,8 @@ final class StoreFactory {
   private InMemoryOptions inMemoryOptions(InMemoryOptions defaults) {
     StoreLimits limits =
         defaults.limits().toBuilder().quotaBytes(properties.quota().toBytes()).build();
-    InMemoryOptions options = defaults.limits(limits).autoCompaction(compaction());
+    InMemoryOptions options =
+        defaults.limits(limits).autoCompaction(compaction()).sessionTtl(properties.sessionTtl());
     DataSize memory = properties.memoryBytes();
     return memory == null ? options : options.memoryBytes(memory.toBytes());
   }
@@ -201,6 +202,7 @@ final class StoreFactory {
         .join(properties.join().toArray(String[]::new))
         .dataDirectory(required("replistore.data-directory", properties.dataDirectory()))
         .requestTimeout(properties.requestTimeout())
+        .sessionTtl(properties.sessionTtl())
         .electionTimeout(properties.electionTimeout())
         .corruptionCheckInterval(properties.corruptionCheckInterval())
         .selfRepair(properties.selfRepair())

@@ -25,6 +25,7 @@ record WrittenProperties(ReplistoreProperties bound, Map<String, String> texts) 
           Map.entry("bindHost", List.of("bind-host", "address", "peers", "discover")),
           Map.entry("bindPort", List.of("bind-port")),
           Map.entry("requestTimeout", List.of("request-timeout")),
+          Map.entry("sessionTtl", List.of("session-ttl")),
           Map.entry("forceNewCluster", List.of("force-new-cluster")),
           Map.entry("electionTimeout", List.of("election-timeout")),
           Map.entry("corruptionCheckInterval", List.of("corruption-check-interval")),

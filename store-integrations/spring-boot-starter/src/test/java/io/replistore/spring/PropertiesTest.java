@@ -144,6 +144,8 @@ class PropertiesTest {
           history          | 24               | 24 milliseconds
           history          | -1h              | negative
           history          | a day            | such as 500ms
+          session-ttl      | 5                | 5 milliseconds
+          session-ttl      | 1s               | from PT1.5S
           request-timeout  | 5                | 5 milliseconds
           force-new-cluster | true            | member:clusterId:lastIndex
           election-timeout | 5m               | must be from

@@ -15,6 +15,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.NoSpaceException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.lease.Leases;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.core.BackupFolder;
 import io.replistore.core.InMemoryStore;
@@ -24,6 +25,7 @@ import io.replistore.raft.RaftStoreConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,6 +70,22 @@ class ReplistoreAutoConfigurationTest {
               .hasBean("replistoreReadinessHealthIndicator");
           context.getBean(ReplicatedStore.class).kv().put("a", "1");
         });
+  }
+
+  @Test
+  void sessionTtl_appliesToElectionsInBothModes() {
+    for (ApplicationContextRunner runner : List.of(MEMORY, alone(LoopbackPorts.free()))) {
+      runner
+          .withPropertyValues("replistore.session-ttl=4s", "replistore.elections=billing")
+          .run(
+              context -> {
+                Leases leases = context.getBean(ReplicatedStore.class).leases();
+                await().until(() -> context.getBean(LeaderElections.class).isLeader("billing"));
+                assertThat(leases.list().leases())
+                    .map(lease -> leases.timeToLive(lease).granted())
+                    .containsExactly(Duration.ofSeconds(4));
+              });
+    }
   }
 
   @Test

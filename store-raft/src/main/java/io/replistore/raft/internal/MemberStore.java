@@ -179,6 +179,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
             threads.callbacks(),
             threads.dispatch(),
             config.requestTimeout(),
+            config.sessionTtl(),
             onClose,
             () -> threads.isInside() || raftThreads.isInside()));
   }

@@ -7,6 +7,7 @@ import io.replistore.api.codec.Codec;
 import io.replistore.api.config.ConfigReader;
 import io.replistore.api.config.ConfigView;
 import io.replistore.api.coordination.Coordination;
+import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.LossListener;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Sequence;
@@ -18,6 +19,7 @@ import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.coordination.SharedLatch;
 import io.replistore.api.keyspace.KeySpace;
 import io.replistore.api.lease.LeaseId;
+import io.replistore.api.registry.RegistrationOptions;
 import io.replistore.api.registry.ServiceRegistry;
 import io.replistore.api.stm.Stm;
 import io.replistore.api.topic.Topic;
@@ -26,16 +28,18 @@ import io.replistore.core.recipes.barrier.StoreBarrier;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.config.StoreConfig;
 import io.replistore.core.recipes.coordination.Recipes.SharedSession;
+import io.replistore.core.recipes.ephemeral.AttemptQueue;
+import io.replistore.core.recipes.ephemeral.EphemeralContext;
+import io.replistore.core.recipes.ephemeral.EphemeralKeys;
 import io.replistore.core.recipes.keyspace.StoreKeySpace;
 import io.replistore.core.recipes.number.StoreCounter;
 import io.replistore.core.recipes.number.StoreLatch;
 import io.replistore.core.recipes.number.StoreSequence;
-import io.replistore.core.recipes.registry.AttemptQueue;
-import io.replistore.core.recipes.registry.RegistryContext;
 import io.replistore.core.recipes.registry.StoreServiceRegistry;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.RecipeKeys;
+import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.recipes.stm.StoreStm;
 import io.replistore.core.recipes.topic.StoreTopic;
 import java.time.Duration;
@@ -58,7 +62,7 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public Session openSession(UnaryOperator<SessionOptions> options) {
-    SessionOptions chosen = options.apply(SessionOptions.DEFAULT);
+    SessionOptions chosen = options.apply(sessions.registry().defaults());
     sessions.checkPermitted("openSession");
     return new StoreSession(sessions.registry().open(sessions.part(), chosen));
   }
@@ -103,19 +107,24 @@ final class StoreCoordination extends NamedRecipes implements Coordination {
 
   @Override
   public ServiceRegistry registry(String name) {
-    return new StoreServiceRegistry(
-        sessions.part(),
-        RecipeKeys.of("registry", name).directory(),
-        new RegistryContext(
-            options ->
-                sessions
-                    .registry()
-                    .openLater(sessions.part(), options)
-                    .thenApply(StoreSession::new),
-            sessions.registry().common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
-            context.listeners(),
-            context.own(),
-            context.ticker()));
+    Bytes directory = RecipeKeys.of("registry", name).directory();
+    return new StoreServiceRegistry(sessions.part(), directory, ephemeralContext());
+  }
+
+  @Override
+  public EphemeralKey ephemeralKey(
+      Bytes key, Bytes value, UnaryOperator<RegistrationOptions> options) {
+    sessions.checkPermitted("ephemeralKey");
+    return new EphemeralKeys(sessions.part(), ephemeralContext()).create(key, value, options);
+  }
+
+  private EphemeralContext ephemeralContext() {
+    SessionRegistry registry = sessions.registry();
+    return new EphemeralContext(
+        options -> registry.openLater(sessions.part(), options).thenApply(StoreSession::new),
+        registry.common(AttemptQueue.class, () -> new AttemptQueue(context.own())),
+        context,
+        registry.defaults().ttl());
   }
 
   @Override

@@ -51,27 +51,30 @@ record InstanceCodec(InstanceKeys keys) {
 
   /** The instance in {@code entry}; throws if it is not valid. */
   ServiceInstance decode(KeyValue entry) {
-    ByteBuffer buffer = entry.value().asReadOnlyBuffer();
+    return decode(entry.key(), entry.value());
+  }
+
+  ServiceInstance decode(Bytes key, Bytes value) {
+    ByteBuffer buffer = value.asReadOnlyBuffer();
     try {
-      require(buffer.get() == VERSION, entry, "must have format version 1");
+      require(buffer.get() == VERSION, value, "must have format version 1");
       String address = text(buffer);
       Map<String, String> metadata = new LinkedHashMap<>();
       for (int left = Short.toUnsignedInt(buffer.getShort()); left > 0; left--) {
         metadata.put(text(buffer), text(buffer));
       }
       ServiceInstance instance =
-          new ServiceInstance(keys.service(entry.key()), keys.id(entry.key()), address, metadata);
-      require(encode(instance).equals(entry.value()), entry, "must be in canonical form");
+          new ServiceInstance(keys.service(key), keys.id(key), address, metadata);
+      require(encode(instance).equals(value), value, "must be in canonical form");
       return instance;
     } catch (BufferUnderflowException e) {
-      throw new InvalidArgumentException(
-          "value", entry.value().toString(), "must not be truncated");
+      throw new InvalidArgumentException("value", value.toString(), "must not be truncated");
     }
   }
 
-  private static void require(boolean holds, KeyValue entry, String requirement) {
+  private static void require(boolean holds, Bytes value, String requirement) {
     if (!holds) {
-      throw new InvalidArgumentException("value", entry.value().toString(), requirement);
+      throw new InvalidArgumentException("value", value.toString(), requirement);
     }
   }
 

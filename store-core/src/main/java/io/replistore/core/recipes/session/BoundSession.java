@@ -5,6 +5,7 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.SessionLostException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
@@ -16,7 +17,9 @@ import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.SessionRegistry.GracePeriod;
+import io.replistore.core.time.Deadline;
 import io.replistore.core.util.Futures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -198,14 +201,33 @@ public final class BoundSession implements SessionSource {
     if (!lease.end(LossReason.CLOSED)) {
       return;
     }
+    Duration timeout = gracePeriod().next();
+    Deadline deadline = Deadline.inRealTime(timeout);
     try {
-      part.leases().withTimeout(gracePeriod().next()).revoke(lease.id());
+      part.leases().withTimeout(timeout).revoke(lease.id());
     } catch (LeaseNotFoundException | StoreClosedException e) {
       log.debug("closed a session whose lease had already ended", e);
+    } catch (NotPermittedException e) {
+      // The lease has a key outside of the namespace. The deadline rules out a deadlock.
+      GracePeriod.await(revokeLater(), deadline.left());
     } catch (StoreException e) {
       gracePeriod().onNoResponse();
-      CompletableFuture<?> unused = lease.revoke(); // fire and forget
-      log.debug("closed a session; its lease will be revoked or will expire", e);
+      CompletableFuture<?> unused = revokeLater();
     }
+  }
+
+  private CompletableFuture<Void> revokeLater() {
+    return lease
+        .revoke()
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                log.info(
+                    "closed a session without revoking its lease; the lease will expire lease={}"
+                        + " reason={}",
+                    lease.id(),
+                    StoreException.describe(RequestFailures.asStoreException(failure)));
+              }
+            });
   }
 }

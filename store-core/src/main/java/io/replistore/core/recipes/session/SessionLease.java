@@ -1,11 +1,11 @@
 package io.replistore.core.recipes.session;
 
+import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.OverloadedException;
-import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.recipes.request.RequestFailures;
@@ -45,7 +45,7 @@ public final class SessionLease {
   /** The maximum number of acquisitions and claims per lease. */
   public static final int DEPENDENTS_MAX = 10_000;
 
-  private final AsyncLeases leases;
+  private final AsyncStore part;
   private final Ticker ticker;
   private final Executor own;
   private final LeaseId id;
@@ -80,13 +80,13 @@ public final class SessionLease {
    * @param onEnd called once, when it has ended
    */
   SessionLease(
-      AsyncLeases leases,
+      AsyncStore part,
       RecipeContext context,
       Lease granted,
       long sentNanos,
       Semaphore revocations,
       Consumer<SessionLease> onEnd) {
-    this.leases = leases;
+    this.part = part;
     this.ticker = context.ticker();
     this.own = context.own();
     this.id = granted.id();
@@ -166,7 +166,9 @@ public final class SessionLease {
     long sentNanos = ticker.nanos();
     renewIn(ttl.dividedBy(RENEWALS_PER_TTL));
     CompletableFuture<?> unused =
-        leases.keepAlive(id).whenComplete((lease, failure) -> onResponse(sentNanos, failure));
+        part.leases()
+            .keepAlive(id)
+            .whenComplete((lease, failure) -> onResponse(sentNanos, failure));
   }
 
   private void onResponse(long sentNanos, @Nullable Throwable failure) {
@@ -255,9 +257,9 @@ public final class SessionLease {
       }
     }
     if (why == LossReason.UNCONFIRMED && revocations.tryAcquire()) {
-      // The lease may still exist. Revoke it, so that others need not wait for it.
-      CompletableFuture<?> unused =
-          Futures.of(this::revoke).whenComplete((done, failure) -> revocations.release());
+      // The lease may still exist. Revoke it, so that others need not wait for it. A failure is
+      // expected here, because the renewals have failed too.
+      CompletableFuture<?> unused = revoke().whenComplete((done, failure) -> revocations.release());
     }
     loss.report();
   }
@@ -279,9 +281,8 @@ public final class SessionLease {
     }
   }
 
-  /** Revokes the lease. The future completes with the response and never fails. */
+  /** Releases its keys. If the future fails, they expire, because it is no longer renewed. */
   CompletableFuture<Void> revoke() {
-    // If it was not revoked, it expires, because it is no longer renewed.
-    return leases.revoke(id).handle((revoked, failure) -> null);
+    return new Revocation(part, id).send();
   }
 }

@@ -1,5 +1,6 @@
 package io.replistore.core.recipes.session;
 
+import io.replistore.api.AsyncStore;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.SessionOptions;
@@ -7,7 +8,6 @@ import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.error.UnavailableException;
-import io.replistore.api.lease.AsyncLeases;
 import io.replistore.api.lease.Lease;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.recipes.request.ReserveAccess;
@@ -40,6 +40,7 @@ public final class SessionRegistry implements AutoCloseable {
 
   private final ReplicatedStore store;
   private final RecipeContext context;
+  private final SessionOptions defaults;
   private final SessionGrants grants = new SessionGrants();
   private final Semaphore revocations = new Semaphore(REVOCATIONS_MAX);
   private final GracePeriod gracePeriod;
@@ -53,9 +54,21 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** The sessions of {@code store}, which is not accessed until one is needed. */
   public SessionRegistry(ReplicatedStore store, RecipeContext context) {
+    this(store, context, SessionOptions.DEFAULT.ttl());
+  }
+
+  /** The same with another TTL for the default session, and for sessions that set none. */
+  public SessionRegistry(ReplicatedStore store, RecipeContext context, Duration ttl) {
+    Duration longest = context.limits().leaseTtlMax();
+    this.defaults = new SessionOptions(ttl.compareTo(longest) < 0 ? ttl : longest);
     this.store = store;
     this.context = context;
     this.gracePeriod = new GracePeriod(store);
+  }
+
+  /** The options of the default session, and those that other sessions start from. */
+  public SessionOptions defaults() {
+    return defaults;
   }
 
   public RecipeContext context() {
@@ -108,14 +121,12 @@ public final class SessionRegistry implements AutoCloseable {
 
   private void grantShared(CompletableFuture<SessionLease> promise) {
     // Queue consumers need a session to drain a full store.
-    AsyncLeases leases = ReserveAccess.of(store).async().leases();
+    AsyncStore reserve = ReserveAccess.of(store).async();
     long sentNanos = context.ticker().nanos();
-    Duration longest = context.limits().leaseTtlMax();
-    Duration usual = SessionOptions.DEFAULT.ttl();
     CompletableFuture<?> unused =
         grants
-            .grant(leases, usual.compareTo(longest) < 0 ? usual : longest)
-            .thenApply(lease -> keep(leases, lease, sentNanos))
+            .grant(reserve.leases(), defaults.ttl())
+            .thenApply(lease -> keep(reserve, lease, sentNanos))
             .whenComplete(
                 (lease, failure) -> {
                   if (failure == null) {
@@ -131,7 +142,7 @@ public final class SessionRegistry implements AutoCloseable {
     long sentNanos = context.ticker().nanos();
     try {
       Lease granted = grants.grant(ReserveAccess.of(part).leases(), options.ttl()).join();
-      return new BoundSession(keep(part.async().leases(), granted, sentNanos), part, this);
+      return new BoundSession(keep(part.async(), granted, sentNanos), part, this);
     } catch (CompletionException e) {
       throw notOpened(e);
     }
@@ -139,16 +150,15 @@ public final class SessionRegistry implements AutoCloseable {
 
   /** Opens a dedicated session for {@code part} without blocking. */
   public CompletableFuture<BoundSession> openLater(ReplicatedStore part, SessionOptions options) {
-    AsyncLeases leases = part.async().leases();
     long sentNanos = context.ticker().nanos();
     return grants
-        .grant(leases, options.ttl())
+        .grant(part.async().leases(), options.ttl())
         .handle(
             (lease, failure) -> {
               if (failure != null) {
                 throw notOpened(failure);
               }
-              return new BoundSession(keep(leases, lease, sentNanos), part, this);
+              return new BoundSession(keep(part.async(), lease, sentNanos), part, this);
             });
   }
 
@@ -160,9 +170,9 @@ public final class SessionRegistry implements AutoCloseable {
         : cause;
   }
 
-  private SessionLease keep(AsyncLeases leases, Lease granted, long sentNanos) {
+  private SessionLease keep(AsyncStore part, Lease granted, long sentNanos) {
     SessionLease lease =
-        new SessionLease(leases, context, granted, sentNanos, revocations, kept::remove);
+        new SessionLease(part, context, granted, sentNanos, revocations, kept::remove);
     kept.add(lease);
     lease.start();
     if (closed) {
@@ -181,17 +191,8 @@ public final class SessionRegistry implements AutoCloseable {
             .filter(lease -> lease.end(LossReason.STORE_CLOSED))
             .map(SessionLease::revoke)
             .toList();
-    if (!revoked.isEmpty()) {
-      await(CompletableFuture.allOf(revoked.toArray(CompletableFuture<?>[]::new)));
-    }
-  }
-
-  private void await(CompletableFuture<Void> revoked) {
-    try {
-      revoked.get(gracePeriod.next().toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
+    var all = CompletableFuture.allOf(revoked.toArray(CompletableFuture<?>[]::new));
+    if (!revoked.isEmpty() && !GracePeriod.await(all, gracePeriod.next())) {
       log.info("closed sessions without revoking their leases; the leases will expire");
     }
   }
@@ -219,6 +220,19 @@ public final class SessionRegistry implements AutoCloseable {
     public Duration next() {
       isFutile = isFutile && store.cluster().leader().isEmpty();
       return isFutile ? SHORTEST : LONGEST;
+    }
+
+    /** Waits for {@code release}, and returns whether it succeeded in time. */
+    static boolean await(CompletableFuture<Void> release, Duration timeout) {
+      try {
+        release.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        return true;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      } catch (ExecutionException | TimeoutException e) {
+        return false;
+      }
     }
 
     /** A request timed out. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.NoLeaderException;
 import io.replistore.api.error.OverloadedException;
@@ -20,6 +21,9 @@ import io.replistore.api.watch.WatchSignal;
 import io.replistore.api.watch.Watches;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.TestContexts;
+import io.replistore.core.recipes.ephemeral.AttemptQueue;
+import io.replistore.core.recipes.ephemeral.EphemeralContext;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -89,13 +93,12 @@ class RegisterLaterTest {
   }
 
   private ServiceRegistry registry(ReplicatedStore seen) {
-    RegistryContext context =
-        new RegistryContext(
+    EphemeralContext context =
+        new EphemeralContext(
             options -> openSession(seen, options.ttl()),
             new AttemptQueue(Runnable::run),
-            Runnable::run,
-            Runnable::run,
-            clock);
+            TestContexts.of(Runnable::run, clock),
+            SessionOptions.DEFAULT.ttl());
     return new StoreServiceRegistry(seen, DIRECTORY, context);
   }
 

@@ -20,6 +20,7 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.ephemeral.AttemptQueue;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.Method;

@@ -2,6 +2,7 @@ package io.replistore.core.recipes.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.replistore.api.AsyncStore;
 import io.replistore.api.Header;
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
@@ -18,6 +19,7 @@ import io.replistore.api.lease.LeaseRevoked;
 import io.replistore.api.lease.LeaseStatus;
 import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.time.ManualTicker;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +45,14 @@ class SessionLeaseTest {
 
   private SessionLease grantedAtZero() {
     RecipeContext context = TestContexts.of(Runnable::run, clock);
-    return new SessionLease(new SlowLeases(), context, GRANTED, 0, revocations, ended::add);
+    AsyncLeases leases = new SlowLeases();
+    AsyncStore store =
+        (AsyncStore)
+            Proxy.newProxyInstance(
+                AsyncStore.class.getClassLoader(),
+                new Class<?>[] {AsyncStore.class},
+                (proxy, method, args) -> leases);
+    return new SessionLease(store, context, GRANTED, 0, revocations, ended::add);
   }
 
   @BeforeEach

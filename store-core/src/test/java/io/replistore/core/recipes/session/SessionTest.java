@@ -3,15 +3,18 @@ package io.replistore.core.recipes.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Subscription;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.InvalidDurationException;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.PausableTicker;
 import io.replistore.core.recipes.TestContexts;
@@ -64,6 +67,35 @@ class SessionTest {
             o -> o.ticker(clock).limits(o.limits().toBuilder().leaseTtlMax(longest).build()))) {
       strict.coordination().lock("l").lock(TTL).close();
       assertThat(strict.leases().list().leases()).hasSize(1);
+    }
+  }
+
+  @Test
+  void sessionTtl_appliesToTheDefaultSessionAndToSessionsThatSetNone() {
+    Duration ttl = Duration.ofSeconds(3);
+    try (ReplicatedStore fast = InMemoryStore.create(o -> o.sessionTtl(ttl).ticker(clock))) {
+      Coordination recipes = fast.namespace("/p/").coordination();
+      recipes.lock("l").lock(TTL);
+      fast.leases().revoke(fast.leases().list().leases().get(0));
+      clock.advance(ttl);
+      recipes.lock("l").lock(TTL); // with the next default session
+      recipes.openSession();
+      recipes.registry("r").register(ServiceInstance.of("s", "here"));
+      recipes.ephemeralKey("k", "v");
+
+      assertThat(fast.leases().list().leases())
+          .map(lease -> fast.leases().timeToLive(lease).granted())
+          .containsExactly(ttl, ttl, ttl, ttl);
+      assertThat(open(recipes).ttl()).isEqualTo(TTL);
+    }
+  }
+
+  @Test
+  void sessionTtl_outsideTheLeaseLimits_isRejected() {
+    for (Duration ttl : List.of(Duration.ZERO, Duration.ofSeconds(-1), Duration.ofDays(200_000))) {
+      assertThatThrownBy(() -> InMemoryStore.create(o -> o.sessionTtl(ttl)))
+          .isInstanceOf(InvalidConfigException.class)
+          .hasMessageContainingAll("sessionTtl", ttl.toString(), "PT0.001S");
     }
   }
 
@@ -225,6 +257,56 @@ class SessionTest {
     assertThat(store.kv().get("outside").exists()).isTrue();
     clock.advance(TTL);
     assertThat(store.kv().get("outside").exists()).isFalse();
+  }
+
+  @Test
+  void namespace_leaseHasAKeyOutside_closeReleasesEverythingInside() {
+    ReplicatedStore part = store.namespace("/p/");
+    Session session = open(part.coordination());
+    session.lock("l").lock(TTL);
+    for (int i = 0; i < 300; i++) {
+      part.kv().put("k" + i, "1", o -> o.lease(session.lease()));
+    }
+    store.namespace("/q/").kv().put("k", "1", o -> o.lease(session.lease()));
+
+    session.close();
+
+    assertThat(store.leases().timeToLive(session.lease()).keys())
+        .containsExactly(Bytes.utf8("/q/k"));
+    assertThat(part.coordination().lock("l").tryLock()).isPresent();
+  }
+
+  @Test
+  void namespace_leaseHasAKeyOutside_storeCloseReleasesEverythingInside() {
+    SessionRegistry sessions = new SessionRegistry(store, TestContexts.of(Runnable::run, process));
+    Session session = open(new Recipes(sessions).over(store.namespace("/p/")));
+    session.lock("l").lock(TTL);
+    store.kv().put("outside", "1", o -> o.lease(session.lease()));
+
+    sessions.close();
+
+    assertThat(store.leases().timeToLive(session.lease()).keys())
+        .containsExactly(Bytes.utf8("outside"));
+  }
+
+  @Test
+  void namespace_leaseHasAKeyOutside_lossReleasesEverythingInside() {
+    Session session =
+        open(
+            new Recipes(new SessionRegistry(store, TestContexts.of(Runnable::run, process)))
+                .over(store.namespace("/p/")));
+    session.lock("l").lock(TTL);
+    store.kv().put("outside", "1", o -> o.lease(session.lease()));
+    process.pause();
+    clock.advance(TTL.dividedBy(2));
+    store.leases().keepAlive(session.lease()); // like a renewal whose response was lost
+    clock.advance(TTL.dividedBy(2));
+
+    process.wakeUp();
+
+    assertThat(losses).containsExactly(LossReason.UNCONFIRMED);
+    assertThat(store.leases().timeToLive(session.lease()).keys())
+        .containsExactly(Bytes.utf8("outside"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.replistore.examples.guide;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
@@ -18,6 +19,7 @@ public final class LeasesGuide {
       expire(store, clock);
       renew(store, clock);
       session(store, clock);
+      ephemeral(store);
     }
   }
 
@@ -49,5 +51,15 @@ public final class LeasesGuide {
       clock.advance(Duration.ofMinutes(1));
       System.out.println(store.kv().get("/workers/b").exists()); // true
     } // revokes the lease, which deletes the key
+  }
+
+  private static void ephemeral(ReplicatedStore store) {
+    try (EphemeralKey node = store.coordination().ephemeralKey("/workers/c", "idle")) {
+      node.addListener(state -> System.out.println("worker c is " + state));
+      node.update("busy");
+
+      store.leases().revoke(store.kv().get("/workers/c").find().orElseThrow().lease());
+      System.out.println(store.kv().get("/workers/c").utf8()); // busy: the key has returned
+    } // deletes the key
   }
 }

@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Session;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.coordination.SessionRecipes;
 import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
@@ -69,10 +70,12 @@ abstract class RecipeWorkload {
   final void run() {
     boolean sendsSnapshots = oneIn(2);
     boolean compacts = oneIn(2);
+    Duration sessionTtl = oneIn(2) ? TTL : SessionOptions.DEFAULT.ttl();
     SimulatedCluster cluster =
         simulation.cluster(
             o ->
                 o.config(config -> sendsSnapshots ? config.snapshotEntries(30) : config)
+                    .config(config -> config.sessionTtl(sessionTtl))
                     .application(
                         store -> {
                           start(store);

@@ -26,6 +26,11 @@ class RecipesCampaignTest {
   }
 
   @Test
+  void ephemeralKeys(Simulation simulation) {
+    new EphemeralWorkload(simulation).run();
+  }
+
+  @Test
   void numbersTopicsAndViews(Simulation simulation) {
     switch (Math.floorMod(simulation.seed(), 3)) {
       case 0 -> new NumberWorkload(simulation).run();

@@ -1,4 +1,4 @@
-package io.replistore.core.recipes.registry;
+package io.replistore.core.recipes.ephemeral;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,9 +8,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.error.LimitExceededException;
 import io.replistore.api.registry.RegistrationOptions;
-import io.replistore.api.registry.ServiceInstance;
 import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.threads.StarvedExecutor;
 import io.replistore.core.time.ManualTicker;
 import java.lang.reflect.Method;
@@ -27,19 +27,18 @@ import org.junit.jupiter.api.Test;
 /** A key that is reconciled, without the watcher that would see others come. */
 class ReconcilerTest implements Reconciler.Listener {
   private static final Bytes KEY = Bytes.utf8("/r/s/i");
-  private static final ServiceInstance INSTANCE = ServiceInstance.of("s", "here").id("i");
+  private static final Bytes VALUE = Bytes.utf8("here");
 
   private final ManualTicker ticker = new ManualTicker();
   private final ReplicatedStore store = InMemoryStore.create(o -> o.ticker(ticker));
   private final Session session = store.coordination().openSession();
   private final StarvedExecutor executor = new StarvedExecutor();
-  private final RegistryContext context =
-      new RegistryContext(
+  private final EphemeralContext context =
+      new EphemeralContext(
           o -> CompletableFuture.completedFuture(store.coordination().openSession(p -> o)),
           new AttemptQueue(executor),
-          executor,
-          executor,
-          ticker);
+          TestContexts.of(executor, ticker),
+          session.ttl());
 
   /** What happens before the next calls of the store, by their names. */
   private final Map<String, Runnable> before = new HashMap<>();
@@ -54,13 +53,7 @@ class ReconcilerTest implements Reconciler.Listener {
                   : Proxies.call(store, method, args));
   private final Reconciler reconciler =
       new Reconciler(
-          seen,
-          context,
-          KEY,
-          this,
-          () -> INSTANCE,
-          RegistrationOptions.DEFAULT,
-          Optional.of(session));
+          seen, context, KEY, this, () -> VALUE, RegistrationOptions.DEFAULT, Optional.of(session));
   private final List<String> reported = new ArrayList<>();
 
   @AfterEach
@@ -77,7 +70,7 @@ class ReconcilerTest implements Reconciler.Listener {
   }
 
   private void put(Session by) {
-    store.kv().put(KEY, InstanceCodec.encode(INSTANCE), o -> o.lease(by.lease()));
+    store.kv().put(KEY, VALUE, o -> o.lease(by.lease()));
   }
 
   @Override

@@ -1,10 +1,10 @@
-package io.replistore.core.recipes.registry;
+package io.replistore.core.recipes.ephemeral;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Revision;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
-import io.replistore.api.registry.ServiceInstance;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The known state of a registration's key, and of the sessions it was put with. It calls nothing
- * that takes a lock, so it can be used with any lock held.
+ * The known state of an ephemeral key, and of the sessions it was put with. It calls nothing that
+ * takes a lock, so it can be used with any lock held.
  */
-final class RegistrationState {
+final class KeyState {
   /**
    * How many leases of earlier sessions are remembered. The key can only be on one of the last two.
    */
@@ -26,12 +26,13 @@ final class RegistrationState {
   private @Nullable Session session; // null before the first one is open
   private @Nullable Content put; // as far as is known
   private Revision putAt = Revision.ZERO; // the revision of the last put
+  private @Nullable KeyValue watched; // the newest put on an own lease, until it is compared
   private boolean takesOver; // overwrites any existing key, until its first successful put
   private long losses;
   private boolean running;
   private boolean ended;
 
-  record Content(LeaseId lease, ServiceInstance instance) {}
+  record Content(LeaseId lease, Bytes value) {}
 
   /**
    * The content that the key should have.
@@ -45,10 +46,10 @@ final class RegistrationState {
   /**
    * The initial state, in which the key is not known to be written.
    *
-   * @param takesOver whether to take over a key written by another registration
+   * @param takesOver whether to take over a key written by another owner
    * @param session the first session, if one is open
    */
-  RegistrationState(boolean takesOver, Optional<Session> session) {
+  KeyState(boolean takesOver, Optional<Session> session) {
     this.takesOver = takesOver;
     this.session = session.orElse(null);
     session.ifPresent(opened -> own.add(opened.lease()));
@@ -59,12 +60,12 @@ final class RegistrationState {
     return Optional.ofNullable(session);
   }
 
-  /** Whether {@code entry} was put for another registration, and not replaced by this one since. */
+  /** Whether {@code entry} was put for another owner, and not replaced by this one since. */
   synchronized boolean isForeign(KeyValue entry) {
     return !isOwn(entry.lease()) && entry.modRevision().isAfter(putAt);
   }
 
-  /** Whether a key on {@code lease} was put for this registration. */
+  /** Whether a key on {@code lease} was put for this owner. */
   synchronized boolean isOwn(LeaseId lease) {
     return own.contains(lease);
   }
@@ -79,9 +80,19 @@ final class RegistrationState {
     return !running && put != null;
   }
 
-  /** The key was put for this registration, perhaps by a request whose response was lost. */
-  synchronized void onPut(KeyValue entry) {
-    takesOver &= !isOwn(entry.lease());
+  /**
+   * The watcher has seen a put that is not foreign. It may come from a request whose response was
+   * lost, or from a client that kept the lease.
+   *
+   * @return whether the key may need another put
+   */
+  synchronized boolean onPut(KeyValue entry) {
+    if (!isOwn(entry.lease())) {
+      return false;
+    }
+    takesOver = false;
+    watched = entry;
+    return entry.modRevision().isAfter(putAt);
   }
 
   synchronized boolean takesOver() {
@@ -116,7 +127,11 @@ final class RegistrationState {
    * The desired state. If it is already reached, this ends the run. {@code wanted} is read under
    * the lock, so a later change to it starts another run.
    */
-  synchronized Desired desired(Supplier<ServiceInstance> wanted) {
+  synchronized Desired desired(Supplier<Bytes> wanted) {
+    if (watched != null && watched.modRevision().isAfter(putAt) && put != null) {
+      put = new Content(watched.lease(), watched.value());
+    }
+    watched = null;
     LeaseId lease = session == null ? LeaseId.NONE : session.lease();
     Content next = new Content(lease, wanted.get());
     running = !ended && !next.equals(put);
@@ -134,7 +149,7 @@ final class RegistrationState {
     takesOver = false;
   }
 
-  /** Uses {@code opened} from here on; false if the registration has ended. */
+  /** Uses {@code opened} from here on; false if the key has ended. */
   synchronized boolean adopt(Session opened) {
     if (ended) {
       return false;

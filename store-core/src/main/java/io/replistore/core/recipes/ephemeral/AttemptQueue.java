@@ -1,4 +1,4 @@
-package io.replistore.core.recipes.registry;
+package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.core.threads.CoalescingTask;
 import io.replistore.core.util.Futures;
@@ -12,18 +12,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits how many registrations of a store are being written at a time; the others wait in FIFO
+ * Limits how many ephemeral keys of a store are being written at a time; the others wait in FIFO
  * order. After a pause or a partition all of them need a new session at once. Sent together, most
  * of their requests would time out in a queue, be executed anyway, and be sent again.
  */
 public final class AttemptQueue {
   private static final Logger log = LoggerFactory.getLogger(AttemptQueue.class);
 
-  static final int RUNNING_MAX = 256;
+  public static final int RUNNING_MAX = 256;
 
   private final CoalescingTask starter;
 
-  // Both guarded by this. A registration has at most one attempt, which bounds the queue.
+  // Both guarded by this. A key has at most one attempt, which bounds the queue.
   private final Queue<Supplier<CompletableFuture<Void>>> waiting = new ArrayDeque<>();
   private int running;
 
@@ -61,7 +61,7 @@ public final class AttemptQueue {
       starter.signal();
     }
     if (failure != null) {
-      log.error("an attempt to register an instance failed unexpectedly", Futures.cause(failure));
+      log.error("an attempt to put an ephemeral key failed unexpectedly", Futures.cause(failure));
     }
   }
 

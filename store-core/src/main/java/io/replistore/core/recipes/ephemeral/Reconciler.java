@@ -1,4 +1,4 @@
-package io.replistore.core.recipes.registry;
+package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
@@ -9,15 +9,16 @@ import io.replistore.api.coordination.LossReason;
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.api.registry.RegistrationOptions;
-import io.replistore.api.registry.ServiceInstance;
-import io.replistore.core.recipes.registry.RegistrationState.Content;
-import io.replistore.core.recipes.registry.RegistrationState.Desired;
+import io.replistore.core.recipes.ephemeral.KeyState.Content;
+import io.replistore.core.recipes.ephemeral.KeyState.Desired;
 import io.replistore.core.recipes.request.RequestFailures;
 import io.replistore.core.threads.NeverBlocks;
 import io.replistore.core.time.Backoff;
@@ -28,6 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes sure that a key always has the wanted content, on the lease of a session that is alive:
@@ -44,17 +47,19 @@ import org.jspecify.annotations.Nullable;
  * failure are one attempt, which waits for its turn in the {@link AttemptQueue}.
  */
 final class Reconciler {
+  private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
   private static final CompletableFuture<Void> FINISHED = CompletableFuture.completedFuture(null);
 
   private final ReplicatedStore store;
-  private final RegistryContext context;
+  private final EphemeralContext context;
   private final Bytes key;
   private final SessionOptions options;
   private final Listener listener;
-  private final Supplier<ServiceInstance> wanted;
-  private final RegistrationState state;
+  private final Supplier<Bytes> wanted;
+  private final KeyState state;
   private final Backoff delay = new Backoff();
   private volatile Ticker.@Nullable Timer retry;
+  private volatile boolean hasWarned; // since the last success
 
   /** Notified when the state of the key changes. Called on any thread of the store. */
   interface Listener {
@@ -64,7 +69,7 @@ final class Reconciler {
     /** The session is lost; it is being replaced. */
     void onLost();
 
-    /** Another registration owns the key. */
+    /** Another client owns the key. */
     void onTaken();
 
     /** The store was closed or has failed. */
@@ -74,15 +79,15 @@ final class Reconciler {
   /**
    * Creates a reconciler for a key that is not known to be written.
    *
-   * @param options the session TTL, and whether to take over a key written by another registration
+   * @param options the session TTL, and whether to take over a key written by another client
    * @param session the first session, if one is open
    */
   Reconciler(
       ReplicatedStore store,
-      RegistryContext context,
+      EphemeralContext context,
       Bytes key,
       Listener listener,
-      Supplier<ServiceInstance> wanted,
+      Supplier<Bytes> wanted,
       RegistrationOptions options,
       Optional<Session> session) {
     this.store = store;
@@ -91,10 +96,10 @@ final class Reconciler {
     this.listener = listener;
     this.options = new SessionOptions(options.ttl());
     this.wanted = wanted;
-    this.state = new RegistrationState(options.replaces(), session);
+    this.state = new KeyState(options.replaces(), session);
   }
 
-  RegistrationState state() {
+  KeyState state() {
     return state;
   }
 
@@ -157,6 +162,7 @@ final class Reconciler {
     Desired desired = state.desired(wanted);
     if (!desired.isNeeded()) {
       delay.reset();
+      hasWarned = false;
       listener.onRegistered();
       return FINISHED;
     }
@@ -184,7 +190,19 @@ final class Reconciler {
     } else if (cause instanceof LeaseNotFoundException) {
       replaceSession();
     } else {
+      warnIfRejected(cause);
       attemptLater();
+    }
+  }
+
+  /** A rejection, unlike an outage or an overload, usually lasts until an operator acts. */
+  private void warnIfRejected(Throwable cause) {
+    if (!hasWarned && (cause instanceof NoSpaceException || !RequestFailures.mayPass(cause))) {
+      hasWarned = true;
+      log.warn(
+          "the store rejected an ephemeral key; will retry key={} reason={}",
+          key,
+          StoreException.describe(RequestFailures.asStoreException(cause)));
     }
   }
 
@@ -225,7 +243,7 @@ final class Reconciler {
 
   private CompletableFuture<Void> put(Desired desired, Optional<KeyValue> there) {
     if (state.isEnded()) {
-      return FINISHED; // another registration may have the key by now
+      return FINISHED; // another client may have the key by now
     }
     boolean isForeign = there.isPresent() && !state.isOwn(there.get().lease());
     if (isForeign && !state.takesOver()) {
@@ -233,7 +251,7 @@ final class Reconciler {
       return FINISHED;
     }
     LeaseId lease = desired.content().lease();
-    Bytes value = InstanceCodec.encode(desired.content().instance());
+    Bytes value = desired.content().value();
     if (there.filter(e -> e.lease().equals(lease) && e.value().equals(value)).isPresent()) {
       return confirm(desired, there.get().modRevision());
     }

@@ -1,31 +1,33 @@
-package io.replistore.core.recipes.registry;
+package io.replistore.core.recipes.ephemeral;
 
 import io.replistore.api.coordination.Session;
 import io.replistore.api.coordination.SessionOptions;
+import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * What the registry needs besides a store.
+ * What ephemeral keys need besides a store.
  *
  * @param sessions opens a session without blocking
- * @param attempts shared by all registries of the store
- * @param listeners calls listeners of the application
- * @param own runs the library's own tasks, which may block on a request
- * @param ticker schedules retries
+ * @param attempts shared by all ephemeral keys of the store
+ * @param ttl the TTL of keys that set none
  */
-public record RegistryContext(
+public record EphemeralContext(
     Function<SessionOptions, CompletableFuture<Session>> sessions,
     AttemptQueue attempts,
-    Executor listeners,
-    Executor own,
-    Ticker ticker) {
+    RecipeContext recipes,
+    Duration ttl) {
+
+  Ticker ticker() {
+    return recipes.ticker();
+  }
 
   /** Runs {@code task} on a thread that may block. The task is dropped if the store is closing. */
   void callLater(Runnable task) {
-    Tasks.executeOrRetry(own, ticker, task, () -> {});
+    Tasks.executeOrRetry(recipes.own(), ticker(), task, () -> {});
   }
 }

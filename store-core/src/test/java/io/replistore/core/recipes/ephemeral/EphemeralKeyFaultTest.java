@@ -1,0 +1,148 @@
+package io.replistore.core.recipes.ephemeral;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.EphemeralKey;
+import io.replistore.api.error.NoSpaceException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.api.registry.Registration.State;
+import io.replistore.core.InMemoryStore;
+import io.replistore.core.recipes.FaultyStore.Fault;
+import io.replistore.core.recipes.Process;
+import io.replistore.core.recipes.Proxies;
+import io.replistore.core.time.ManualTicker;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Ephemeral keys without a leader, with unknown outcomes, and in a full store. */
+class EphemeralKeyFaultTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  private final ManualTicker clock = new ManualTicker();
+  private final ReplicatedStore store =
+      InMemoryStore.create(
+          o -> o.ticker(clock).limits(o.limits().toBuilder().quotaBytes(100_000).build()));
+  private final Process process = new Process(store, clock);
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  @Test
+  void startWithoutALeader_retrying_putsTheLatestValueLater() {
+    process.network.setUnreachable(true);
+    EphemeralKey key = process.recipes().ephemeralKey("k", "first", o -> o.retrying());
+    List<State> states = new ArrayList<>();
+    key.addListener(states::add);
+    key.update("second");
+    clock.advance(LONG);
+    assertThat(store.kv().get("k").exists()).isFalse();
+
+    process.network.heal();
+    clock.advance(LONG);
+
+    assertThat(store.kv().get("k").utf8()).isEqualTo("second");
+    assertThat(states).containsExactly(State.REJOINING, State.REGISTERED);
+  }
+
+  @Test
+  void claimedByAnotherProcessWhileItWasGone_isNotTakenBack() {
+    EphemeralKey key = process.recipes().ephemeralKey("k", "first", o -> o.replacing());
+    process.network.setUnreachable(true);
+    store.leases().revoke(store.leases().list().leases().get(0));
+    store.coordination().ephemeralKey("k", "second");
+
+    process.network.heal();
+    clock.advance(LONG);
+
+    assertThat(key.state()).isEqualTo(State.REPLACED);
+    assertThat(store.kv().get("k").utf8()).isEqualTo("second");
+  }
+
+  @Test
+  void supersededUpdate_appliedLate_isCorrected() {
+    EphemeralKey key = process.recipes().ephemeralKey("k", "idle");
+    process.network.next(Fault.EXECUTED_LATE);
+    key.update("busy");
+    key.update("idle");
+    clock.advance(LONG);
+
+    process.network.executeLate();
+
+    assertThat(store.kv().get("k").utf8()).isEqualTo("idle");
+  }
+
+  @Test
+  void supersededUpdate_whoseResponseWasLost_isCorrected() {
+    EphemeralKey key = process.recipes().ephemeralKey("k", "idle");
+    process.network.next(Fault.RESPONSE_LOST);
+    key.update("busy");
+    key.update("idle");
+
+    clock.advance(LONG);
+
+    assertThat(store.kv().get("k").utf8()).isEqualTo("idle");
+  }
+
+  @Test
+  void fullStore_rejectsNewKeys_andLostKeysReturnWhenThereIsSpace() {
+    String value = "v".repeat(30_000);
+    EphemeralKey key = store.coordination().ephemeralKey("k", "small");
+    store.kv().put("filler", "x".repeat(90_000));
+    assertThatThrownBy(() -> store.coordination().ephemeralKey("other", value))
+        .isInstanceOf(NoSpaceException.class);
+    assertThat(store.leases().list().leases()).hasSize(1);
+    key.update(value);
+    assertThat(store.kv().get("k").utf8()).isEqualTo("small");
+    store.leases().revoke(store.leases().list().leases().get(0));
+    clock.advance(LONG);
+    assertThat(key.state()).isEqualTo(State.REJOINING);
+
+    store.kv().delete("filler");
+    store.kv().compact(store.kv().put("next", "").revision());
+    clock.advance(LONG);
+
+    assertThat(key.state()).isEqualTo(State.REGISTERED);
+    assertThat(store.kv().get("k").utf8()).isEqualTo(value);
+  }
+
+  @Test
+  void leaseExpiresBeforeTheFirstPut_isAnOutage() {
+    AtomicBoolean expires = new AtomicBoolean(true);
+    ReplicatedStore slow =
+        Proxies.of(
+            ReplicatedStore.class,
+            store,
+            (method, args) -> {
+              if (method.getName().equals("txn") && expires.getAndSet(false)) {
+                store.leases().list().leases().forEach(store.leases()::revoke);
+              }
+              return Proxies.call(store, method, args);
+            });
+    assertThatThrownBy(() -> process.recipesOver(slow).ephemeralKey("k", "up"))
+        .isInstanceOf(UnavailableException.class);
+
+    expires.set(true);
+    EphemeralKey key = process.recipesOver(slow).ephemeralKey("k", "up", o -> o.retrying());
+    clock.advance(LONG);
+
+    assertThat(key.state()).isEqualTo(State.REGISTERED);
+    assertThat(store.kv().get("k").utf8()).isEqualTo("up");
+  }
+
+  @Test
+  void closedStore_endsTheKey() {
+    EphemeralKey key = store.coordination().ephemeralKey("k", "up");
+
+    store.close();
+
+    assertThat(key.state()).isEqualTo(State.CLOSED);
+  }
+}
