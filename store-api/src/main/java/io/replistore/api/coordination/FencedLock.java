@@ -11,6 +11,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A distributed lock for all members and threads that use the store. At each revision of the store
@@ -69,4 +70,28 @@ public interface FencedLock {
    * has changed. Blocks for one write, and throws the same exceptions as {@link #lock}.
    */
   Optional<HeldLock> tryLock();
+
+  /**
+   * Like {@link #lock}, but no thread waits. Threads and failures are as described in {@link
+   * io.replistore.api.AsyncStore}.
+   *
+   * <p>Cancelling the returned future leaves the queue, and releases the lock if it was just
+   * acquired. So does completing it in any other way, such as {@code orTimeout}. If {@code cancel}
+   * returns false, the future may already contain a lock, which the caller must close. Cancelling a
+   * dependent stage has no effect on the request.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<HeldLock> lockAsync(Duration timeout) {
+    throw new UnsupportedOperationException("this lock has no asynchronous API");
+  }
+
+  /**
+   * Like {@link #tryLock}, without blocking; see {@link #lockAsync}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<Optional<HeldLock>> tryLockAsync() {
+    throw new UnsupportedOperationException("this lock has no asynchronous API");
+  }
 }

@@ -4,6 +4,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A distributed semaphore: a fixed number of permits for all members and threads that use the
@@ -61,4 +62,41 @@ public interface FencedSemaphore {
    * same exceptions as {@link #acquire(int, Duration)}.
    */
   Optional<HeldPermits> tryAcquire(int permits);
+
+  /**
+   * Waits for one permit; see {@link #acquireAsync(int, Duration)}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<HeldPermits> acquireAsync(Duration timeout) {
+    return acquireAsync(1, timeout);
+  }
+
+  /**
+   * Like {@link #acquire(int, Duration)}, but no thread waits. Cancellation works as for {@link
+   * FencedLock#lockAsync}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<HeldPermits> acquireAsync(int permits, Duration timeout) {
+    throw new UnsupportedOperationException("this semaphore has no asynchronous API");
+  }
+
+  /**
+   * Tries to acquire one permit; see {@link #tryAcquireAsync(int)}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync() {
+    return tryAcquireAsync(1);
+  }
+
+  /**
+   * Like {@link #tryAcquire(int)}, without blocking; see {@link FencedLock#lockAsync}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int permits) {
+    throw new UnsupportedOperationException("this semaphore has no asynchronous API");
+  }
 }

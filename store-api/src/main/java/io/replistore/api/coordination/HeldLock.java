@@ -1,5 +1,7 @@
 package io.replistore.api.coordination;
 
+import java.util.concurrent.CompletableFuture;
+
 /**
  * A lock that is held until this object is closed, or until it is lost with its session. It belongs
  * to this object, not to a thread. See {@link Fenced} for its guarantees and their limits.
@@ -22,4 +24,14 @@ public interface HeldLock extends Fenced, AutoCloseable {
    */
   @Override
   void close();
+
+  /**
+   * Like {@link #close}, without blocking. The future completes when {@code close} would return,
+   * and never fails. Cancelling it does not stop the release.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<Void> closeAsync() {
+    throw new UnsupportedOperationException("this lock has no asynchronous API");
+  }
 }

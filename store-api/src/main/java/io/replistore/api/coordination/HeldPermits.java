@@ -1,5 +1,7 @@
 package io.replistore.api.coordination;
 
+import java.util.concurrent.CompletableFuture;
+
 /**
  * Permits of a semaphore that are held until this object is closed, or until they are lost with
  * their session.
@@ -18,4 +20,13 @@ public interface HeldPermits extends Fenced, AutoCloseable {
   /** Releases all the permits; the contract of {@link HeldLock#close} applies. */
   @Override
   void close();
+
+  /**
+   * Releases all the permits; the contract of {@link HeldLock#closeAsync} applies.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<Void> closeAsync() {
+    throw new UnsupportedOperationException("this semaphore has no asynchronous API");
+  }
 }

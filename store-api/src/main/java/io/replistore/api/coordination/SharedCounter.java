@@ -6,6 +6,7 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.NotPermittedException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -15,6 +16,11 @@ import java.util.function.LongUnaryOperator;
  * compare-and-swap. On a conflict it retries after a random backoff of up to about 20 ms. So the
  * updates of one counter are serialized, and each takes a round trip through the cluster. To create
  * unique IDs, {@link Sequence} is faster.
+ *
+ * <p><b>Additions are combined.</b> The concurrent additions of one process share a write, so their
+ * throughput grows with their number. Each caller gets the value after its own addition, with the
+ * revision of the shared write. Prefer {@link #addAndGet} to {@link #updateAndGet}, which is not
+ * combined.
  *
  * <p><b>At most once.</b> An update is never applied twice. If the response is lost, the call
  * searches the history of the key to find out whether its update was applied. It throws {@link
@@ -26,7 +32,8 @@ import java.util.function.LongUnaryOperator;
  * attempt. They throw {@link UnavailableException} if the store could not be reached and nothing
  * has changed, {@link StoreClosedException} if it is closed, {@link InvalidArgumentException} if
  * the key holds a value that is not a counter, and {@link NotPermittedException} if they would
- * write through a read-only view.
+ * write through a read-only view. The asynchronous methods complete their futures as described in
+ * {@link io.replistore.api.AsyncStore}.
  *
  * <p><b>Keys.</b> {@code /coordination/counter/NAME/value} holds the number as text, followed by a
  * space and a unique ID of the last update. To start at a number other than zero, put it there as
@@ -48,6 +55,8 @@ public interface SharedCounter {
    * @throws ArithmeticException if the result is outside of the range of {@code long}; nothing has
    *     changed
    * @throws ContendedException if every attempt conflicted; nothing has changed
+   * @throws io.replistore.api.error.OverloadedException if 50,000 additions of this process wait
+   *     for this counter; nothing has changed
    * @throws IndeterminateException if it is not known whether it was added
    */
   default CounterValue addAndGet(long delta) {
@@ -93,4 +102,59 @@ public interface SharedCounter {
    * @throws IndeterminateException if it is not known whether it was set
    */
   CounterSwap compareAndSet(CounterValue expected, long update);
+
+  /**
+   * Like {@link #get}, without blocking.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<CounterValue> getAsync() {
+    throw new UnsupportedOperationException("this counter has no asynchronous API");
+  }
+
+  /**
+   * Like {@link #addAndGet}, without blocking. Cancelling the future does not withdraw the
+   * addition.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<CounterValue> addAndGetAsync(long delta) {
+    throw new UnsupportedOperationException("this counter has no asynchronous API");
+  }
+
+  /**
+   * Adds one; see {@link #addAndGetAsync}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<CounterValue> incrementAndGetAsync() {
+    return addAndGetAsync(1);
+  }
+
+  /**
+   * Subtracts one; see {@link #addAndGetAsync}.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<CounterValue> decrementAndGetAsync() {
+    return addAndGetAsync(-1);
+  }
+
+  /**
+   * Like {@link #compareAndSet(long, long)}, without blocking.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<CounterSwap> compareAndSetAsync(long expected, long update) {
+    throw new UnsupportedOperationException("this counter has no asynchronous API");
+  }
+
+  /**
+   * Like {@link #compareAndSet(CounterValue, long)}, without blocking.
+   *
+   * @since 0.4.0
+   */
+  default CompletableFuture<CounterSwap> compareAndSetAsync(CounterValue expected, long update) {
+    throw new UnsupportedOperationException("this counter has no asynchronous API");
+  }
 }

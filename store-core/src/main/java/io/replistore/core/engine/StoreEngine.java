@@ -41,6 +41,7 @@ import io.replistore.core.members.ClusterVersion;
 import io.replistore.core.recipes.config.RejectedConfigs;
 import io.replistore.core.recipes.coordination.InternalAccess;
 import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.ReserveAccess;
 import io.replistore.core.recipes.scope.ScopedStore;
 import io.replistore.core.recipes.session.RecipeContext;
@@ -155,6 +156,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
             new RecipeContext(
                 state.threads()::callListener,
                 state.threads()::dispatch,
+                new AsyncCalls(
+                    callbacks, callbacks::admit, state.threads().dispatcher().isInline()),
                 state.ticker(),
                 state.limits(),
                 state.ages(),

@@ -32,4 +32,9 @@ final class CallerRunsDispatcher implements Dispatcher {
       draining.remove();
     }
   }
+
+  @Override
+  public boolean isInline() {
+    return true;
+  }
 }

@@ -33,4 +33,9 @@ public interface Dispatcher extends Executor {
       }
     };
   }
+
+  /** Whether tasks run on the threads that submit them, and so not while such a thread waits. */
+  default boolean isInline() {
+    return false;
+  }
 }

@@ -2,6 +2,7 @@ package io.replistore.core.recipes;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
@@ -18,6 +19,13 @@ public final class TestContexts {
   public static RecipeContext of(Executor listeners, Executor own, Ticker ticker) {
     RevisionAges ages = new RevisionAges(ticker, () -> {});
     return new RecipeContext(
-        listeners, own, ticker, StoreLimits.DEFAULT, ages, MemoryBudget.onHeap(), () -> 0);
+        listeners,
+        own,
+        new AsyncCalls(listeners, () -> {}, true),
+        ticker,
+        StoreLimits.DEFAULT,
+        ages,
+        MemoryBudget.onHeap(),
+        () -> 0);
   }
 }

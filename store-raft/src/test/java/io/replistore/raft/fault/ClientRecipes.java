@@ -6,6 +6,7 @@ import io.replistore.api.coordination.Session;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.RevisionAges;
@@ -70,6 +71,7 @@ final class ClientRecipes {
       case "RevisionAges" -> new RevisionAges(ticker, () -> {});
       case "MemoryBudget" -> MemoryBudget.onHeap();
       case "LongSupplier" -> (LongSupplier) () -> 0;
+      case "AsyncCalls" -> new AsyncCalls(listeners, () -> {}, false);
       case "Duration" -> Duration.ofSeconds(15);
       default -> throw new IllegalStateException("no argument of " + type);
     };

@@ -60,9 +60,24 @@ public final class Callbacks implements Executor {
    */
   public <T, R> CompletableFuture<R> after(
       Supplier<CompletableFuture<T>> request, Function<? super T, R> function) {
-    return waiting.get() >= waitingMax
-        ? CompletableFuture.failedFuture(new OverloadedException("callbacksMax", waitingMax))
+    return isOverloaded()
+        ? CompletableFuture.failedFuture(overload())
         : BlockingCalls.later(request.get(), function, this);
+  }
+
+  /** Throws if {@link #after} would reject a request now. */
+  public void admit() {
+    if (isOverloaded()) {
+      throw overload();
+    }
+  }
+
+  private boolean isOverloaded() {
+    return waiting.get() >= waitingMax;
+  }
+
+  private OverloadedException overload() {
+    return new OverloadedException("callbacksMax", waitingMax);
   }
 
   /** Like {@link #after}, with the result of a write or its rejection. */

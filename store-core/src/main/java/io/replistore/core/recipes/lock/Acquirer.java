@@ -38,12 +38,17 @@ final class Acquirer {
     try {
       acquisition.enterAndWait(RequestTimeouts.until(deadline, acquisition.session().part()));
       if (!await(acquisition)) {
-        BlockingWaits.checkLeader(acquisition.session().part());
-        throw new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition));
+        throw timeout(acquisition, deadline, what);
       }
     } finally {
       timer.cancel();
     }
+  }
+
+  /** The failure of a wait that has timed out; throws instead if there is no leader. */
+  static AcquireTimeoutException timeout(Acquisition acquisition, Deadline deadline, String what) {
+    BlockingWaits.checkLeader(acquisition.session().part());
+    return new AcquireTimeoutException(deadline.timeout(), what, holder(acquisition));
   }
 
   /** Acquires if that is possible without waiting. */

@@ -77,7 +77,13 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
 
   /** Takes the place. Called once; does not block. */
   public void enter() {
-    enter(session::send);
+    enter(RequestTimeouts.DEFAULT);
+  }
+
+  void enter(RequestTimeouts timing) {
+    enter(
+        (request, then) ->
+            session.send(request, o -> timing.next().map(o::timeout).orElse(o), then));
   }
 
   /** Like {@link #enter()}, but blocks until it is known whether the place was taken. */
@@ -252,6 +258,14 @@ public final class Acquisition implements SessionLease.Dependent, Waiters.Waiter
   /** Ends it, unless it is held, and fails the outcome with {@code failure}. */
   public boolean abandon(StoreException failure) {
     return giveUp() && outcome.completeExceptionally(failure);
+  }
+
+  /** Gives up the place without blocking, whether or not it is held. */
+  void discard() {
+    retreat();
+    if (release()) {
+      PendingDeletion.remove(session, key(), PendingDeletion.Doubt.NONE);
+    }
   }
 
   /** Ends it and returns true, unless it is held. */

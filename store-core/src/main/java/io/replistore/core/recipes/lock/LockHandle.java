@@ -10,8 +10,11 @@ import io.replistore.api.coordination.LossListener;
 import io.replistore.api.error.StoreException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.DeleteResult;
+import io.replistore.api.kv.Op;
+import io.replistore.api.kv.TxnRequest;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.PendingDeletion;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -99,17 +102,40 @@ public abstract class LockHandle implements Fenced {
                   KeyRange.single(acquisition.key()), o -> o.timeout(session.gracePeriod().next()));
       acquisition.releaseTicket();
     } catch (StoreException e) {
-      session.gracePeriod().onNoResponse();
-      // The delete failed or its outcome is unknown; keep retrying in the background.
-      PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.OTHER);
+      retryRelease();
     }
+  }
+
+  /** Like {@link #close}, without blocking. A release is never rejected for overload. */
+  public CompletableFuture<Void> closeAsync() {
+    if (!acquisition.release()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    BoundSession session = acquisition.session();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    session.send(
+        TxnRequest.when().then(Op.delete(acquisition.key())),
+        o -> o.timeout(session.gracePeriod().next()),
+        (deleted, failure) -> {
+          if (deleted != null) {
+            acquisition.releaseTicket();
+          } else {
+            retryRelease();
+          }
+          session.context().async().threads().execute(() -> released.complete(null));
+        });
+    return released;
+  }
+
+  /** The delete failed or its outcome is unknown, so it is retried in the background. */
+  private void retryRelease() {
+    acquisition.session().gracePeriod().onNoResponse();
+    PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.OTHER);
   }
 
   /** Releases it if it is held, without blocking. */
   public final void abandon() {
-    if (acquisition.release()) {
-      PendingDeletion.remove(acquisition.session(), acquisition.key(), PendingDeletion.Doubt.NONE);
-    }
+    acquisition.discard();
   }
 
   /** A lock. */

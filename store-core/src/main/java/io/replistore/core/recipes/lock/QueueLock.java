@@ -11,6 +11,7 @@ import io.replistore.core.recipes.session.SessionSource;
 import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A lock as a queue of keys, in which the oldest key holds the lock.
@@ -39,6 +40,31 @@ public record QueueLock(
     return Acquirer.tryAcquire(acquisition)
         ? Optional.of(new LockHandle.Lock(name, acquisition))
         : Optional.empty();
+  }
+
+  @Override
+  public CompletableFuture<HeldLock> lockAsync(Duration timeout) {
+    Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
+    return new AsyncAcquirer<HeldLock>(sessions, session -> newPlace(session, Mode.WAIT))
+        .acquire(
+            () -> permitted("lock"),
+            deadline,
+            "lock " + name,
+            place -> new LockHandle.Lock(name, place));
+  }
+
+  @Override
+  public CompletableFuture<Optional<HeldLock>> tryLockAsync() {
+    return new AsyncAcquirer<Optional<HeldLock>>(
+            sessions, session -> newPlace(session, Mode.IF_EMPTY))
+        .tryAcquire(
+            () -> permitted("tryLock"),
+            held -> held.map(place -> new LockHandle.Lock(name, place)));
+  }
+
+  private CompletableFuture<Boolean> permitted(String operation) {
+    sessions.checkPermitted(operation);
+    return CompletableFuture.completedFuture(true);
   }
 
   private Acquisition newPlace(BoundSession session, Mode mode) {

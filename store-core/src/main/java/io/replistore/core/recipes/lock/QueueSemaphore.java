@@ -8,8 +8,10 @@ import io.replistore.api.coordination.HeldPermits;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.api.error.PermitsMismatchException;
 import io.replistore.api.kv.GetOptions;
+import io.replistore.api.kv.GetResult;
 import io.replistore.core.recipes.lock.QueuedKey.Mode;
 import io.replistore.core.recipes.request.BlockingWaits;
+import io.replistore.core.recipes.request.RequestTimeouts;
 import io.replistore.core.recipes.session.BoundSession;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
@@ -17,7 +19,7 @@ import io.replistore.core.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.CompletableFuture;
 
 /** A semaphore as a queue of keys. The oldest keys hold permits, as far as the permits suffice. */
 public final class QueueSemaphore implements FencedSemaphore {
@@ -48,7 +50,7 @@ public final class QueueSemaphore implements FencedSemaphore {
   @Override
   public HeldPermits acquire(int wanted, Duration timeout) {
     Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
-    prepare("acquire", wanted, Optional.of(deadline));
+    prepare("acquire", wanted, RequestTimeouts.until(deadline, sessions.part()));
     Acquisition acquisition = newPlace(sessions.now(deadline), wanted, Mode.WAIT);
     Acquirer.acquire(acquisition, deadline, "semaphore " + name);
     return new LockHandle.Permits(name, acquisition, wanted);
@@ -56,8 +58,9 @@ public final class QueueSemaphore implements FencedSemaphore {
 
   @Override
   public Optional<HeldPermits> tryAcquire(int wanted) {
-    prepare("tryAcquire", wanted, Optional.empty());
-    if (isTaken(wanted)) {
+    prepare("tryAcquire", wanted, RequestTimeouts.DEFAULT);
+    if (isTaken(
+        wanted, sessions.part().kv().stream(holders.all(), o -> o.limit(permits)).toList())) {
       return Optional.empty();
     }
     Acquisition acquisition = newPlace(sessions.now(), wanted, Mode.IMMEDIATE);
@@ -66,43 +69,94 @@ public final class QueueSemaphore implements FencedSemaphore {
         : Optional.empty();
   }
 
-  private void prepare(String operation, int wanted, Optional<Deadline> deadline) {
+  @Override
+  public CompletableFuture<HeldPermits> acquireAsync(int wanted, Duration timeout) {
+    Deadline deadline = BlockingWaits.deadline(timeout, sessions.context().ticker());
+    checkWanted(wanted);
+    return new AsyncAcquirer<HeldPermits>(sessions, session -> newPlace(session, wanted, Mode.WAIT))
+        .acquire(
+            () -> prepareAsync("acquire", RequestTimeouts.until(deadline, sessions.part())),
+            deadline,
+            "semaphore " + name,
+            place -> new LockHandle.Permits(name, place, wanted));
+  }
+
+  @Override
+  public CompletableFuture<Optional<HeldPermits>> tryAcquireAsync(int wanted) {
+    checkWanted(wanted);
+    return new AsyncAcquirer<Optional<HeldPermits>>(
+            sessions, session -> newPlace(session, wanted, Mode.IMMEDIATE))
+        .tryAcquire(
+            () ->
+                prepareAsync("tryAcquire", RequestTimeouts.DEFAULT)
+                    .thenCompose(
+                        checked ->
+                            sessions
+                                .part()
+                                .async()
+                                .kv()
+                                .range(holders.all(), o -> o.limit(permits)))
+                    .thenApply(first -> !isTaken(wanted, first.keyValues())),
+            held -> held.map(place -> new LockHandle.Permits(name, place, wanted)));
+  }
+
+  private void checkWanted(int wanted) {
     if (wanted < 1 || wanted > permits) {
       throw new InvalidArgumentException(
           "permits",
           Integer.toString(wanted),
           "must be between 1 and the semaphore's number of permits");
     }
+  }
+
+  private void prepare(String operation, int wanted, RequestTimeouts timing) {
+    checkWanted(wanted);
     sessions.checkPermitted(operation);
-    // Older releases store the number in a key of its own. The local read is cheap, but may be
-    // stale.
-    if (legacyMismatch(GetOptions::serializable).isPresent()) {
-      Optional<Duration> timeout =
-          deadline.map(until -> BlockingWaits.requestTimeout(until, sessions.part()));
-      Optional<String> stored = legacyMismatch(o -> timeout.map(o::timeout).orElse(o));
-      if (stored.isPresent()) {
-        throw new PermitsMismatchException(Integer.toString(permits), stored.get());
-      }
+    if (mayMismatch()) {
+      checkLegacy(
+          sessions.part().kv().get(legacyPermits, o -> timing.next().map(o::timeout).orElse(o)));
     }
   }
 
-  private Optional<String> legacyMismatch(UnaryOperator<GetOptions> options) {
-    return sessions
-        .part()
-        .kv()
-        .get(legacyPermits, options)
+  private CompletableFuture<?> prepareAsync(String operation, RequestTimeouts timing) {
+    sessions.checkPermitted(operation);
+    return mayMismatch()
+        ? sessions
+            .part()
+            .async()
+            .kv()
+            .get(legacyPermits, o -> timing.next().map(o::timeout).orElse(o))
+            .thenAccept(this::checkLegacy)
+        : CompletableFuture.completedFuture(null);
+  }
+
+  /**
+   * Older releases store the number in a key of its own. The local read is cheap, but may be stale.
+   */
+  private boolean mayMismatch() {
+    return mismatch(sessions.part().kv().get(legacyPermits, GetOptions::serializable)).isPresent();
+  }
+
+  private void checkLegacy(GetResult legacy) {
+    Optional<String> stored = mismatch(legacy);
+    if (stored.isPresent()) {
+      throw new PermitsMismatchException(Integer.toString(permits), stored.get());
+    }
+  }
+
+  private Optional<String> mismatch(GetResult legacy) {
+    return legacy
         .find()
         .map(KeyValue::valueUtf8)
         .filter(stored -> !stored.equals(Integer.toString(permits)));
   }
 
-  /** Whether the caller would have to wait, determined without a write. */
-  private boolean isTaken(int wanted) {
+  /** Whether the caller would have to wait, given the {@code first} keys of the semaphore. */
+  private boolean isTaken(int wanted, List<KeyValue> first) {
     Predecessors.Permits predecessors = predecessors(wanted);
     List<KeyRange> conflicts = predecessors.conflicts();
     long taken = 0;
-    for (KeyValue holder :
-        sessions.part().kv().stream(holders.all(), o -> o.limit(permits)).toList()) {
+    for (KeyValue holder : first) {
       if (conflicts.stream().anyMatch(range -> range.contains(holder.key()))) {
         throw predecessors.conflict(holder.key());
       }

@@ -17,8 +17,12 @@ import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
+import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.Futures;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.ToLongFunction;
 
 /**
@@ -59,6 +63,10 @@ final class NumberCell {
       return new Seen(entry.map(MarkedNumber::of).orElse(MarkedNumber.ABSENT), entry, asOf);
     }
 
+    static Seen of(GetResult result) {
+      return of(result.find(), result.revision());
+    }
+
     boolean exists() {
       return entry.isPresent();
     }
@@ -85,8 +93,11 @@ final class NumberCell {
 
   /** Reads it, linearizably. */
   Seen read() {
-    GetResult result = store.kv().get(key);
-    return Seen.of(result.find(), result.revision());
+    return Seen.of(store.kv().get(key));
+  }
+
+  CompletableFuture<Seen> readAsync() {
+    return Futures.of(() -> store.async().kv().get(key, o -> o)).thenApply(Seen::of);
   }
 
   /**
@@ -119,10 +130,7 @@ final class NumberCell {
   /** Sets {@code number} if the cell is unchanged since {@code seen}. */
   Outcome replace(Seen seen, long number) {
     MarkedNumber next = new MarkedNumber(number, Nonces.next());
-    TxnRequest change =
-        TxnRequest.when(Compare.modRevision(key).isEqualTo(seen.revision()))
-            .then(Op.put(key, next.encoded()))
-            .orElse(Op.get(key));
+    TxnRequest change = change(seen, next);
     try {
       return outcome(Txns.commit(store, change), next);
     } catch (IndeterminateException e) {
@@ -131,6 +139,31 @@ final class NumberCell {
       }
       return find(seen, change, next, e);
     }
+  }
+
+  /**
+   * Like {@link #replace}, without blocking.
+   *
+   * @param blocking searches the history after a lost response, which is rare
+   */
+  CompletableFuture<Outcome> replaceAsync(Seen seen, long number, Executor blocking) {
+    MarkedNumber next = new MarkedNumber(number, Nonces.next());
+    TxnRequest change = change(seen, next);
+    return Futures.of(() -> store.async().txn(change))
+        .thenApply(result -> outcome(result, next))
+        .exceptionallyCompose(
+            failure ->
+                Futures.cause(failure) instanceof IndeterminateException lost
+                    ? CompletableFuture.supplyAsync(
+                        () -> find(seen, change, next, lost),
+                        task -> Tasks.executeOrRun(blocking, task))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  private TxnRequest change(Seen seen, MarkedNumber next) {
+    return TxnRequest.when(Compare.modRevision(key).isEqualTo(seen.revision()))
+        .then(Op.put(key, next.encoded()))
+        .orElse(Op.get(key));
   }
 
   private Outcome outcome(TxnResult result, MarkedNumber next) {

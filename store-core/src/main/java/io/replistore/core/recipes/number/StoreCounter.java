@@ -3,11 +3,16 @@ package io.replistore.core.recipes.number;
 import io.replistore.api.coordination.CounterSwap;
 import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.SharedCounter;
+import io.replistore.api.error.ContendedException;
+import io.replistore.core.recipes.number.Additions.Addition;
 import io.replistore.core.recipes.number.NumberCell.Outcome;
 import io.replistore.core.recipes.number.NumberCell.Seen;
+import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.request.ConflictRetry;
 import io.replistore.core.recipes.session.SessionSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /** A counter in a cell. */
 public final class StoreCounter implements SharedCounter {
@@ -22,6 +27,33 @@ public final class StoreCounter implements SharedCounter {
   @Override
   public CounterValue get() {
     return value(cell.read());
+  }
+
+  @Override
+  public CompletableFuture<CounterValue> getAsync() {
+    return async().start(() -> cell.readAsync().thenApply(StoreCounter::value));
+  }
+
+  @Override
+  public CounterValue addAndGet(long delta) {
+    if (async().isInline()) {
+      return SharedCounter.super.addAndGet(delta); // the caller may be a listener
+    }
+    sessions.checkPermitted("updateAndGet");
+    Addition addition = new Addition(delta);
+    return Additions.submit(sessions, cell, addition).await(addition);
+  }
+
+  @Override
+  public CompletableFuture<CounterValue> addAndGetAsync(long delta) {
+    return async()
+        .start(
+            () -> {
+              sessions.checkPermitted("updateAndGet");
+              Addition addition = new Addition(delta);
+              Additions unused = Additions.submit(sessions, cell, addition);
+              return addition.result;
+            });
   }
 
   @Override
@@ -50,11 +82,52 @@ public final class StoreCounter implements SharedCounter {
   public CounterSwap compareAndSet(CounterValue expected, long update) {
     sessions.checkPermitted("compareAndSet");
     Seen seen = cell.read();
-    if (!seen.revision().equals(expected.revision())) {
+    if (!value(seen).equals(expected)) { // combined additions share a revision
       return new CounterSwap(false, value(seen));
     }
     Outcome outcome = cell.replace(seen, update);
     return new CounterSwap(outcome.done(), value(outcome));
+  }
+
+  @Override
+  public CompletableFuture<CounterSwap> compareAndSetAsync(long expected, long update) {
+    return swapAsync(now -> now.value() == expected, update);
+  }
+
+  @Override
+  public CompletableFuture<CounterSwap> compareAndSetAsync(CounterValue expected, long update) {
+    return swapAsync(expected::equals, update);
+  }
+
+  private CompletableFuture<CounterSwap> swapAsync(
+      Predicate<CounterValue> isExpected, long update) {
+    return async()
+        .start(
+            () -> {
+              sessions.checkPermitted("compareAndSet");
+              return cell.readAsync().thenCompose(seen -> swapAsync(seen, isExpected, update, 0));
+            });
+  }
+
+  /** Needs no backoff, because a conflict is retried only if it left the value unchanged. */
+  private CompletableFuture<CounterSwap> swapAsync(
+      Seen seen, Predicate<CounterValue> isExpected, long update, int conflicts) {
+    if (!isExpected.test(value(seen))) {
+      return CompletableFuture.completedFuture(new CounterSwap(false, value(seen)));
+    }
+    if (conflicts == ConflictRetry.ATTEMPTS_MAX) {
+      throw new ContendedException(conflicts);
+    }
+    return cell.replaceAsync(seen, update, sessions.context().listeners())
+        .thenCompose(
+            outcome ->
+                outcome.done()
+                    ? CompletableFuture.completedFuture(new CounterSwap(true, value(outcome)))
+                    : swapAsync(outcome.now().orElseThrow(), isExpected, update, conflicts + 1));
+  }
+
+  private AsyncCalls async() {
+    return sessions.context().async();
   }
 
   private static CounterValue value(Seen seen) {

@@ -84,19 +84,18 @@ public final class BlockingWaits {
   /** Like {@link #result(CompletableFuture)}, but throws if {@code deadline} passes first. */
   public static <T> T result(
       CompletableFuture<T> future, Deadline deadline, ReplicatedStore store, Ticker ticker) {
-    if (future.isDone()) {
-      return result(future);
-    }
+    return result(future.isDone() ? future : within(future, deadline, store, ticker));
+  }
+
+  /** A copy of {@code future} that fails if {@code deadline} passes first. */
+  public static <T> CompletableFuture<T> within(
+      CompletableFuture<T> future, Deadline deadline, ReplicatedStore store, Ticker ticker) {
     CompletableFuture<T> own = future.copy();
     Ticker.Timer timer =
         ticker.schedule(
             requestTimeout(deadline, store),
             () -> own.completeExceptionally(noResponse(deadline, store)));
-    try {
-      return result(own);
-    } finally {
-      timer.cancel();
-    }
+    return own.whenComplete((value, failure) -> timer.cancel());
   }
 
   /** Translates {@code e}: nothing was changed, and the interrupt flag is restored. */

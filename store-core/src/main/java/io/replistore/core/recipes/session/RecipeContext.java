@@ -2,6 +2,7 @@ package io.replistore.core.recipes.session;
 
 import io.replistore.api.StoreLimits;
 import io.replistore.core.memory.MemoryBudget;
+import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
@@ -12,6 +13,7 @@ import java.util.function.LongSupplier;
  *
  * @param listeners calls application listeners, which may block
  * @param own runs the library's own tasks
+ * @param async completes the futures that the application receives
  * @param ticker the clock for renewals and timeouts
  * @param limits the limits of the store
  * @param ages the ages of the store's revisions
@@ -21,6 +23,7 @@ import java.util.function.LongSupplier;
 public record RecipeContext(
     Executor listeners,
     Executor own,
+    AsyncCalls async,
     Ticker ticker,
     StoreLimits limits,
     RevisionAges ages,

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
@@ -305,5 +306,56 @@ public abstract class LockContract extends RecipeContract {
     first.close();
 
     assertThat(canWrite(second.value())).isTrue();
+  }
+
+  @Test
+  void lockAsync_waitsInTheSameQueueAsBlockingCalls() {
+    HeldLock first = lock().tryLockAsync().join().orElseThrow();
+    CompletableFuture<HeldLock> second = lock().lockAsync(FOREVER);
+    awaitQueue("lock/l", 2);
+    Attempt<HeldLock> third = waiter(lock(), 3);
+    assertThat(lock().tryLockAsync().join()).isEmpty();
+    assertThat(second).isNotDone();
+
+    first.closeAsync().join();
+
+    assertLost(first);
+    assertThat(canWrite(second.join())).isTrue();
+    assertThat(third.isWaiting()).isTrue();
+    second.join().closeAsync().join();
+    assertThat(canWrite(third.value())).isTrue();
+  }
+
+  @Test
+  void lockAsync_cancelledOrCompletedByTheCaller_leavesTheQueue() {
+    HeldLock first = lock().lockAsync(Duration.ZERO).join();
+    CompletableFuture<HeldLock> cancelled = lock().lockAsync(LONG);
+    CompletableFuture<HeldLock> completed = lock().lockAsync(LONG);
+    awaitQueue("lock/l", 3);
+
+    cancelled.cancel(false);
+    completed.complete(first);
+
+    awaitQueue("lock/l", 1);
+    assertThat(canWrite(first)).isTrue();
+  }
+
+  @Test
+  void lockAsync_timeoutOrLostSession_failsLikeTheBlockingCall() {
+    HeldLock first = lock().lock(LONG);
+    Session session = recipes().openSession();
+    CompletableFuture<HeldLock> lost = session.lock("l").lockAsync(LONG);
+    awaitQueue("lock/l", 2);
+    CompletableFuture<HeldLock> late = lock().lockAsync(SHORT);
+
+    letPass(SHORT);
+    session.close();
+
+    assertThatThrownBy(late::join).hasCauseInstanceOf(AcquireTimeoutException.class);
+    assertThatThrownBy(lost::join).hasCauseInstanceOf(SessionLostException.class);
+    assertThatThrownBy(() -> lock().lockAsync(SHORT.negated()))
+        .isInstanceOf(InvalidDurationException.class);
+    awaitQueue("lock/l", 1);
+    assertThat(canWrite(first)).isTrue();
   }
 }

@@ -7,6 +7,7 @@ import io.replistore.api.coordination.FencedReadWriteLock;
 import io.replistore.api.coordination.HeldLock;
 import io.replistore.core.recipes.Attempt;
 import io.replistore.core.recipes.RecipeContract;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What a lock with two sides does, on whatever store. */
@@ -94,5 +95,21 @@ public abstract class ReadWriteLockContract extends RecipeContract {
     HeldLock last = third.value();
     assertThat(last.token()).isGreaterThan(held.token());
     last.close();
+  }
+
+  @Test
+  void lockAsync_cancelledWriter_admitsTheReadersBehindIt() {
+    FencedReadWriteLock lock = recipes().readWriteLock("async");
+    HeldLock first = lock.readLock().lockAsync(LONG).join();
+    CompletableFuture<HeldLock> writer = lock.writeLock().lockAsync(LONG);
+    awaitQueue("rwlock/async", 2);
+    CompletableFuture<HeldLock> reader = lock.readLock().lockAsync(LONG);
+    awaitQueue("rwlock/async", 3);
+    assertThat(reader).isNotDone();
+
+    writer.cancel(false);
+
+    assertThat(canWrite(reader.join())).isTrue();
+    assertThat(canWrite(first)).isTrue();
   }
 }

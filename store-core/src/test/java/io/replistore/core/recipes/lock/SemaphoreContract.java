@@ -12,6 +12,7 @@ import io.replistore.api.error.PermitsMismatchException;
 import io.replistore.core.recipes.Attempt;
 import io.replistore.core.recipes.RecipeContract;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What a semaphore does, on whatever store. */
@@ -187,5 +188,26 @@ public abstract class SemaphoreContract extends RecipeContract {
     assertThatThrownBy(() -> semaphore.acquire(Duration.ZERO))
         .isInstanceOf(AcquireTimeoutException.class);
     awaitQueue("semaphore/once", 2);
+  }
+
+  @Test
+  void acquireAsync_waitsForPermitsUntilCancelled() {
+    FencedSemaphore semaphore = recipes().semaphore("async", 3);
+    HeldPermits two = semaphore.tryAcquireAsync(2).join().orElseThrow();
+    assertThat(semaphore.tryAcquireAsync(2).join()).isEmpty();
+    CompletableFuture<HeldPermits> cancelled = semaphore.acquireAsync(3, LONG);
+    CompletableFuture<HeldPermits> all = semaphore.acquireAsync(3, LONG);
+    awaitQueue("semaphore/async", 3);
+    cancelled.cancel(false);
+    awaitQueue("semaphore/async", 2);
+    assertThat(all).isNotDone();
+
+    two.closeAsync().join();
+
+    assertThat(all.join().permits()).isEqualTo(3);
+    assertThatThrownBy(recipes().semaphore("async", 4).acquireAsync(LONG)::join)
+        .hasCauseInstanceOf(PermitsMismatchException.class);
+    assertThatThrownBy(() -> semaphore.acquireAsync(4, LONG))
+        .isInstanceOf(InvalidArgumentException.class);
   }
 }

@@ -1,6 +1,7 @@
 package io.replistore.core.recipes.number;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.coordination.CounterSwap;
 import io.replistore.api.coordination.CounterValue;
@@ -10,6 +11,7 @@ import io.replistore.api.coordination.SharedCounter;
 import io.replistore.core.recipes.ManyClientsContract;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -32,11 +34,31 @@ public abstract class CounterContract extends ManyClientsContract {
                 })
             .stream()
             .flatMap(List::stream)
-            .sorted(Comparator.comparing(CounterValue::revision))
+            .sorted(Comparator.comparing(CounterValue::revision).thenComparing(CounterValue::value))
             .toList();
 
     assertThat(values).extracting(CounterValue::value).containsExactlyElementsOf(numbers());
     assertThat(client(0).counter("visits").get()).isEqualTo(values.get(values.size() - 1));
+  }
+
+  @Test
+  public void addAndGetAsync_manyInFlight_eachGetsItsOwnValue() {
+    List<CompletableFuture<CounterValue>> results =
+        IntStream.range(0, CLIENTS * CALLS)
+            .mapToObj(i -> client(i % CLIENTS).counter("async").incrementAndGetAsync())
+            .toList();
+
+    assertThat(results.stream().map(result -> result.join().value()))
+        .containsExactlyInAnyOrderElementsOf(numbers());
+    SharedCounter counter = client(1).counter("async");
+    CounterValue last = counter.getAsync().join();
+    assertThat(last.value()).isEqualTo(CLIENTS * CALLS);
+    assertThat(counter.compareAndSetAsync(1, 7).join()).isEqualTo(new CounterSwap(false, last));
+    assertThat(counter.compareAndSetAsync(last, 7).join().swapped()).isTrue();
+    assertThat(counter.compareAndSetAsync(7, Long.MIN_VALUE).join().swapped()).isTrue();
+    assertThatThrownBy(counter.decrementAndGetAsync()::join)
+        .hasCauseInstanceOf(ArithmeticException.class);
+    assertThatThrownBy(counter::decrementAndGet).isInstanceOf(ArithmeticException.class);
   }
 
   private static List<Long> numbers() {

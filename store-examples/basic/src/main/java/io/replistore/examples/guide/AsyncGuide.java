@@ -3,11 +3,16 @@ package io.replistore.examples.guide;
 import io.replistore.api.AsyncStore;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.CounterValue;
+import io.replistore.api.coordination.FencedLock;
+import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.SharedCounter;
 import io.replistore.api.error.LeaseNotFoundException;
 import io.replistore.api.kv.GetResult;
 import io.replistore.api.kv.PutResult;
 import io.replistore.api.lease.LeaseId;
 import io.replistore.core.InMemoryStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +27,7 @@ public final class AsyncGuide {
     try (ReplicatedStore store = InMemoryStore.create()) {
       chain(store);
       pipeline(store);
+      recipes(store);
       recover(store, LeaseId.of(42));
     }
   }
@@ -40,6 +46,17 @@ public final class AsyncGuide {
     }
     batch.forEach(CompletableFuture::join); // before submitting the next batch
     System.out.println(store.kv().range(KeyRange.prefix("/items/"), o -> o.countOnly()).count());
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // closeAsync never fails
+  private static void recipes(ReplicatedStore store) {
+    FencedLock lock = store.coordination().lock("reports");
+    SharedCounter runs = store.coordination().counter("runs");
+    CompletableFuture<HeldLock> request = lock.lockAsync(Duration.ofSeconds(5));
+    CompletableFuture<CounterValue> run =
+        request.thenCompose(
+            held -> runs.incrementAndGetAsync().whenComplete((n, failure) -> held.closeAsync()));
+    run.join();
   }
 
   private static void recover(ReplicatedStore store, LeaseId id) {

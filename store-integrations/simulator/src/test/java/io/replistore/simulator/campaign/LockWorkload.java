@@ -13,6 +13,7 @@ import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Locks, read-write locks and semaphores exclude as documented, and are free in the end. */
@@ -62,6 +63,14 @@ final class LockWorkload extends RecipeWorkload {
       case SEMAPHORE -> {
         FencedSemaphore semaphore = recipes.semaphore(NAME, PERMITS);
         int permits = 1 + random.nextInt(PERMITS);
+        if (oneIn(2)) {
+          Optional<HeldPermits> later =
+              oneIn(4)
+                  ? awaitOrCancel(semaphore.tryAcquireAsync(permits)).flatMap(held -> held)
+                  : awaitOrCancel(semaphore.acquireAsync(permits, timeout()));
+          later.ifPresent(held -> hold(store, held, permits, () -> await(held.closeAsync())));
+          return;
+        }
         Optional<HeldPermits> acquired =
             oneIn(4)
                 ? semaphore.tryAcquire(permits)
@@ -72,12 +81,30 @@ final class LockWorkload extends RecipeWorkload {
   }
 
   private void use(ReplicatedStore store, FencedLock lock, int weight) {
+    if (oneIn(2)) {
+      Optional<HeldLock> later =
+          oneIn(4)
+              ? awaitOrCancel(lock.tryLockAsync()).flatMap(held -> held)
+              : awaitOrCancel(lock.lockAsync(timeout()));
+      later.ifPresent(held -> hold(store, held, weight, () -> await(held.closeAsync())));
+      return;
+    }
     Optional<HeldLock> acquired = oneIn(4) ? lock.tryLock() : Optional.of(lock.lock(timeout()));
     acquired.ifPresent(held -> hold(store, held, weight, held::close));
   }
 
+  private <T> Optional<T> awaitOrCancel(CompletableFuture<T> request) {
+    if (oneIn(3)) {
+      pause(oneIn(2) ? 10 : 500);
+      if (request.cancel(false)) {
+        return Optional.empty();
+      }
+    }
+    return Optional.of(await(request));
+  }
+
   private Duration timeout() {
-    return Duration.ofMillis(1 + random.nextInt(oneIn(4) ? 50 : 4_000));
+    return oneIn(8) ? Duration.ZERO : Duration.ofMillis(1 + random.nextInt(oneIn(4) ? 50 : 4_000));
   }
 
   private void hold(ReplicatedStore store, Fenced held, int weight, Runnable release) {

@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SharedCounter;
@@ -11,7 +12,9 @@ import io.replistore.simulator.Simulation;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** A sequence never repeats a number, and a counter applies each update at most once. */
 final class NumberWorkload extends RecipeWorkload {
@@ -35,21 +38,39 @@ final class NumberWorkload extends RecipeWorkload {
           LongStream.rangeClosed(block.first(), block.last()).forEach(this::issue);
           issue(sequence.next());
         });
-    SharedCounter counter = store.coordination().counter("count");
-    repeat(1_500, () -> increment(counter));
+    repeat(1_500, () -> increment(() -> counter(store).incrementAndGet()));
+    repeat(3_000, () -> incrementTogether(store));
+  }
+
+  private static SharedCounter counter(ReplicatedStore store) {
+    return store.coordination().counter("count");
+  }
+
+  /** Additions that are combined into one write. */
+  private void incrementTogether(ReplicatedStore store) {
+    long before = counts.last();
+    int count = 2 + random.nextInt(4);
+    unknown += count;
+    Stream.generate(() -> counter(store).incrementAndGetAsync())
+        .limit(count)
+        .toList()
+        .forEach(result -> record(before, () -> await(result)));
   }
 
   private void issue(long id) {
     check(ids.add(id), "the sequence issued " + id + " twice");
   }
 
-  private void increment(SharedCounter counter) {
-    long before = counts.last();
+  private void increment(Supplier<CounterValue> call) {
     unknown++;
+    record(counts.last(), call);
+  }
+
+  private void record(long before, Supplier<CounterValue> result) {
     Outcome outcome =
         attempt(
             () -> {
-              long count = counter.incrementAndGet().value();
+              long count = result.get().value();
               check(count > before, "the counter returned " + count + " after " + before);
               check(counts.add(count), "the counter returned " + count + " twice");
             });
