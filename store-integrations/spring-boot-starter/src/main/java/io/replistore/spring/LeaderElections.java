@@ -3,6 +3,7 @@ package io.replistore.spring;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Leadership;
 import io.replistore.api.coordination.LossReason;
+import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.error.HoldLostException;
 import io.replistore.api.kv.Compare;
 import java.time.Duration;
@@ -50,8 +51,11 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
   /** How long an interrupted job gets to return before the store closes. */
   private static final Duration DESTROY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Twice the default session TTL, so that the key of a killed process expires within it. */
-  private static final Duration UNDECIDED_WAIT_MAX = Duration.ofSeconds(30);
+  /** How long calls wait for an undecided election, unless the session TTL needs more. */
+  private static final Duration UNDECIDED_WAIT = Duration.ofSeconds(30);
+
+  /** At least twice the session TTL, so that the key of a killed process expires within it. */
+  private final Duration undecidedWait;
 
   private final ReplicatedStore store;
   private final CandidateName self;
@@ -83,6 +87,16 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
    */
   public LeaderElections(
       ReplicatedStore store, ApplicationEventPublisher events, Collection<String> names) {
+    this(store, events, names, SessionOptions.DEFAULT.ttl());
+  }
+
+  LeaderElections(
+      ReplicatedStore store,
+      ApplicationEventPublisher events,
+      Collection<String> names,
+      Duration sessionTtl) {
+    Duration twice = sessionTtl.multipliedBy(2);
+    this.undecidedWait = twice.compareTo(UNDECIDED_WAIT) > 0 ? twice : UNDECIDED_WAIT;
     this.store = store;
     this.self = new CandidateName(store);
     this.events = events;
@@ -133,7 +147,7 @@ public final class LeaderElections implements SmartLifecycle, DisposableBean {
     }
     JoinedElection next =
         new JoinedElection(
-            store.coordination().election(election), self.value(), publisher, UNDECIDED_WAIT_MAX);
+            store.coordination().election(election), self.value(), publisher, undecidedWait);
     // Before joining: a listener may be called, and ask for the guard, before that returns.
     publishers.put(election, publisher);
     active.put(election, next);

@@ -102,7 +102,7 @@ public class ReplistoreAutoConfiguration {
     @ConditionalOnMissingBean
     LeaderElections replistoreElections(
         ReplicatedStore store, ApplicationEventPublisher events, ReplistoreProperties properties) {
-      return new LeaderElections(store, events, properties.elections());
+      return new LeaderElections(store, events, properties.elections(), properties.sessionTtl());
     }
 
     @Bean
