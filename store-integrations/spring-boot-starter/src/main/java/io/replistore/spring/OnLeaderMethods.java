@@ -16,6 +16,7 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ObjectUtils;
 
 /** Finds the {@link OnLeader} methods of a bean, and determines how Spring calls them. */
@@ -27,10 +28,17 @@ final class OnLeaderMethods {
           "javax.annotation.PostConstruct",
           "javax.annotation.PreDestroy");
 
+  /** Each bean is examined several times, and a prototype for each of its instances. */
+  private static final Map<Class<?>, Map<Method, OnLeader>> BY_TYPE =
+      new ConcurrentReferenceHashMap<>();
+
   private OnLeaderMethods() {}
 
   static Map<Method, OnLeader> of(Object bean) {
-    Class<?> type = AopUtils.getTargetClass(bean);
+    return BY_TYPE.computeIfAbsent(AopUtils.getTargetClass(bean), OnLeaderMethods::find);
+  }
+
+  private static Map<Method, OnLeader> find(Class<?> type) {
     if (!AnnotationUtils.isCandidateClass(type, OnLeader.class)) {
       return Map.of(); // skips scanning JDK and Spring classes
     }

@@ -1,6 +1,9 @@
 package io.replistore.spring;
 
 import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,14 +52,18 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
   /** The methods of all beans so far, with their annotations. */
   private final transient Map<Method, OnLeader> jobs = new ConcurrentHashMap<>();
 
+  // The next three allow null, which libraries pass to initializeBean as the bean name.
+
   /** The names of the beans that were processed during the start. */
-  private final transient Set<String> processed = ConcurrentHashMap.newKeySet();
+  private final transient Set<String> processed = Collections.synchronizedSet(new HashSet<>());
 
   /** The proxies that were injected in a bean cycle, by bean name, until the bean is complete. */
-  private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
+  private final transient Map<String, Object> earlyProxies =
+      Collections.synchronizedMap(new HashMap<>());
 
   /** What {@link #cycleCompleter} returns in place of each of those proxies. */
-  private final transient Map<String, Object> earlyTargets = new ConcurrentHashMap<>();
+  private final transient Map<String, Object> earlyTargets =
+      Collections.synchronizedMap(new HashMap<>());
 
   private final transient Map<Method, Boolean> disabled = new ConcurrentHashMap<>();
   private final transient Set<Method> warned = ConcurrentHashMap.newKeySet();
@@ -91,7 +98,7 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
     factory.addBeanPostProcessor(
         new SmartInstantiationAwareBeanPostProcessor() {
           /** Injected in a cycle without a proxy; Spring would reject a later one. */
-          private final Set<String> injected = ConcurrentHashMap.newKeySet();
+          private final Set<String> injected = Collections.synchronizedSet(new HashSet<>());
 
           @Override
           public Object getEarlyBeanReference(Object bean, String name) {
@@ -132,7 +139,7 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
   public Object postProcessBeforeInitialization(Object bean, String name) {
     for (Method method : OnLeaderMethods.of(bean).keySet()) {
       AbstractBeanDefinition definition =
-          beans.containsBeanDefinition(name)
+          name != null && beans.containsBeanDefinition(name)
               ? (AbstractBeanDefinition) beans.getMergedBeanDefinition(name)
               : null;
       if (OnLeaderMethods.isLifecycleCallback(method, bean, definition)) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.autoproxy.DefaultAdvisorAutoProxyCreator;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
@@ -107,6 +108,17 @@ class OnLeaderPlacementTest {
                     assertThat(events).isEmpty();
                   });
         });
+  }
+
+  @Test
+  void beanInitializedWithoutAName_isProxied() {
+    single(Scheduling.class)
+        .run(
+            context -> {
+              Object job =
+                  context.getAutowireCapableBeanFactory().initializeBean(new Needed(), null);
+              assertThat(AopUtils.isAopProxy(job)).isTrue();
+            });
   }
 
   static class AfterSingletons implements SmartInitializingSingleton {
