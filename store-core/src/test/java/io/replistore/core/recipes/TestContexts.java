@@ -17,11 +17,16 @@ public final class TestContexts {
   }
 
   public static RecipeContext of(Executor listeners, Executor own, Ticker ticker) {
+    return of(listeners, own, listeners, ticker);
+  }
+
+  public static RecipeContext of(
+      Executor listeners, Executor own, Executor callbacks, Ticker ticker) {
     RevisionAges ages = new RevisionAges(ticker, () -> {});
     return new RecipeContext(
         listeners,
         own,
-        new AsyncCalls(listeners, () -> {}, true),
+        new AsyncCalls(callbacks, () -> {}, true),
         ticker,
         StoreLimits.DEFAULT,
         ages,

@@ -184,7 +184,7 @@ final class Additions {
     }
     long sentNanos = context.ticker().nanos();
     CompletableFuture<?> unused =
-        cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context.listeners())
+        cell.replaceAsync(seen, batch.get(batch.size() - 1).sum, context::runBlocking)
             .whenComplete(
                 (outcome, failure) -> {
                   if (failure != null) {

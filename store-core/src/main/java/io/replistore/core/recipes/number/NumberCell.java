@@ -17,7 +17,6 @@ import io.replistore.core.recipes.request.Nonces;
 import io.replistore.core.recipes.request.Txns;
 import io.replistore.core.recipes.session.RecipeKeys;
 import io.replistore.core.recipes.session.SessionSource;
-import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Futures;
 import java.util.Optional;
@@ -154,9 +153,7 @@ final class NumberCell {
         .exceptionallyCompose(
             failure ->
                 Futures.cause(failure) instanceof IndeterminateException lost
-                    ? CompletableFuture.supplyAsync(
-                        () -> find(seen, change, next, lost),
-                        task -> Tasks.executeOrRun(blocking, task))
+                    ? CompletableFuture.supplyAsync(() -> find(seen, change, next, lost), blocking)
                     : CompletableFuture.failedFuture(failure));
   }
 

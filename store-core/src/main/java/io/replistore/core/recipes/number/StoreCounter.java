@@ -118,7 +118,7 @@ public final class StoreCounter implements SharedCounter {
     if (conflicts == ConflictRetry.ATTEMPTS_MAX) {
       throw new ContendedException(conflicts);
     }
-    return cell.replaceAsync(seen, update, sessions.context().listeners())
+    return cell.replaceAsync(seen, update, sessions.context()::runBlocking)
         .thenCompose(
             outcome ->
                 outcome.done()

@@ -3,6 +3,7 @@ package io.replistore.core.recipes.session;
 import io.replistore.api.StoreLimits;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.recipes.request.AsyncCalls;
+import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
 import java.util.concurrent.Executor;
@@ -28,4 +29,15 @@ public record RecipeContext(
     StoreLimits limits,
     RevisionAges ages,
     MemoryBudget memory,
-    LongSupplier epoch) {}
+    LongSupplier epoch) {
+
+  /**
+   * Runs a task that blocks, on the listener or the callback threads, whichever is free first.
+   * Application code that waits for the task may occupy all threads of either pool.
+   */
+  public void runBlocking(Runnable task) {
+    Runnable once = Tasks.onlyOnce(task);
+    Tasks.executeOrRun(listeners, once);
+    async.threads().execute(once);
+  }
+}

@@ -18,15 +18,19 @@ import io.replistore.core.InMemoryStore;
 import io.replistore.core.recipes.Proxies;
 import io.replistore.core.recipes.TestContexts;
 import io.replistore.core.recipes.coordination.Recipes;
+import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.recipes.session.SessionRegistry;
 import io.replistore.core.time.ManualTicker;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Combined additions, with a store whose writes stay in flight until the test responds. */
 class AdditionsTest {
@@ -137,6 +141,29 @@ class AdditionsTest {
 
     assertThat(values(results)).containsExactly(3L, 6L);
     assertThat(other.get().value()).isEqualTo(106);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void responseLost_whileCallersOccupyAWholePool_isResolved(boolean areListeners) {
+    Executor occupied = task -> {};
+    RecipeContext context =
+        TestContexts.of(
+            areListeners ? occupied : Runnable::run,
+            Runnable::run,
+            areListeners ? Runnable::run : occupied,
+            clock);
+    Recipes.SharedSession source =
+        new Recipes.SharedSession(delayed(), new Recipes(new SessionRegistry(store, context)));
+    Additions.Addition addition = new Additions.Addition(5);
+    Additions.submit(source, new NumberCell(source, "counter", "c"), addition);
+    Write write = writes.remove();
+    store.async().txn(write.request()).join();
+
+    write.response().completeExceptionally(new IndeterminateException("lost"));
+
+    assertThat(values(List.of(addition.result))).containsExactly(5L);
+    assertThat(other.get().value()).isEqualTo(5);
   }
 
   @Test
