@@ -49,6 +49,7 @@ public final class RequestProposer {
         state,
         new KeyTtls(state, proposer, barrier, version),
         barrier,
+        new RequestValidator(state.limits()),
         defaultTimeout,
         state.quota().bytes());
   }
@@ -57,13 +58,14 @@ public final class RequestProposer {
       LocalState state,
       Proposer proposer,
       ReadBarrier barrier,
+      RequestValidator validator,
       Duration defaultTimeout,
       long quotaBytes) {
     this.quotaBytes = quotaBytes;
     this.state = state;
     this.proposer = proposer;
     this.barrier = barrier;
-    this.validator = new RequestValidator(state.limits());
+    this.validator = validator;
     this.defaultTimeout = defaultTimeout;
   }
 
@@ -76,7 +78,12 @@ public final class RequestProposer {
           return proposer.propose(command, timeout);
         };
     return new RequestProposer(
-        state, keepingAlarm, barrier, defaultTimeout, state.quota().withReserve());
+        state,
+        keepingAlarm,
+        barrier,
+        validator.withReserve(),
+        defaultTimeout,
+        state.quota().withReserve());
   }
 
   /** A proposer whose writes are applied only if {@code condition} holds. */
@@ -85,7 +92,7 @@ public final class RequestProposer {
     Proposer conditional =
         (command, timeout) ->
             proposer.propose(new Command.Conditional(condition, command), timeout);
-    return new RequestProposer(state, conditional, barrier, defaultTimeout, quotaBytes);
+    return new RequestProposer(state, conditional, barrier, validator, defaultTimeout, quotaBytes);
   }
 
   public RequestValidator validator() {

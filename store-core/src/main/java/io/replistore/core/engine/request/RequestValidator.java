@@ -25,9 +25,23 @@ public final class RequestValidator {
   private static final int TXN_DEPTH_MAX = 256;
 
   private final StoreLimits limits;
+  private final long txnBytesMax;
 
   RequestValidator(StoreLimits limits) {
+    this(limits, limits.requestBytesMax());
+  }
+
+  private RequestValidator(StoreLimits limits, long txnBytesMax) {
     this.limits = limits;
+    this.txnBytesMax = txnBytesMax;
+  }
+
+  /**
+   * For recipes that move a stored value, which takes more operations than storing it did. Their
+   * transactions have no condition, so they may use its share of a log entry.
+   */
+  RequestValidator withReserve() {
+    return new RequestValidator(limits, (long) limits.requestBytesMax() + CONDITION_BYTES_MAX);
   }
 
   void checkPut(Op.Put put) {
@@ -80,7 +94,7 @@ public final class RequestValidator {
 
     private void addBytes(long added) {
       bytes += added;
-      checkLimit("requestBytesMax", bytes, limits.requestBytesMax());
+      checkLimit("requestBytesMax", bytes, txnBytesMax);
     }
   }
 

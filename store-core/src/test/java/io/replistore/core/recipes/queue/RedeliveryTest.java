@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import io.replistore.api.StoreLimits;
 import io.replistore.api.coordination.Claim;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.QueueOptions;
@@ -110,6 +111,17 @@ class RedeliveryTest extends QueueFixture {
 
     assertThat(taking.claim().utf8()).isEqualTo("good");
     assertThat(queue.deadLetters().size()).isEqualTo(1);
+  }
+
+  @Test
+  void itemNearTheRequestLimit_becomesADeadLetter() {
+    SharedQueue limited = store.namespace("/n/").coordination().queue("q", o -> o.deliveriesMax(1));
+    limited.add("x".repeat(StoreLimits.DEFAULT.requestBytesMax() - 300));
+
+    limited.consumer().poll().orElseThrow().release();
+
+    assertThat(limited.size()).isZero();
+    assertThat(limited.deadLetters().size()).isEqualTo(1);
   }
 
   @Test
