@@ -46,6 +46,18 @@ final class OnLeaderMethods {
         type, (MethodIntrospector.MetadataLookup<OnLeader>) OnLeaderMethods::annotationOf);
   }
 
+  /**
+   * The methods of a bean that Spring may never have introspected, such as a registered singleton.
+   * Empty if its class refers to an optional dependency that is absent.
+   */
+  static Set<Method> ofUnprocessed(Object bean) {
+    try {
+      return of(bean).keySet();
+    } catch (IllegalStateException | LinkageError e) {
+      return Set.of();
+    }
+  }
+
   static @Nullable OnLeader annotationOf(Method method) {
     return AnnotatedElementUtils.findMergedAnnotation(method, OnLeader.class);
   }

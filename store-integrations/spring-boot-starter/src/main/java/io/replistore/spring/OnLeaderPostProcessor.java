@@ -119,7 +119,7 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
   }
 
   private Object processEarly(Object bean, String name) {
-    for (Method method : OnLeaderMethods.of(bean).keySet()) {
+    for (Method method : OnLeaderMethods.ofUnprocessed(bean)) {
       if (!OnLeaderMethods.schedules(method).isEmpty()) {
         misuse.add(
             method,
@@ -266,7 +266,7 @@ final class OnLeaderPostProcessor extends AbstractBeanFactoryAwareAdvisingPostPr
       if (bean == null || AopUtils.isAopProxy(bean)) {
         continue;
       }
-      for (Method method : OnLeaderMethods.of(bean).keySet()) {
+      for (Method method : OnLeaderMethods.ofUnprocessed(bean)) {
         misuse.add(
             method,
             "would run on every instance: the bean \"%s\" has no proxy. Declare it as an ordinary bean that no post-processor needs"

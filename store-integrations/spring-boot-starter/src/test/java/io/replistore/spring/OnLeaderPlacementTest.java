@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.core.InMemoryStore;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -83,6 +85,34 @@ class OnLeaderPlacementTest {
     public void job() {
       runs.add(this);
     }
+  }
+
+  public static class UsesOptionalDependency {
+    public void use(ReplicatedStore absent) {}
+  }
+
+  /** Sees only the JDK, so the signatures of the copied class cannot be resolved. */
+  private static final class IsolatingLoader extends ClassLoader {
+    IsolatingLoader() {
+      super(null);
+    }
+
+    Class<?> copy(Class<?> type) throws IOException {
+      String file = "/" + type.getName().replace('.', '/') + ".class";
+      try (InputStream in = type.getResourceAsStream(file)) {
+        byte[] code = in.readAllBytes();
+        return defineClass(type.getName(), code, 0, code.length);
+      }
+    }
+  }
+
+  @Test
+  void registeredSingletonRefersToAnAbsentClass_starts() throws Exception {
+    Object bean =
+        new IsolatingLoader().copy(UsesOptionalDependency.class).getConstructor().newInstance();
+    clustered()
+        .withInitializer(context -> context.getBeanFactory().registerSingleton("library", bean))
+        .run(context -> assertThat(context).hasNotFailed());
   }
 
   @ParameterizedTest
