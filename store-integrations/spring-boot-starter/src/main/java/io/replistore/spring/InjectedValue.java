@@ -3,18 +3,15 @@ package io.replistore.spring;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.TypeConverter;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.unit.DataSize;
 
 /**
  * A field or parameter that is annotated with {@link Value}.
@@ -73,10 +70,7 @@ record InjectedValue(Class<?> owner, String expression, TypeDescriptor target) {
     Class<?> type = target.getType();
     try {
       String text = values.resolveRequired(expression);
-      if (!text.contains("#{")
-          && (BeanUtils.isSimpleValueType(type)
-              || type == Duration.class
-              || type == DataSize.class)) {
+      if (!text.contains("#{") && SetterTypes.isSimple(type)) {
         Object unused = converter.convertIfNecessary(text, type, target);
       }
       return List.of();

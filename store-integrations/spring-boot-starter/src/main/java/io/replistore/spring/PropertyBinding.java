@@ -98,9 +98,17 @@ final class PropertyBinding {
    * A function that creates and validates a {@code type} from the properties below {@code name}.
    */
   <T> Function<Binder, T> creator(String name, Class<T> type) {
-    Validator[] validators = validators(type).toArray(Validator[]::new);
-    ConfigurationProperties options =
-        AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
+    return creator(
+        name,
+        type,
+        AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class),
+        AnnotatedElementUtils.hasAnnotation(type, Validated.class));
+  }
+
+  /** The same with annotations that may come from a {@code Bean} method. */
+  <T> Function<Binder, T> creator(
+      String name, Class<T> type, @Nullable ConfigurationProperties options, boolean isValidated) {
+    Validator[] validators = validators(type, isValidated).toArray(Validator[]::new);
     return binder -> binder.bindOrCreate(name, Bindable.of(type), handler(options, validators));
   }
 
@@ -120,9 +128,9 @@ final class PropertyBinding {
     return handler;
   }
 
-  private List<Validator> validators(Class<?> type) {
+  private List<Validator> validators(Class<?> type, boolean isValidated) {
     List<Validator> validators = new ArrayList<>(sharedValidators);
-    if (AnnotatedElementUtils.hasAnnotation(type, Validated.class)
+    if (isValidated
         && ClassUtils.isPresent("jakarta.validation.Validator", context.getClassLoader())) {
       validators.add(Validator.forType(type, beanValidator()::validate));
     }

@@ -3,11 +3,14 @@ package io.replistore.spring;
 import io.replistore.api.config.ConfigValues;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.recipes.config.RequiredConfigReader;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -18,12 +21,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.util.ClassUtils;
+import org.springframework.validation.annotation.Validated;
 
 /**
  * Validates the values of the store's property source. A value that fails a bean's binding would
@@ -63,7 +68,7 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     this.prefix = prefix;
     this.environment = context.getEnvironment().getPropertySources();
     this.binding = binding;
-    addTrial(LogLevels::read);
+    addTrial((binder, sources) -> LogLevels.read(binder));
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
     for (String name : beans.getBeanDefinitionNames()) {
       Class<?> type = beans.getType(name, false);
@@ -77,15 +82,41 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
   }
 
   private void addClassTrial(Class<?> type, RootBeanDefinition definition) {
-    ConfigurationProperties bound =
+    Method factory = definition.getResolvedFactoryMethod();
+    ConfigurationProperties ofClass =
         AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
-    if (bound != null && canInstantiate(type, definition)) {
-      addTrial(binding.creator(bound.prefix(), type));
+    // As in Spring Boot, the annotation of a Bean method overrides that of the class.
+    ConfigurationProperties ofFactory =
+        factory == null
+            ? null
+            : AnnotatedElementUtils.findMergedAnnotation(factory, ConfigurationProperties.class);
+    ConfigurationProperties bound = ofFactory != null ? ofFactory : ofClass;
+    if (bound == null) {
+      return;
+    }
+    boolean isValidated =
+        AnnotatedElementUtils.hasAnnotation(type, Validated.class)
+            || (factory != null && AnnotatedElementUtils.hasAnnotation(factory, Validated.class));
+    boolean onlyHoldsProperties =
+        ofClass != null || (isValidated && !AutoCloseable.class.isAssignableFrom(type));
+    if (onlyHoldsProperties && canInstantiate(type, definition)) {
+      Function<Binder, ?> creator = binding.creator(bound.prefix(), type, bound, isValidated);
+      addTrial((binder, sources) -> creator.apply(binder));
+    } else if (!bound.ignoreInvalidFields()) {
+      addTrial(
+          (binder, sources) -> {
+            new SetterTypes(binder, ConfigurationPropertySources.from(sources))
+                .check(ConfigurationPropertyName.of(bound.prefix()), type);
+            return type;
+          });
     }
   }
 
   /** False for a class that only the context can create, for example from other beans. */
   private static boolean canInstantiate(Class<?> type, RootBeanDefinition definition) {
+    if (Modifier.isAbstract(type.getModifiers())) {
+      return false;
+    }
     return Stream.of(type.getDeclaredConstructors()).anyMatch(one -> one.getParameterCount() == 0)
         || (definition.getFactoryMethodName() == null
             && BindConstructorProvider.DEFAULT.getBindConstructor(type, false) != null);
@@ -105,12 +136,12 @@ final class StorePropertiesReader implements RequiredConfigReader<Map<String, Ob
     }
   }
 
-  private void addTrial(Function<Binder, ?> bind) {
+  private void addTrial(BiFunction<Binder, MutablePropertySources, ?> bind) {
     trials.add(
         (stored, sources) -> {
           BoundValues values = new BoundValues(sources);
           try {
-            Object unused = bind.apply(binding.binder(sources, values));
+            Object unused = bind.apply(binding.binder(sources, values), sources);
             return List.of();
           } catch (BindException e) {
             return stored.explain(e, values);

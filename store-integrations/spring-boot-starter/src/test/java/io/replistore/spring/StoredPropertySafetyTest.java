@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.validation.annotation.Validated;
 
@@ -59,6 +60,51 @@ class StoredPropertySafetyTest {
 
     public void setSize(int size) {
       this.size = size;
+    }
+  }
+
+  /** Like a library's class: only its factory can create it and its nested options. */
+  public static class Client {
+    private final Preset options;
+    private int port;
+
+    Client(Preset options) {
+      this.options = options;
+    }
+
+    public Preset getOptions() {
+      return options;
+    }
+
+    public void setPort(int port) {
+      this.port = port;
+    }
+  }
+
+  public static class Account {
+    @Size(max = 3)
+    private String code;
+
+    public void setCode(String code) {
+      this.code = code;
+    }
+  }
+
+  @EnableConfigurationProperties
+  static class Factories {
+    @Bean
+    @ConfigurationProperties("client")
+    Client client() {
+      Preset options = new Preset();
+      options.setName("from the factory");
+      return new Client(options);
+    }
+
+    @Bean
+    @Validated
+    @ConfigurationProperties("account")
+    Account account() {
+      return new Account();
     }
   }
 
@@ -208,6 +254,27 @@ class StoredPropertySafetyTest {
         context -> {
           assertThat(context.getBean(Preset.class).size).isEqualTo(3);
           assertThat(context.getBean(Shop.class).url()).isEqualTo("stored");
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"client/port", "client/options/size", "account/code"})
+  void restart_invalidValueForABeanMethod_usesTheLastValidValues(String name) {
+    store.kv().put("/app/client/port", "80");
+    store.kv().put("/app/client/options/size", "3");
+    store.kv().put("/app/account/code", "abc");
+    ApplicationContextRunner runner = plain.withUserConfiguration(Factories.class);
+    runner.run(
+        context -> {
+          assertThat(rejections()).isEmpty();
+          put(context, "/app/" + name, "hunter2");
+        });
+    runner.run(
+        context -> {
+          assertThat(context.getBean(Client.class).port).isEqualTo(80);
+          assertThat(context.getBean(Client.class).options.size).isEqualTo(3);
+          assertThat(context.getBean(Account.class).code).isEqualTo("abc");
+          assertThat(rejections()).contains("/app/" + name).doesNotContain("hunter2");
         });
   }
 
