@@ -97,7 +97,8 @@ public interface SharedCounter {
 
   /**
    * Sets the counter to {@code update} if it was not changed since {@code expected} was read, not
-   * even to the same value.
+   * even to the same value. Both the revision and the value must match, because combined additions
+   * share a revision.
    *
    * @throws IndeterminateException if it is not known whether it was set
    */

@@ -112,7 +112,17 @@ class GuideTest {
   @Test
   void leases_expireUnlessRenewed() {
     assertThat(CapturedOutput.ofMain(LeasesGuide::main))
-        .containsExactly("false", "PT10S", "false", "true", "session ended: CLOSED");
+        .containsExactly(
+            "false",
+            "PT10S",
+            "false",
+            "true",
+            "session ended: CLOSED",
+            "worker c is REGISTERED",
+            "worker c is REJOINING",
+            "worker c is REGISTERED",
+            "busy",
+            "worker c is CLOSED");
   }
 
   @Test
