@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -17,6 +18,8 @@ final class PortForwarder implements AutoCloseable {
   private final AtomicInteger accepted = new AtomicInteger();
   private final Collection<Socket> sockets = new ConcurrentLinkedQueue<>();
 
+  private volatile CompletableFuture<Void> bulkGate = CompletableFuture.completedFuture(null);
+
   PortForwarder(String from, String to) throws IOException {
     server = new ServerSocket(Addresses.portOf(from), 50, InetAddress.getLoopbackAddress());
     target = Addresses.portOf(to);
@@ -26,6 +29,11 @@ final class PortForwarder implements AutoCloseable {
   /** How many connections there were. */
   int accepted() {
     return accepted.get();
+  }
+
+  /** Stalls each connection that has carried 200 kB until {@code gate} completes. */
+  void holdBulkUntil(CompletableFuture<Void> gate) {
+    bulkGate = gate;
   }
 
   private interface Work {
@@ -64,10 +72,18 @@ final class PortForwarder implements AutoCloseable {
     }
   }
 
-  private static void pass(Socket from, Socket to) throws IOException {
+  private void pass(Socket from, Socket to) throws IOException {
     try (InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream()) {
-      in.transferTo(out);
+      byte[] buffer = new byte[16 << 10];
+      long carried = 0;
+      for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
+        carried += read;
+        if (carried > 200_000) {
+          bulkGate.join();
+        }
+        out.write(buffer, 0, read);
+      }
     }
   }
 

@@ -37,6 +37,11 @@ public interface LeaderCalls {
     return callAt(address, target, kind, payload, timeout);
   }
 
+  /** Whether large requests to {@code member} are still on their way. */
+  default boolean hasBacklog(MemberId member) {
+    return false;
+  }
+
   /** Whether {@code member} is known not to be running, rather than just unreachable. */
   default boolean isNotRunning(MemberId member) {
     return false;

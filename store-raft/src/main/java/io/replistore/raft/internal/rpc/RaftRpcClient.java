@@ -171,9 +171,8 @@ public final class RaftRpcClient implements RpcClient {
             type,
             GuardedNode.isHeartbeat(request) ? heartbeatResponses.to(callback) : callback,
             response -> heartbeatResponses.isFree() && inline.isQuick(target, request, response));
-    Duration timeout =
-        Duration.ofMillis(
-            Math.max(1, timeoutMillis) + bytesToMove(request, body) / BYTES_PER_MILLI_MIN);
+    long bytes = peers.backlogBytes(target.name()) + bytesToMove(request, body);
+    Duration timeout = Duration.ofMillis(Math.max(1, timeoutMillis) + bytes / BYTES_PER_MILLI_MIN);
     if (isVote(request) || GuardedNode.isHeartbeat(request)) {
       listener = new TimedListener(listener, target);
       // The next heartbeat is only sent after the response to this one. Waiting is better than
@@ -186,7 +185,14 @@ public final class RaftRpcClient implements RpcClient {
           new SnapshotListener(listener, offer, snapshots.onOffered(offer, onBegun), timeout);
     }
     try {
-      peers.call(target.name(), type.code(), body, timeout, listener);
+      if (isVote(request)) {
+        peers.callUrgently(target.name(), type.code(), body, timeout, listener);
+      } else if (GuardedNode.isHeartbeat(request) && peers.hasBacklog(target.name())) {
+        byte[] copy = ClusterIdTag.encode(OvertakingHeartbeat.copyOf(message), others.clusterId());
+        new OvertakingHeartbeat(listener).send(peers, target.name(), body, copy, timeout);
+      } else {
+        peers.call(target.name(), type.code(), body, timeout, listener);
+      }
     } catch (CallFailedException e) {
       if (request instanceof RpcRequests.InstallSnapshotRequest offer) {
         snapshots.onOver(offer);

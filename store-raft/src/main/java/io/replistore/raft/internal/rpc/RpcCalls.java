@@ -126,6 +126,12 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   @Override
+  public boolean hasBacklog(MemberId member) {
+    Peers connected = peers;
+    return connected != null && connected.hasBacklog(member.name());
+  }
+
+  @Override
   public boolean isNotRunning(MemberId member) {
     Peers connected = peers;
     return connected != null && connected.isNotRunning(member.name());
@@ -195,6 +201,9 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
           connected.callAt(address, MessageType.CALL_WITH_HEADER, claimed, timeout, this);
         } else if (toOlderRelease) {
           connected.call(target, MessageType.LEADER_CALL, body, timeout, this);
+        } else if (question.kind().isUrgent()) {
+          byte[] claimed = others.own().before(body);
+          connected.callUrgently(target, MessageType.CALL_WITH_HEADER, claimed, timeout, this);
         } else {
           byte[] claimed = others.own().before(body);
           connected.call(target, MessageType.CALL_WITH_HEADER, claimed, timeout, this);

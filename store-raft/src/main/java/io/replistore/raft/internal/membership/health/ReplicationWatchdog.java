@@ -3,6 +3,7 @@ package io.replistore.raft.internal.membership.health;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.cluster.MemberReport;
 import io.replistore.core.time.Ticker;
+import io.replistore.raft.internal.context.LeaderCalls;
 import io.replistore.raft.internal.context.LeaderTracker;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * and makes no progress. The watchdog then restarts replication to it, and if that does not help,
  * transfers leadership. It does not transfer leadership for a member that has never followed this
  * leader, or without which nothing is committed; for those it keeps restarting replication. Members
- * that are unreachable or receiving a snapshot are ignored.
+ * that are unreachable, receiving a snapshot or behind a full link are ignored.
  *
  * <p>It also monitors the leader's disk. If that stalls, the followers continue to commit without
  * it, but only until the leader's memory is full. So the leader transfers leadership in that case
@@ -45,6 +46,7 @@ public final class ReplicationWatchdog {
 
   private final Members members;
   private final LeaderTracker leadership;
+  private final LeaderCalls calls;
   private final MemberReports reports;
   private final ReplicationControl control;
   private final Supplier<Set<MemberId>> withoutData;
@@ -80,6 +82,7 @@ public final class ReplicationWatchdog {
     this.withoutData = withoutData;
     this.members = context.members();
     this.leadership = context.leadership();
+    this.calls = context.calls();
     this.reports = reports;
     this.control = control;
     this.ticker = context.ticker();
@@ -119,7 +122,7 @@ public final class ReplicationWatchdog {
             .flatMap(MemberReports.LastReport::report)
             .filter(reported -> reported.failure().isEmpty())
             .orElse(null);
-    if (report == null || control.isSendingSnapshot(id)) {
+    if (report == null || control.isSendingSnapshot(id) || calls.hasBacklog(id)) {
       watched.remove(id);
       return;
     }

@@ -48,6 +48,10 @@ final class ClientConnection implements ConnectionListener {
   private long pingedNanos;
   private boolean pinged;
   private long movedBytes;
+  private long requestedBytes;
+
+  /** How many of these have arrived, as a response to a later request proves. */
+  private long arrivedBytes;
 
   /** Notified when the connection opens and closes. */
   interface End {
@@ -73,7 +77,14 @@ final class ClientConnection implements ConnectionListener {
     if (pending.size() >= CALLS_MAX || !take(frame)) {
       throw new CallFailedException(Reason.OVERLOADED, "too many pending requests to that member");
     }
+    requestedBytes += frame.length();
+    call.endOffset = requestedBytes;
     pending.put(frame.id(), call);
+  }
+
+  /** The bytes that a new request may have to wait for, in any buffer on the way. */
+  synchronized long backlogBytes() {
+    return requestedBytes - arrivedBytes;
   }
 
   private boolean take(Frame frame) {
@@ -127,6 +138,9 @@ final class ClientConnection implements ConnectionListener {
         case RESPONSE, REJECTION -> responded = pending.remove(frame.id());
         case PONG -> {}
         case REQUEST, PING -> close("unexpected request on an outgoing connection");
+      }
+      if (responded != null) {
+        arrivedBytes = Math.max(arrivedBytes, responded.endOffset);
       }
     }
     // If there is no call, this is a late response to one that has timed out.

@@ -29,12 +29,18 @@ public final class Peers implements AutoCloseable {
 
   private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
+  /** A backlog of this size takes 50 ms on a link of 10 Mbit/s. */
+  private static final long BACKLOG_BYTES_MIN = 64 << 10;
+
   private final AddressBook addresses;
   private final RequestHandler handler;
   private final Ticker ticker;
   private final FailureLog failures;
   private final NetworkPort port;
   private final Map<String, PeerLink> links = new ConcurrentHashMap<>();
+
+  /** Second links, for requests that must not wait behind a backlog on the first. */
+  private final Map<String, PeerLink> bypasses = new ConcurrentHashMap<>();
 
   /** Links to addresses whose member is unknown. */
   private final Map<String, PeerLink> linksByAddress = new ConcurrentHashMap<>();
@@ -98,6 +104,30 @@ public final class Peers implements AutoCloseable {
     call(link(member), type, body, timeout, listener);
   }
 
+  /** Whether a request to {@code member} may have to wait for large ones that were sent before. */
+  public boolean hasBacklog(String member) {
+    return backlogBytes(member) >= BACKLOG_BYTES_MIN;
+  }
+
+  /** The size of the requests to {@code member} that are not known to have arrived. */
+  public long backlogBytes(String member) {
+    PeerLink link = links.get(member);
+    ClientConnection running = link == null ? null : link.current();
+    return running == null ? 0 : running.backlogBytes();
+  }
+
+  /**
+   * Like {@link #call}, but a backlog is bypassed on a second connection. The request may therefore
+   * overtake earlier ones.
+   */
+  public void callUrgently(
+      String member, int type, byte[] body, Duration timeout, CallListener listener)
+      throws CallFailedException {
+    PeerLink link =
+        hasBacklog(member) ? bypasses.computeIfAbsent(member, this::newLink) : link(member);
+    call(link, type, body, timeout, listener);
+  }
+
   /**
    * Sends a request to whichever member of the cluster is at {@code address}. Such a connection is
    * closed when it has no pending calls.
@@ -151,13 +181,13 @@ public final class Peers implements AutoCloseable {
     return port.ownThread();
   }
 
-  /** Closes the connection to a member, if there is one. */
+  /** Closes the connections to a member, if there are any. */
   public void disconnect(String member) {
-    PeerLink link = links.get(member);
-    ClientConnection running = link == null ? null : link.current();
-    if (running != null) {
-      running.close("no longer needed");
-    }
+    Stream.of(links.get(member), bypasses.get(member))
+        .filter(Objects::nonNull)
+        .map(PeerLink::current)
+        .filter(Objects::nonNull)
+        .forEach(running -> running.close("no longer needed"));
   }
 
   private void endExpired() {
@@ -176,7 +206,7 @@ public final class Peers implements AutoCloseable {
   }
 
   private Stream<PeerLink> allLinks() {
-    return Stream.concat(links.values().stream(), linksByAddress.values().stream());
+    return Stream.of(links, bypasses, linksByAddress).flatMap(some -> some.values().stream());
   }
 
   private void forEach(Consumer<ClientConnection> action) {

@@ -9,6 +9,9 @@ final class PendingCall {
   private long deadlineNanos;
   private final CallListener listener;
 
+  /** Where its request ends among all requests of the connection, which guards this. */
+  long endOffset;
+
   PendingCall(long deadlineNanos, CallListener listener) {
     this.deadlineNanos = deadlineNanos;
     this.listener = listener;
