@@ -22,8 +22,8 @@ final class BoltReader {
   private static final int DEPTH_MAX = 64;
   private static final int BUCKETS_MAX = 1000;
 
-  /** A longer key or value is taken for damage: etcd recommends requests of at most 10 MiB. */
-  private static final int LENGTH_MAX = 256 << 20;
+  /** Anything longer, except a value, is taken for damage: etcd recommends at most 10 MiB. */
+  private static final int LENGTH_MAX = 16 << 20;
 
   private final String name;
   private final RandomFile file;
@@ -135,8 +135,20 @@ final class BoltReader {
     return Bytes.copyOf(buffer(extent));
   }
 
-  private ByteBuffer buffer(Extent extent) {
-    check(extent.length() <= LENGTH_MAX, "an entry is implausibly large");
+  /** Reads the value of a key, whose size only etcd's configuration limits. */
+  Bytes readValue(Extent extent) {
+    return Bytes.copyOf(buffer(extent, Integer.MAX_VALUE));
+  }
+
+  ByteBuffer buffer(Extent extent) {
+    return buffer(extent, LENGTH_MAX);
+  }
+
+  private ByteBuffer buffer(Extent extent, int lengthMax) {
+    if (extent.length() > lengthMax) {
+      throw new MalformedException(
+          "an entry has " + extent.length() + " bytes, but the limit is " + lengthMax);
+    }
     return file.read(extent.offset(), (int) extent.length());
   }
 

@@ -14,20 +14,34 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 
-/** Converts a backup into an etcd snapshot that is compacted at the backup's revision. */
+/**
+ * Converts a backup into an etcd snapshot without history. The result depends only on the backup:
+ * etcd members that restore different revisions diverge.
+ */
 final class EtcdExport {
   /** What gateways record about their members. It has no meaning in another cluster. */
   private static final Bytes MEMBERS = EtcdUsers.RESERVED.concat(Bytes.utf8("member/"));
+
+  /**
+   * Clients may have seen revisions after the backup, which etcd must not reuse. This is the amount
+   * that etcd's recovery guide suggests for {@code --bump-revision}.
+   */
+  private static final long REVISION_BUMP = 1_000_000_000;
 
   private final BackupReader backup;
   private final BoltWriter database;
   private final EtcdUsers users = new EtcdUsers();
   private final List<String> warnings = new ArrayList<>();
+  private final LongStream.Builder leaseIds = LongStream.builder();
   private long keys;
+  private long keysWithoutLease;
+  private long protectedNamespaces;
   private long reservedKeys;
   private long roundedLeases;
 
@@ -54,15 +68,25 @@ final class EtcdExport {
 
   private EtcdContents convert(boolean disablesAuth) {
     database.bucket(EtcdSchema.LEASES, this::addLeases);
-    database.bucket(EtcdSchema.KEYS, this::addKeys);
+    long revision = backup.header().revision().value() + REVISION_BUMP;
+    Bytes at = EtcdSchema.revision(revision, 0);
+    database.bucket(
+        EtcdSchema.KEYS,
+        bucket -> {
+          addKeys(bucket);
+          // etcdutl takes the revision from the last record, for its status and for a further bump.
+          bucket.accept(at, Bytes.empty());
+        });
     BackupSummary summary = backup.finish();
     addUsers(disablesAuth);
-    long revision = summary.revision().value();
-    Bytes at = EtcdSchema.revision(revision, 0);
     database.bucket(EtcdSchema.META, Map.of(EtcdSchema.COMPACTED, at, EtcdSchema.COMPACTING, at));
     EtcdSchema.CLUSTER_BUCKETS.forEach(name -> database.bucket(name, Map.of()));
     warn(summary.versions() - summary.keys(), "older versions and deletes are not exported");
     warn(reservedKeys, "reserved keys, which begin with 32 bytes of 0xff, are not exported");
+    warn(keysWithoutLease, "keys whose lease has expired or was revoked are not exported");
+    warn(
+        protectedNamespaces,
+        "namespaces have their own users, which etcd does not enforce; their keys and password hashes are exported as ordinary keys");
     warn(roundedLeases, "lease TTLs are rounded up to whole seconds");
     return new EtcdContents(
         revision,
@@ -82,6 +106,7 @@ final class EtcdExport {
 
   private void addLeases(BiConsumer<Bytes, Bytes> bucket) {
     for (BackedUpLease lease = backup.nextLease(); lease != null; lease = backup.nextLease()) {
+      leaseIds.add(lease.id());
       roundedLeases += lease.ttlMillis() % 1000 == 0 ? 0 : 1;
       bucket.accept(EtcdSchema.bigEndian(lease.id()), EtcdSchema.encode(lease));
     }
@@ -89,17 +114,22 @@ final class EtcdExport {
 
   private void addKeys(BiConsumer<Bytes, Bytes> bucket) {
     long revision = backup.header().revision().value();
+    long[] leases = leaseIds.build().sorted().toArray();
     RevisionFilter present =
         new RevisionFilter(backup::nextVersion, Bytes.empty(), revision, backup);
     try (RandomFile records = RandomFile.temporary();
         DiskSorter sorter = new DiskSorter()) {
       for (KeyVersion next = present.next(); next != null; next = present.next()) {
-        if (next.key().compareTo(EtcdUsers.RESERVED) < 0) {
+        if (next.lease() != 0 && Arrays.binarySearch(leases, next.lease()) < 0) {
+          // An assembled backup can have such keys. In etcd they would never expire.
+          keysWithoutLease++;
+        } else if (next.key().compareTo(EtcdUsers.RESERVED) < 0) {
           Bytes record = EtcdSchema.encode(next);
           ByteBuffer place = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
           place.putLong(records.append(record.asReadOnlyBuffer())).putInt(record.length());
           sorter.add(EtcdSchema.revision(next.mod(), next.sub()), Bytes.of(place.array()));
           keys++;
+          protectedNamespaces += EtcdUsers.protectsNamespace(next.key(), next.value()) ? 1 : 0;
         } else if (!users.addKey(next.key(), next.value()) && !next.key().startsWith(MEMBERS)) {
           reservedKeys++;
         }
@@ -116,6 +146,12 @@ final class EtcdExport {
     if (disablesAuth && users.isEnabled()) {
       users.disable();
       warnings.add("etcd will accept any client until you run 'etcdctl auth enable'");
+    }
+    if (protectedNamespaces > 0 && !users.isEnabled() && !disablesAuth) {
+      throw new InvalidArgumentException(
+          "--disable-auth",
+          "not set",
+          "must be set, because a namespace requires authentication and etcd would serve it to any client; then add users in etcd and enable authentication before admitting clients");
     }
     if (users.locksOutRoot()) {
       throw new InvalidArgumentException(

@@ -49,6 +49,7 @@ final class EtcdImport {
   private final List<String> warnings = new ArrayList<>();
   private final List<String> rejections = new ArrayList<>();
   private long rejected;
+  private long compacted;
   private long revision = 1;
   private int nextSub;
   private long versions;
@@ -59,15 +60,6 @@ final class EtcdImport {
     this.database = database;
     this.sorter = sorter;
     this.limits = limits;
-  }
-
-  static boolean isSnapshot(Path file) {
-    if (!Files.isRegularFile(file)) {
-      return false;
-    }
-    try (RandomFile in = RandomFile.open(file)) {
-      return BoltReader.isDatabase(in);
-    }
   }
 
   /** Converts {@code file}, and throws if a store with {@code limits} cannot take all of it. */
@@ -87,7 +79,7 @@ final class EtcdImport {
 
   private static EtcdContents convert(
       Path file, Optional<Path> backup, StoreLimits limits, boolean isStrict) {
-    try (RandomFile in = RandomFile.open(file);
+    try (RandomFile in = SnapshotFile.open(file);
         DiskSorter sorter = new DiskSorter()) {
       return new EtcdImport(new BoltReader(file.toString(), in), sorter, limits)
           .convert(file.toString(), backup, isStrict);
@@ -99,12 +91,14 @@ final class EtcdImport {
 
   private EtcdContents convert(String name, Optional<Path> backup, boolean isStrict) {
     checkBuckets(name);
-    database.forEach(EtcdSchema.KEYS, this::sort);
     database.forEach(EtcdSchema.META, (key, value) -> readMeta(name, key, value));
+    database.forEach(EtcdSchema.KEYS, this::sort);
+    // The last revision has no version if it was a bump, or a delete that compaction has removed.
+    revision = Math.max(revision, compacted);
     long[] leases = checkLeases();
     forEachKey(key -> checkKey(key, leases));
     EtcdUsers users = EtcdUsers.read(database);
-    Map<Bytes, Bytes> reserved = users.toKeys(this::reject);
+    Map<Bytes, Bytes> reserved = users.toKeys(this::reject, warnings::add);
     reserved.forEach((key, value) -> bytes += StoreSize.ofVersion(key.length(), value.length()));
     if (rejected > rejections.size()) {
       rejections.add((rejected - rejections.size()) + " more entries");
@@ -135,14 +129,17 @@ final class EtcdImport {
     for (String bucket : database.buckets()) {
       if (!EtcdSchema.DATA_BUCKETS.contains(bucket)
           && !EtcdSchema.CLUSTER_BUCKETS.contains(bucket)) {
-        reject("bucket " + bucket + " is not part of etcd 3.4 to 3.6");
+        reject("bucket " + bucket + " is not part of etcd 3.4 to 3.7");
       }
     }
   }
 
   /** Versions arrive in revision order, so the sorter keeps the newest of each key. */
   private void sort(Bytes at, Extent record) {
-    KeyVersion version = EtcdSchema.version(at, database.read(record));
+    if (EtcdSchema.isBump(at, record.length(), compacted)) {
+      return;
+    }
+    KeyVersion version = EtcdRecord.read(database, at, record).version();
     revision = version.mod();
     nextSub = version.sub() + 1;
     versions++;
@@ -151,26 +148,25 @@ final class EtcdImport {
     sorter.add(version.key(), version.deleted() ? Bytes.empty() : Bytes.copyOf(data.flip()));
   }
 
-  private void forEachKey(Consumer<KeyVersion> action) {
+  private void forEachKey(Consumer<EtcdRecord> action) {
     sorter.forEach(
         (key, data) -> {
           if (!data.isEmpty()) {
             ByteBuffer in = data.asReadOnlyBuffer();
-            Bytes record = database.read(new Extent(in.getLong(), in.getLong()));
-            action.accept(EtcdSchema.version(Bytes.copyOf(in), record));
+            Extent record = new Extent(in.getLong(), in.getLong());
+            action.accept(EtcdRecord.read(database, Bytes.copyOf(in), record));
           }
         });
   }
 
   private void readMeta(String name, Bytes key, Extent value) {
     if (key.equals(EtcdSchema.COMPACTED) || key.equals(EtcdSchema.COMPACTING)) {
-      // Compaction may have removed the last revision, if that was a delete.
-      revision = Math.max(revision, EtcdSchema.mainOf(database.read(value)));
+      compacted = Math.max(compacted, EtcdSchema.mainOf(database.read(value)));
     } else if (key.equals(EtcdSchema.STORAGE_VERSION)) {
       Bytes version = database.read(value);
-      if (!version.utf8().matches("3\\.[4-6]\\..*")) {
+      if (!version.utf8().matches("3\\.[4-7]\\..*")) {
         throw new InvalidBackupException(
-            name, Problem.NEWER, "it is from etcd " + version + "; etcd 3.4 to 3.6 are supported");
+            name, Problem.NEWER, "it is from etcd " + version + "; etcd 3.4 to 3.7 are supported");
       }
     }
   }
@@ -197,9 +193,10 @@ final class EtcdImport {
     return ids.build().sorted().toArray();
   }
 
-  private void checkKey(KeyVersion version, long[] leases) {
+  private void checkKey(EtcdRecord record, long[] leases) {
+    KeyVersion version = record.version();
     Bytes key = version.key();
-    int valueBytes = version.value().length();
+    int valueBytes = (int) Math.min(record.value().length(), Integer.MAX_VALUE);
     keys++;
     bytes += StoreSize.ofVersion(key.length(), valueBytes);
     if (isReserved(version)) {
@@ -264,9 +261,9 @@ final class EtcdImport {
   private void addTo(BlockBuilder blocks, Map<Bytes, Bytes> reserved) {
     forEachLease(blocks::add);
     forEachKey(
-        version -> {
-          if (!isReserved(version)) {
-            blocks.add(version);
+        record -> {
+          if (!isReserved(record.version())) {
+            blocks.add(record.withValue(database));
           }
         });
     // Users have no revisions in etcd, so they become part of the last one.

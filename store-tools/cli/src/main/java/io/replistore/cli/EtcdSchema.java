@@ -8,7 +8,7 @@ import io.replistore.core.backup.format.KeyVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The buckets in the database of etcd 3.4 to 3.6, and the encoding of versions and leases. */
+/** The buckets in the database of etcd 3.4 to 3.7, and the encoding of versions and leases. */
 final class EtcdSchema {
   static final String KEYS = "key";
   static final String LEASES = "lease";
@@ -56,11 +56,20 @@ final class EtcdSchema {
     return revision.length() == REVISION_BYTES + 1 && revision.at(REVISION_BYTES) == 't';
   }
 
-  /** Decodes an {@code mvccpb.KeyValue}. */
-  static KeyVersion version(Bytes revision, Bytes record) {
+  /**
+   * Whether this is the empty record with which {@code etcdutl snapshot restore --bump-revision}
+   * raises the revision. It always marks that revision as compacted too.
+   */
+  static boolean isBump(Bytes revision, long recordBytes, long compacted) {
+    return recordBytes == 0
+        && mainOf(revision) <= compacted
+        && revision.equals(revision(mainOf(revision), 0));
+  }
+
+  /** Decodes the fields of an {@code mvccpb.KeyValue}. */
+  static KeyVersion version(Bytes revision, Proto fields) {
     long mod = mainOf(revision);
     long sub = revision.asReadOnlyBuffer().getLong(9);
-    Proto fields = Proto.parse(record);
     Bytes key = fields.bytes(1);
     check(mod > 0 && sub >= 0 && sub < 1 << 30 && !key.isEmpty(), "a version is malformed");
     if (isDelete(revision)) {

@@ -78,8 +78,11 @@ final class EtcdUsers {
     return isEnabled;
   }
 
-  /** The reserved keys for the gateway. What it cannot use is passed to {@code rejected}. */
-  SortedMap<Bytes, Bytes> toKeys(Consumer<String> rejected) {
+  /**
+   * The reserved keys for the gateway. What it cannot use is passed to {@code rejected}, and what
+   * is omitted to {@code warnings}.
+   */
+  SortedMap<Bytes, Bytes> toKeys(Consumer<String> rejected, Consumer<String> warnings) {
     SortedMap<Bytes, Bytes> keys = new TreeMap<>();
     if (users.isEmpty() && roles.isEmpty()) {
       return keys;
@@ -89,17 +92,22 @@ final class EtcdUsers {
         STATE,
         bytes(object().put("enabled", isEnabled).put("revision", revision).put("secret", "")));
     users.forEach((name, user) -> keys.put(USER.concat(name), userToJson(name, user, rejected)));
-    roles.forEach((name, role) -> keys.put(ROLE.concat(name), roleToJson(name, role, rejected)));
+    roles.forEach(
+        (name, role) -> keys.put(ROLE.concat(name), roleToJson(name, role, rejected, warnings)));
     return keys;
   }
 
   private static Proto parse(String kind, Bytes name, Bytes record, Consumer<String> rejected) {
     Proto fields = Proto.parse(record);
     check(fields.bytes(1).equals(name), "a " + kind + " is malformed");
-    if (!Bytes.utf8(name.utf8()).equals(name)) {
+    if (!isUtf8(name)) {
       rejected.accept(kind + " " + name + " has a name that is not UTF-8; delete it");
     }
     return fields;
+  }
+
+  private static boolean isUtf8(Bytes name) {
+    return Bytes.utf8(name.utf8()).equals(name);
   }
 
   private Bytes userToJson(Bytes name, Bytes record, Consumer<String> rejected) {
@@ -118,11 +126,13 @@ final class EtcdUsers {
       json.put("password", hash);
     }
     ArrayNode granted = json.put("since", revision).putArray("roles");
-    user.repeated(3).forEach(role -> granted.add(role.utf8()));
+    // Decoding a name that is not UTF-8 could yield the name of another role.
+    user.repeated(3).stream().filter(EtcdUsers::isUtf8).forEach(role -> granted.add(role.utf8()));
     return bytes(json);
   }
 
-  private static Bytes roleToJson(Bytes name, Bytes record, Consumer<String> rejected) {
+  private static Bytes roleToJson(
+      Bytes name, Bytes record, Consumer<String> rejected, Consumer<String> warnings) {
     ObjectNode json = object();
     ArrayNode permissions = json.putArray("permissions");
     for (Bytes encoded : parse("role", name, record, rejected).repeated(2)) {
@@ -131,17 +141,30 @@ final class EtcdUsers {
       check(type >= 0 && type < PERMISSION_TYPES.size(), "a permission is malformed");
       Bytes key = permission.bytes(2);
       Bytes end = permission.bytes(3);
-      // Older releases of etcd accept an empty key. Alone it grants nothing; it starts a range
-      // at the lowest key.
-      if (!key.isEmpty() || !end.isEmpty()) {
+      // etcd orders the empty key after all others, but the gateway orders it first.
+      if (key.isEmpty()) {
+        warnings.accept(
+            "role "
+                + name
+                + " has a permission with an empty key, which grants nothing in etcd and is not migrated");
+      } else {
         permissions
             .addObject()
             .put("type", PERMISSION_TYPES.get((int) type))
-            .put("key", base64(key.isEmpty() ? Bytes.of((byte) 0) : key))
+            .put("key", base64(key))
             .put("range_end", base64(end));
       }
     }
     return bytes(json);
+  }
+
+  /** Whether {@code key} enables authentication for a gateway on a namespace. */
+  static boolean protectsNamespace(Bytes key, Bytes value) {
+    int start = key.length() - STATE.length();
+    // Not parsed, because a client can store anything under such a key.
+    return start > 0
+        && key.slice(start, key.length()).equals(STATE)
+        && value.utf8().contains("\"enabled\":true");
   }
 
   /** Adds a reserved key of the gateway. Returns false if it is not about authentication. */

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Writes an etcd snapshot, for 'etcdutl snapshot restore'.",
       "It has the current keys with their revisions, the leases, and the users and roles."
-          + " History and passwords that were set in Replistore are not exported."
+          + " History and passwords that were set in Replistore are not exported.",
+      "etcd continues one billion revisions after the source, so that clients list again."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class ExportCommand implements Callable<Integer> {
@@ -36,7 +37,7 @@ final class ExportCommand implements Callable<Integer> {
       names = "--disable-auth",
       description =
           "Export users and roles, but with authentication disabled. Required if the password of"
-              + " root was set in Replistore.")
+              + " root was set in Replistore, or if only a namespace has authentication enabled.")
   private boolean disablesAuth;
 
   private final Output out;

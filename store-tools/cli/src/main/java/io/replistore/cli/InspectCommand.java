@@ -101,7 +101,7 @@ final class InspectCommand implements Callable<Integer> {
     if (Files.isDirectory(file)) {
       return inspectDirectory();
     }
-    return EtcdImport.isSnapshot(file) ? inspectEtcd() : inspect(Backup.open(file));
+    return SnapshotFile.isSnapshot(file) ? inspectEtcd() : inspect(Backup.open(file));
   }
 
   private int inspectEtcd() {

@@ -9,8 +9,8 @@ import java.util.List;
 
 /** A protobuf message of etcd's database. These have only varints and length-delimited fields. */
 final class Proto {
-  private static final int VARINT = 0;
-  private static final int DELIMITED = 2;
+  static final int VARINT = 0;
+  static final int DELIMITED = 2;
 
   private final List<Field> fields = new ArrayList<>();
 
@@ -36,7 +36,7 @@ final class Proto {
     return message;
   }
 
-  private static long varint(ByteBuffer in) {
+  static long varint(ByteBuffer in) {
     long number = 0;
     for (int shift = 0; shift < Long.SIZE && in.hasRemaining(); shift += 7) {
       byte next = in.get();

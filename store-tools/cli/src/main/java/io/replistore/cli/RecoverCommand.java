@@ -99,6 +99,9 @@ final class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (directory != null) {
+      EtcdDirectory.requireOutside(directory);
+    }
     Remains remains = RaftRecovery.inspect(source);
     Set<MemberId> lost = assumedLost.stream().map(MemberId::of).collect(Collectors.toSet());
     RaftRecovery.foundAnew(config(remains), source, lost)

@@ -83,6 +83,13 @@ public final class Replistore {
       return status;
     } catch (NotWrittenException e) {
       return notWritten(e, errors);
+    } catch (OutOfMemoryError e) {
+      // The JVM would exit with 1, which means that a backup is corrupt.
+      long heapMib = Runtime.getRuntime().maxMemory() >> 20;
+      errors.println(
+          message(
+              "out of memory with a heap of " + heapMib + " MiB; raise it with -Xmx in JAVA_OPTS"));
+      return FAILED;
     }
   }
 

@@ -4,12 +4,9 @@ import io.replistore.api.Revision;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.backup.RestoreOptions;
 import io.replistore.api.error.InvalidArgumentException;
-import io.replistore.api.error.StorageException;
 import io.replistore.core.Backup;
 import io.replistore.raft.RaftRecovery;
 import io.replistore.raft.RaftStoreConfig;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -27,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Run this for every initial member, with the same backup and options, then start the"
           + " members. If it fails, run it again: a partially restored directory is never opened.",
       "Leases restart with their full TTL. Locks, claims and registrations are dropped.",
-      "Also restores a snapshot of etcd 3.4 to 3.6, with all leases, users and roles."
+      "Also restores a snapshot of etcd 3.4 to 3.7, with all leases, users and roles. It may be compressed with gzip or zip."
     })
 @SuppressWarnings("NullAway.Init") // picocli injects the annotated fields.
 final class RestoreCommand implements Callable<Integer> {
@@ -92,30 +89,22 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (!EtcdImport.isSnapshot(file)) {
+    EtcdDirectory.requireOutside(directory);
+    if (!SnapshotFile.isSnapshot(file)) {
       String name = clusterName(file);
       print(RaftRecovery.restore(config(name), file, this::options).keys(), name);
       return Replistore.DONE;
     }
+    EtcdDirectory.requireNoMember(directory);
     try (TemporaryBackup backup = new TemporaryBackup()) {
       EtcdContents contents = EtcdImport.forRestore(file, backup.path(), limits());
       String name = clusterName(backup.path());
       // Clients of etcd keep their leases, including those without keys.
       RaftRecovery.restore(config(name), backup.path(), o -> options(o).everything());
-      keepEtcdOut();
+      EtcdDirectory.keepEtcdOut(directory);
       contents.print(file + ": etcd snapshot", out);
       print(contents.keys(), name);
       return Replistore.DONE;
-    }
-  }
-
-  /** As store-server does when it starts: etcd exits if it cannot create this subdirectory. */
-  private void keepEtcdOut() {
-    Path member = directory.resolve("member");
-    try {
-      Files.writeString(member, "This file stops etcd from serving an empty store here.\n");
-    } catch (IOException e) {
-      throw new StorageException("the data is restored, but " + member + " cannot be written", e);
     }
   }
 

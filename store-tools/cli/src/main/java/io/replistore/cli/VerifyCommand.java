@@ -60,7 +60,7 @@ final class VerifyCommand implements Callable<Integer> {
       if (Files.isDirectory(file)) {
         return verifyFolder(file);
       }
-      if (EtcdImport.isSnapshot(file)) {
+      if (SnapshotFile.isSnapshot(file)) {
         printEtcd(file, EtcdImport.verify(file));
       } else if (file.toString().endsWith(CHANGES)) {
         printChanges(file, Backup.verifyChanges(file));

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +142,46 @@ class EtcdSnapshotTest {
   }
 
   @Test
+  void export_continuesFarAboveTheBackup_andDependsOnlyOnIt() throws IOException {
+    Path backup = backupOf(resource("snapshot-3.5"));
+    Path file = root.resolve("exported.db");
+
+    assertThat(CommandRun.of("export", backup, file).out()).contains("at revision 1000000027");
+
+    assertThat(EtcdImport.verify(file).revision()).isEqualTo(1_000_000_027);
+    CommandRun.of("export", backup, root.resolve("again.db"));
+    assertThat(root.resolve("again.db")).hasSameBinaryContentAs(file);
+  }
+
+  @Test
+  void export_omitsKeysWhoseLeaseIsGone() throws IOException {
+    Path backup = root.resolve("backup");
+    Path file = root.resolve("exported.db");
+    List<KeyVersion> versions =
+        List.of(
+            put(Bytes.utf8("/data"), 2, 0, Bytes.empty()),
+            put(Bytes.utf8("/lock"), 3, 0xab, Bytes.empty()));
+    EtcdImport.forReading(snapshot(versions, Map.of()), backup);
+
+    assertThat(CommandRun.of("export", backup, file).out()).contains("1 keys whose lease");
+
+    assertThat(CommandRun.of("inspect", file, "--all", "--keys-only").out()).isEqualTo("/data\n");
+  }
+
+  @Test
+  void export_ofANamespaceWithUsers_needsDisableAuth() throws IOException {
+    Bytes state = Bytes.utf8("/shop/").concat(EtcdUsers.RESERVED).concat(Bytes.utf8("auth/state"));
+    Path backup =
+        backupOf(snapshot(List.of(put(state, 2, 0, Bytes.utf8("{\"enabled\":true}"))), Map.of()));
+    Path file = root.resolve("exported.db");
+    assertThat(CommandRun.of("export", backup, file).errors()).contains("--disable-auth must");
+    assertThat(file).doesNotExist();
+
+    assertThat(CommandRun.of("export", backup, file, "--disable-auth").out())
+        .contains("1 namespaces have their own users, which etcd does not enforce");
+  }
+
+  @Test
   void export_overAnExistingFile_isRejected() throws IOException {
     Path snapshot = resource("snapshot-3.5");
     byte[] before = Files.readAllBytes(snapshot);
@@ -210,12 +252,99 @@ class EtcdSnapshotTest {
   }
 
   @Test
-  void storageVersion_isAcceptedUpTo36() throws IOException {
+  void storageVersion_isAcceptedUpTo37() throws IOException {
     Bytes key = EtcdSchema.STORAGE_VERSION;
-    Path known = snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.6.0"))));
+    Path known = snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.7.0"))));
     assertThat(EtcdImport.verify(known).revision()).isEqualTo(1);
     assertInvalid(
-        snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.7.0")))), Problem.NEWER);
+        snapshot(List.of(), Map.of("meta", Map.of(key, Bytes.utf8("3.8.0")))), Problem.NEWER);
+  }
+
+  private Path snapshotWithEmptyRecord(long compacted) throws IOException {
+    Map<Bytes, Bytes> bump = new HashMap<>(Map.of(EtcdSchema.revision(1000, 0), Bytes.empty()));
+    return snapshot(
+        List.of(put(Bytes.utf8("a"), 2, 0, Bytes.empty())),
+        Map.of(
+            "key", bump, "meta", Map.of(EtcdSchema.COMPACTING, EtcdSchema.revision(compacted, 0))));
+  }
+
+  @Test
+  void bumpedRevision_isImported() throws IOException {
+    assertThat(CommandRun.of("verify", snapshotWithEmptyRecord(1000)).out())
+        .contains("valid etcd snapshot, 1 keys at revision 1000")
+        .doesNotContain("warning");
+  }
+
+  @Test
+  void emptyRecord_thatIsNotCompacted_isInvalid() throws IOException {
+    assertInvalid(snapshotWithEmptyRecord(999), Problem.CHANGED);
+  }
+
+  private String imported(Path snapshot, String reservedKey) {
+    Bytes key = EtcdUsers.RESERVED.concat(Bytes.utf8(reservedKey));
+    return Backup.open(backupOf(snapshot)).get(key).orElseThrow().valueUtf8();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\0", "z"})
+  void permissionWithAnEmptyKey_isOmitted(String end) throws IOException {
+    Bytes name = Bytes.utf8("shop");
+    Bytes permission = new Proto().add(1, 2).add(3, Bytes.utf8(end)).encode();
+    Bytes role = new Proto().add(1, name).add(2, permission).encode();
+    Path file = snapshot(List.of(), Map.of("authRoles", Map.of(name, role)));
+
+    assertThat(imported(file, "auth/role/shop")).isEqualTo("{\"permissions\":[]}");
+    assertThat(CommandRun.of("verify", file).out()).contains("role shop has a permission with");
+  }
+
+  @Test
+  void grantedRoleThatIsNotUtf8_doesNotBecomeAnotherRole() throws IOException {
+    Bytes name = Bytes.utf8("anna");
+    Bytes user = new Proto().add(1, name).add(3, Bytes.of((byte) 0xff)).encode();
+    Path file = snapshot(List.of(), Map.of("authUsers", Map.of(name, user)));
+
+    assertThat(imported(file, "auth/user/anna")).contains("\"roles\":[]");
+  }
+
+  @Test
+  @Tag("heavy")
+  @DisabledOnOs(OS.WINDOWS)
+  void valueLargerThanTheHeap_isReportedByName() throws Exception {
+    Bytes huge = Bytes.of(new byte[32 << 20]);
+    snapshot(List.of(put(Bytes.utf8("/huge"), 2, 0, huge)), Map.of());
+    String cli = "\"$JAVA\" -Xmx24m -XX:TieredStopAtLevel=1 " + Replistore.class.getName();
+
+    assertThat(CommandRun.ofShell(root, cli + " verify written.db").out())
+        .contains("key /huge exceeds valueBytesMax (33554432 > ");
+    CommandRun printed = CommandRun.ofShell(root, cli + " inspect written.db /huge");
+    assertThat(printed.status()).isEqualTo(2);
+    assertThat(printed.errors()).contains("out of memory", "-Xmx").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"etcd", "etcd/member", "etcd/member/snap/new"})
+  void restore_intoTheDataOfEtcd_writesNothing(String target) throws IOException {
+    Path snapshot = resource("snapshot-3.5");
+    Files.createDirectories(root.resolve("etcd/member/snap"));
+
+    for (Path file : List.of(snapshot, backupOf(snapshot))) {
+      CommandRun run =
+          CommandRun.of("restore", file, root.resolve(target), "--self=a", "--peers=a=127.0.0.1:1");
+      assertThat(run.status()).isEqualTo(2);
+      assertThat(run.errors()).contains("contains etcd data; nothing was written");
+    }
+    try (Stream<Path> files = Files.walk(root.resolve("etcd"))) {
+      assertThat(files).hasSize(3);
+    }
+  }
+
+  @Test
+  void restore_besideAnEmptyMemberDirectory_writesNothing() throws IOException {
+    Path member = Files.createDirectories(root.resolve("data/member"));
+
+    assertThat(restore(resource("snapshot-3.5")).errors()).contains("nothing was written");
+
+    assertThat(root.resolve("data")).isDirectoryNotContaining(file -> !file.equals(member));
   }
 
   private static void assertInvalid(Path file, Problem problem) {
