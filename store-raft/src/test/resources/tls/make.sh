@@ -45,6 +45,9 @@ revoke renewed ca
 rm -f ca.key.pem issuer-of-expired.key.pem forged-ca.key.pem other-ca.key.pem server-ca.key.pem ./*.srl
 openssl genrsa 2048 | openssl pkcs8 -topk8 -nocrypt -out rsa.key.pem
 openssl req -x509 -new -key rsa.key.pem -subj "/CN=rsa" -days $DAYS -out rsa.pem
+# Its own CA, with host names as Docker Compose creates them.
+openssl req -x509 -new -key member.key.pem -subj "/CN=compose" -days $DAYS -out compose.pem \
+  -addext "subjectAltName=DNS:shop_db_1,DNS:*.shop_default"
 # As older tools write them.
 openssl rsa -traditional -in rsa.key.pem -out rsa.pkcs1.pem
 openssl ec -in member.key.pem -out member.sec1.pem

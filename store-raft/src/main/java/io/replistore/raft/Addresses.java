@@ -37,6 +37,8 @@ final class Addresses {
   /** Formats a resolved address as {@code ip:port}. */
   static String text(InetSocketAddress address) {
     String ip = address.getAddress().getHostAddress();
+    // The zone of an IPv6 address, such as %eth0, has no meaning on other machines.
+    ip = ip.contains("%") ? ip.substring(0, ip.indexOf('%')) : ip;
     return (address.getAddress() instanceof Inet6Address ? "[" + ip + "]" : ip)
         + ":"
         + address.getPort();

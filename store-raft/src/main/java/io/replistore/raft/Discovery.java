@@ -34,7 +34,7 @@ public interface Discovery {
   static Discovery of(String... hostAndPort) {
     List<String> all = List.of(hostAndPort);
     all.forEach(address -> Addresses.check("discover", address));
-    return () -> all;
+    return (BuiltInDiscovery) () -> all;
   }
 
   /**
@@ -46,10 +46,11 @@ public interface Discovery {
    */
   static Discovery dns(String host, int port) {
     ConfigChecks.requirePort("discover", port);
-    return () ->
-        Stream.of(InetAddress.getAllByName(host))
-            .map(address -> Addresses.text(new InetSocketAddress(address, port)))
-            .toList();
+    return (BuiltInDiscovery)
+        () ->
+            Stream.of(InetAddress.getAllByName(host))
+                .map(address -> Addresses.text(new InetSocketAddress(address, port)))
+                .toList();
   }
 
   /**
@@ -71,10 +72,11 @@ public interface Discovery {
    * every call. Empty lines and lines that begin with {@code #} are ignored.
    */
   static Discovery file(Path path) {
-    return () ->
-        Files.readAllLines(path).stream()
-            .map(line -> line.replace("\uFEFF", "").strip())
-            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .toList();
+    return (BuiltInDiscovery)
+        () ->
+            Files.readAllLines(path).stream()
+                .map(line -> line.replace("\uFEFF", "").strip())
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
   }
 }

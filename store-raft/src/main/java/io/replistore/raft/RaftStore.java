@@ -58,7 +58,7 @@ public final class RaftStore {
    */
   public static ReplicatedStore open(RaftStoreConfig config) {
     ForcedRecovery.applyTo(config);
-    return RaftMember.open(config);
+    return RaftMember.openStore(config, () -> LoopbackName.alsoBind(config));
   }
 
   /**

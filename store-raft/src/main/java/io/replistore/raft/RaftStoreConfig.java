@@ -49,6 +49,8 @@ public final class RaftStoreConfig {
   private final String bindHost;
   private final int bindPort;
   private final List<String> alsoBind;
+  private final boolean bindsHostOfSelf;
+  private final boolean mayLeaveLoopback;
   private final Optional<TlsConfig> tls;
   private final StoreLimits limits;
   private final Duration requestTimeout;
@@ -85,6 +87,8 @@ public final class RaftStoreConfig {
     this.bindHost = builder.bindHost.orElseGet(() -> Addresses.hostOf(selfAddress));
     this.bindPort = builder.bindPort.orElseGet(() -> Addresses.portOf(selfAddress));
     this.alsoBind = List.copyOf(builder.alsoBind);
+    this.bindsHostOfSelf = builder.bindHost.isEmpty() && alsoBind.isEmpty();
+    this.mayLeaveLoopback = builder.mayLeaveLoopback();
     this.tls = builder.tls;
     this.limits = ConfigChecks.require("limits", builder.limits);
     this.requestTimeout = builder.requestTimeout;
@@ -158,6 +162,15 @@ public final class RaftStoreConfig {
   /** The host name or address to listen on. */
   public String bindHost() {
     return bindHost;
+  }
+
+  /** Whether the application has left the choice of the listening address to the store. */
+  boolean bindsHostOfSelf() {
+    return bindsHostOfSelf;
+  }
+
+  boolean mayLeaveLoopback() {
+    return mayLeaveLoopback;
   }
 
   /** The port to listen on. */
@@ -310,6 +323,8 @@ public final class RaftStoreConfig {
             "bindHost=" + bindHost,
             "bindPort=" + bindPort,
             "alsoBind=" + alsoBind,
+            "bindsHostOfSelf=" + bindsHostOfSelf,
+            "mayLeaveLoopback=" + mayLeaveLoopback,
             "tls=" + tls,
             "limits=" + limits,
             "requestTimeout=" + requestTimeout,
@@ -539,7 +554,9 @@ public final class RaftStoreConfig {
 
     /**
      * The host name or address to listen on, if it differs from the advertised one. Default: the
-     * host in the address of this member.
+     * host in the address of this member. If that is a name that resolves to loopback although
+     * peers are on other machines, the member also listens on the address that reaches them,
+     * provided that it has {@link #tls} or {@link #allowPlaintextOutsideLoopback}.
      */
     public Builder bindHost(String host) {
       bindHost = Optional.of(host);
@@ -810,6 +827,10 @@ public final class RaftStoreConfig {
       return this;
     }
 
+    private boolean mayLeaveLoopback() {
+      return plaintextAllowed || tls.isPresent();
+    }
+
     private MemberId nameOrDefault() {
       boolean isDefault = selfName == null && discovery.isPresent();
       return MemberId.of(ConfigChecks.require("self", isDefault ? LocalHost.name() : selfName));
@@ -819,7 +840,10 @@ public final class RaftStoreConfig {
       boolean isDefault = selfAddress == null && discovery.isPresent();
       String address =
           ConfigChecks.require(
-              "selfAddress", isDefault ? LocalHost.reachedAt(bindPort.orElse(PORT)) : selfAddress);
+              "selfAddress",
+              isDefault
+                  ? LocalHost.reachedAt(bindPort.orElse(PORT), discovery, mayLeaveLoopback())
+                  : selfAddress);
       Addresses.check("self", address);
       return address;
     }
@@ -840,7 +864,7 @@ public final class RaftStoreConfig {
       RaftStoreConfig config =
           new RaftStoreConfig(this, self, address, known.originOf(self, address));
       ConfigChecks.requireRanges(config);
-      if (!plaintextAllowed && tls.isEmpty()) {
+      if (!mayLeaveLoopback()) {
         Addresses.requireLoopback("bindHost", config.bindHost());
         alsoBind.forEach(other -> Addresses.requireLoopback("bindHost", Addresses.hostOf(other)));
       }

@@ -14,7 +14,7 @@ import javax.naming.directory.InitialDirContext;
 /** Looks up the DNS SRV records of a name (RFC 2782). */
 // JNDI requires a Hashtable. It is unsafe when it deserializes objects; DNS returns only text.
 @SuppressWarnings({"BanJNDI", "JdkObsolete"})
-final class ServiceRecords implements Discovery {
+final class ServiceRecords implements BuiltInDiscovery {
   private static final String FACTORY = "com.sun.jndi.dns.DnsContextFactory";
   private static final String TYPE = "SRV";
 

@@ -12,7 +12,9 @@ import io.replistore.raft.internal.transport.tcp.ContextTls;
 import io.replistore.raft.internal.transport.tcp.TcpLimits;
 import io.replistore.raft.internal.transport.tcp.TcpNetwork;
 import io.replistore.raft.internal.transport.tcp.Tls;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A member's disk, network and pause gate, which tests replace.
@@ -29,7 +31,16 @@ public record MemberEnvironment(
 
   /** The disk and the network of this machine, and a gate that is always open. */
   public static MemberEnvironment real(RaftStoreConfig config) {
-    return onDisk(tcp(config), new PauseGate()).listening();
+    return real(config, List::of);
+  }
+
+  /** As above, with further addresses to listen on. A simulated network does not look them up. */
+  static MemberEnvironment real(RaftStoreConfig config, Supplier<List<String>> alsoBind) {
+    Network network = tcp(config);
+    if (network instanceof TcpNetwork tcp) {
+      network = tcp.alsoListeningOn(alsoBind.get());
+    }
+    return onDisk(network, new PauseGate()).listening();
   }
 
   /** The disk of this machine, with the given network and gate. */

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,9 +44,15 @@ public final class RaftMember {
   /**
    * Opens a member on the disk and the network of this machine; see {@code RaftStore.open}. If that
    * fails, everything that was already opened is closed again.
+   *
+   * @param alsoBind finds addresses to listen on in addition to the configured ones
    */
-  public static ReplicatedStore open(RaftStoreConfig config) {
-    return open(config, MemberEnvironment.real(config), SnapshotCounts::new, config.selfRepair())
+  public static ReplicatedStore openStore(RaftStoreConfig config, Supplier<List<String>> alsoBind) {
+    return open(
+            config,
+            MemberEnvironment.real(config, alsoBind),
+            SnapshotCounts::new,
+            config.selfRepair())
         .store();
   }
 

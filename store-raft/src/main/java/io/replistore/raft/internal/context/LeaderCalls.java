@@ -47,6 +47,14 @@ public interface LeaderCalls {
     return false;
   }
 
+  /**
+   * Whether connections to {@code member} are accepted and then closed, as by a proxy that cannot
+   * reach it. This does not prove that it is not running.
+   */
+  default boolean closesConnections(MemberId member) {
+    return false;
+  }
+
   /** Why the handshake with a running voter fails; empty if there is no such voter. */
   default Optional<String> rejection() {
     return Optional.empty();

@@ -138,6 +138,12 @@ public final class RpcCalls implements LeaderCalls, HeaderProbe {
   }
 
   @Override
+  public boolean closesConnections(MemberId member) {
+    Peers connected = peers;
+    return connected != null && connected.closesConnections(member.name());
+  }
+
+  @Override
   public Optional<String> rejection() {
     Peers connected = peers;
     if (connected == null) {

@@ -85,7 +85,16 @@ final class CertificateCheck extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
       throws CertificateException {
-    others.checkServerTrusted(chain, kind, engine);
+    try {
+      others.checkServerTrusted(chain, kind, engine);
+    } catch (CertificateException e) {
+      if (!UnderscoreNames.isCause(engine.getPeerHost(), e)) {
+        throw e;
+      }
+      // Do not rely on the JDK having validated the chain before it looked at the name.
+      others.checkServerTrusted(chain, kind);
+      UnderscoreNames.requireMatch(engine.getPeerHost(), chain[0]);
+    }
     check(chain);
   }
 

@@ -8,6 +8,11 @@ public enum ConnectFailure {
   OTHER_MEMBER,
   /** It is running, but one side rejects the other's certificate or cluster name. */
   REJECTED,
+  /**
+   * The connection was accepted and then closed without a response. A proxy does that if the member
+   * behind it is not running, but also if it cannot reach that member.
+   */
+  CLOSED,
   /** Nothing, as after a timeout: it may be down, or running behind a partition. */
   INCONCLUSIVE
 }

@@ -35,9 +35,15 @@ public final class FakeCalls implements LeaderCalls {
 
   public final List<Call> calls = new ArrayList<>();
   public final Set<MemberId> notRunning = new HashSet<>();
+  public final Set<MemberId> behindProxy = new HashSet<>();
 
   /** Calls to these fail at once, without being sent. */
   public final Set<MemberId> refusing = new HashSet<>();
+
+  @Override
+  public boolean closesConnections(MemberId member) {
+    return behindProxy.contains(member);
+  }
 
   @Override
   public boolean isNotRunning(MemberId member) {

@@ -249,11 +249,17 @@ public final class Readiness {
         members.voters().stream()
             .filter(id -> !id.equals(members.self()) && response(id).isEmpty())
             .toList();
-    boolean areDown = missing.stream().allMatch(context.calls()::isNotRunning);
+    boolean areDown = missing.stream().allMatch(this::seemsDown);
     if (missing.isEmpty() || config.neverVotes() || (hasServed && !areDown)) {
       return false;
     }
     return withoutLeader.compareTo(areDown && !hasServed ? START_WAIT : OUTAGE_WAIT) >= 0;
+  }
+
+  /** Behind a sidecar proxy, a partition looks the same as a voter that has not been started. */
+  private boolean seemsDown(MemberId voter) {
+    return context.calls().isNotRunning(voter)
+        || (!hasServed && context.calls().closesConnections(voter));
   }
 
   private Optional<MemberReport> response(MemberId id) {

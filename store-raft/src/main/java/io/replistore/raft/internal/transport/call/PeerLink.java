@@ -35,6 +35,7 @@ final class PeerLink {
   private ConnectFailure failure = ConnectFailure.INCONCLUSIVE;
 
   private String failureReason = "";
+  private boolean wasLastAttemptClosed;
   private boolean hasConnected;
   private final Backoff backoff = new Backoff(RECONNECT_MIN, RECONNECT_MAX);
   private long retryNanos;
@@ -80,6 +81,10 @@ final class PeerLink {
 
   synchronized boolean isNotRunning() {
     return failure == ConnectFailure.NOT_RUNNING;
+  }
+
+  synchronized boolean closesConnections() {
+    return wasLastAttemptClosed && failure != ConnectFailure.REJECTED;
   }
 
   synchronized Optional<String> rejection() {
@@ -142,6 +147,7 @@ final class PeerLink {
       synchronized (PeerLink.this) {
         opened = true;
         hasConnected = true;
+        wasLastAttemptClosed = false;
         failure = ConnectFailure.INCONCLUSIVE;
         backoff.reset();
       }
@@ -152,6 +158,7 @@ final class PeerLink {
     @Override
     public void onConnectFailed(ConnectFailure found, String reason) {
       synchronized (PeerLink.this) {
+        wasLastAttemptClosed = found == ConnectFailure.CLOSED;
         // A TLS alert can be overtaken by a connection reset, which must not hide the rejection.
         if (found == ConnectFailure.NOT_RUNNING || found == ConnectFailure.REJECTED) {
           failure = found;

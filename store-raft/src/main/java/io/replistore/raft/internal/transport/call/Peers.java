@@ -171,6 +171,12 @@ public final class Peers implements AutoCloseable {
     return link != null && link.isNotRunning();
   }
 
+  /** Whether the last attempt to connect to {@code member} was {@code ConnectFailure.CLOSED}. */
+  public boolean closesConnections(String member) {
+    PeerLink link = links.get(member);
+    return link != null && link.closesConnections();
+  }
+
   /** The reason, if connections to {@code member} are {@code ConnectFailure.REJECTED}. */
   public Optional<String> rejection(String member) {
     return Optional.ofNullable(links.get(member)).flatMap(PeerLink::rejection);

@@ -44,6 +44,17 @@ final class Causes {
     return ConnectFailure.INCONCLUSIVE;
   }
 
+  /** Whether {@code failure} of an established connection means that the other side closed it. */
+  static boolean isClose(Throwable failure) {
+    Throwable cause = unwrap(failure);
+    return cause instanceof IOException && !(cause instanceof SSLException);
+  }
+
+  /** Whether {@code kind}, from {@link #kindOf}, is what TLS looks like to a plaintext port. */
+  static boolean isTlsInsteadOfPlaintext(Object kind) {
+    return kind.equals(TooLongFrameException.class);
+  }
+
   private static Throwable unwrap(Throwable failure) {
     Throwable cause = failure.getCause();
     return failure instanceof DecoderException && cause != null ? cause : failure;
@@ -69,6 +80,9 @@ final class Causes {
     } else if (cause instanceof TooLongFrameException
         || cause instanceof Frame.MalformedException) {
       return "not the member protocol: " + cause.getMessage();
+    } else if (cause instanceof SSLException && isIllegalHostName(cause)) {
+      return "TLS failed, the JDK cannot verify this host name; use one without underscores, or"
+          + " TlsConfig.pemFiles or keyStores instead of contexts";
     } else if (cause instanceof SSLException) {
       return "TLS failed, " + rootMessage(cause);
     } else if (cause instanceof ReadTimeoutException) {
@@ -83,6 +97,10 @@ final class Causes {
       return "the connection broke: " + cause.getMessage();
     }
     return StoreException.describe(cause);
+  }
+
+  private static boolean isIllegalHostName(Throwable failure) {
+    return String.valueOf(failure.getMessage()).contains("Illegal given domain name");
   }
 
   /** The innermost cause describes what is wrong with a certificate. */

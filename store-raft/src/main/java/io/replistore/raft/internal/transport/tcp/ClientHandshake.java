@@ -1,7 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.raft.internal.transport.ConnectFailure;
-import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.HandshakeRejection;
 import io.replistore.raft.internal.transport.Hello;
 import io.replistore.raft.internal.transport.RemoteMember;
@@ -15,17 +14,21 @@ import java.nio.ByteBuffer;
 final class ClientHandshake extends HandshakeHandler {
   private final TcpPort port;
   private final RemoteMember remote;
-  private final ConnectionListener listener;
+  private final DialAttempt attempt;
+  private final Destinations destinations;
+  private boolean isTlsEstablished;
 
-  ClientHandshake(TcpPort port, RemoteMember remote, ConnectionListener listener) {
-    super(port.limits());
-    this.port = port;
-    this.remote = remote;
-    this.listener = listener;
+  ClientHandshake(DialAttempt attempt, Destinations destinations) {
+    super(attempt.port().limits());
+    this.port = attempt.port();
+    this.remote = attempt.destination().member();
+    this.attempt = attempt;
+    this.destinations = destinations;
   }
 
   @Override
   void onReady(ChannelHandlerContext context) {
+    isTlsEstablished = port.tls().isPresent();
     byte[] handshake = Handshake.encode(Hello.of(port.local(), remote));
     Pipelines.send(context, framed(handshake), ChannelFutureListener.CLOSE_ON_FAILURE);
   }
@@ -37,8 +40,8 @@ final class ClientHandshake extends HandshakeHandler {
     try {
       name = Handshake.decodeResponse(handshake);
     } catch (Handshake.RejectedException e) {
-      if (e.rejection != null && !port.isClosed()) {
-        listener.onRejected(e.rejection);
+      if (e.rejection != null) {
+        attempt.onRejected(e.rejection);
       }
       throw e;
     }
@@ -46,7 +49,8 @@ final class ClientHandshake extends HandshakeHandler {
       HandshakeRejection rejection = HandshakeRejection.otherMember(name, remote.name());
       throw new Handshake.RejectedException(rejection.text(), rejection);
     }
-    succeed(context, port, listener, (kind, reason) -> {});
+    destinations.onReached(remote.address(), name, context.channel().remoteAddress());
+    succeed(context, port, attempt.listener(), (kind, reason) -> {});
   }
 
   @Override
@@ -57,8 +61,11 @@ final class ClientHandshake extends HandshakeHandler {
 
   @Override
   void onFailed(ChannelHandlerContext context, ConnectFailure failure, Object kind, String reason) {
-    if (!port.isClosed()) {
-      listener.onConnectFailed(failure, reason);
-    }
+    // A running member also closes without a response, if it rejects our certificate or if only one
+    // side uses TLS. In that case its connections to us are rejected too.
+    boolean mayBeMember = isTlsEstablished || port.hasRejectedHandshake();
+    attempt.fail(
+        failure == ConnectFailure.CLOSED && mayBeMember ? ConnectFailure.INCONCLUSIVE : failure,
+        reason);
   }
 }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.transport.tcp;
 
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.RemoteMember;
+import io.replistore.raft.internal.transport.tcp.Destinations.Destination;
 import io.replistore.raft.shaded.netty.bootstrap.Bootstrap;
 import io.replistore.raft.shaded.netty.channel.Channel;
 import io.replistore.raft.shaded.netty.channel.ChannelFuture;
@@ -10,18 +11,17 @@ import io.replistore.raft.shaded.netty.channel.ChannelOption;
 import io.replistore.raft.shaded.netty.handler.ssl.SslHandler;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 
 /** Connects to other members. */
 final class Dialer {
   private final TcpPort port;
   private final TcpThreads threads;
+  private final Destinations destinations = new Destinations();
 
   Dialer(TcpPort port, TcpThreads threads) {
     this.port = port;
@@ -42,15 +42,12 @@ final class Dialer {
   private void prepare(RemoteMember to, ConnectionListener listener) {
     HostPort address = HostPort.of(to.address());
     try {
-      List<InetSocketAddress> resolved =
-          Stream.of(InetAddress.getAllByName(address.host()))
-              .map(one -> new InetSocketAddress(one, address.port()))
-              .toList();
+      Destination destination = destinations.resolve(to);
       Optional<SSLEngine> engine = Optional.empty();
       if (port.tls().isPresent()) {
         engine = Optional.of(port.tls().get().toServer(address.host(), address.port()));
       }
-      dial(resolved, engine, to, listener);
+      dial(destination.addresses(), engine, new DialAttempt(port, destination, listener));
     } catch (IOException | RuntimeException | Error e) {
       fail(listener, e);
     }
@@ -58,10 +55,7 @@ final class Dialer {
 
   /** Tries the addresses in turn, because this machine may only be able to reach some of them. */
   private void dial(
-      List<InetSocketAddress> addresses,
-      Optional<SSLEngine> engine,
-      RemoteMember to,
-      ConnectionListener listener) {
+      List<InetSocketAddress> addresses, Optional<SSLEngine> engine, DialAttempt attempt) {
     Future<Void> unused =
         new Bootstrap()
             .group(threads.loop())
@@ -79,7 +73,7 @@ final class Dialer {
                 })
             .connect(addresses.get(0))
             .addListener(
-                (ChannelFuture connected) -> onDialed(connected, addresses, engine, to, listener));
+                (ChannelFuture connected) -> onDialed(connected, addresses, engine, attempt));
   }
 
   /** Every failure must be reported to the listener. */
@@ -87,32 +81,30 @@ final class Dialer {
       ChannelFuture connected,
       List<InetSocketAddress> addresses,
       Optional<SSLEngine> engine,
-      RemoteMember to,
-      ConnectionListener listener) {
+      DialAttempt attempt) {
     try {
       if (connected.isSuccess()) {
-        greet(connected.channel(), engine, to, listener);
+        greet(connected.channel(), engine, attempt);
       } else if (addresses.size() > 1) {
-        dial(addresses.subList(1, addresses.size()), engine, to, listener);
+        dial(addresses.subList(1, addresses.size()), engine, attempt);
       } else {
-        fail(listener, connected.cause());
+        attempt.fail(connected.cause());
       }
     } catch (RuntimeException | Error e) {
       Pipelines.close(connected.channel());
-      fail(listener, e);
+      attempt.fail(e);
     }
   }
 
   /** On the event loop. */
-  private void greet(
-      Channel channel, Optional<SSLEngine> engine, RemoteMember to, ConnectionListener listener) {
+  private void greet(Channel channel, Optional<SSLEngine> engine, DialAttempt attempt) {
     engine.ifPresent(
         e -> {
           SslHandler handler = new SslHandler(e, threads.handshakes());
           handler.setHandshakeTimeoutMillis(port.limits().handshakeTimeout().toMillis());
           channel.pipeline().addLast(handler);
         });
-    Pipelines.plain(channel, port.limits(), new ClientHandshake(port, to, listener));
+    Pipelines.plain(channel, port.limits(), new ClientHandshake(attempt, destinations));
   }
 
   private void fail(ConnectionListener listener, Throwable cause) {

@@ -101,11 +101,13 @@ abstract class HandshakeHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    fail(context, "the other side closed the connection during the handshake");
+    String reason = "the other side closed the connection during the handshake";
+    fail(context, ConnectFailure.CLOSED, reason, reason);
   }
 
   private void fail(ChannelHandlerContext context, Throwable cause) {
-    fail(context, Causes.classify(cause), Causes.kindOf(cause), Causes.describe(cause));
+    ConnectFailure how = Causes.isClose(cause) ? ConnectFailure.CLOSED : Causes.classify(cause);
+    fail(context, how, Causes.kindOf(cause), Causes.describe(cause));
   }
 
   final void fail(ChannelHandlerContext context, String reason) {

@@ -46,6 +46,9 @@ final class ServerHandshake extends HandshakeHandler {
 
   @Override
   void onFailed(ChannelHandlerContext context, ConnectFailure failure, Object kind, String reason) {
+    if (failure == ConnectFailure.REJECTED || Causes.isTlsInsteadOfPlaintext(kind)) {
+      port.onHandshakeRejected();
+    }
     port.rejected(context.channel(), kind, reason);
   }
 }

@@ -8,6 +8,7 @@ import io.replistore.raft.shaded.netty.buffer.ByteBufAllocator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,12 @@ public final class TcpNetwork implements Network {
     this.alsoBind = alsoBind;
     this.tls = tls;
     this.rejections = rejections;
+  }
+
+  /** A network like this one whose ports also listen on {@code addresses}. */
+  public TcpNetwork alsoListeningOn(List<String> addresses) {
+    List<String> all = Stream.concat(alsoBind.stream(), addresses.stream()).toList();
+    return new TcpNetwork(limits, tls, all, rejections);
   }
 
   @Override

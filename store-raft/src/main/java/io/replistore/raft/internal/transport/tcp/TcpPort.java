@@ -36,6 +36,7 @@ final class TcpPort implements NetworkPort {
   private final InboundConnections callers;
   private final Dialer dialer;
   private volatile boolean closed;
+  private volatile boolean hasRejectedHandshake;
 
   TcpPort(
       LocalMember local,
@@ -141,6 +142,15 @@ final class TcpPort implements NetworkPort {
     if (cause instanceof OutOfMemoryError) {
       rejected(channel, OutOfMemoryError.class, Causes.describe(cause));
     }
+  }
+
+  void onHandshakeRejected() {
+    hasRejectedHandshake = true;
+  }
+
+  /** Whether some caller had other TLS settings, or belonged to another cluster. */
+  boolean hasRejectedHandshake() {
+    return hasRejectedHandshake;
   }
 
   boolean isClosed() {

@@ -241,6 +241,24 @@ class ReadinessTest {
   }
 
   @Test
+  void state_onlyTheSidecarsOfOtherVotersAreStarted_isReadyAfter30Seconds() {
+    timesOut(A, C);
+    context.calls.behindProxy.addAll(List.of(A, C));
+    assertStateAfter(29, NO_QUORUM);
+    assertStateAfter(1, AWAITING_VOTERS);
+  }
+
+  @Test
+  void state_sidecarsCloseConnectionsAfterItHasServed_mayBePartitionedAndStaysUnready() {
+    serve();
+    context.leadership.follow(null, 1);
+    timesOut(A, C);
+    context.calls.behindProxy.addAll(List.of(A, C));
+    assertState(FAILOVER);
+    assertStateAfter(3_600, NO_QUORUM);
+  }
+
+  @Test
   void state_otherVotersTimeOutSinceTheStart_isReadyAfterFiveMinutes() {
     timesOut(A, C);
     assertStateAfter(299, NO_QUORUM);
