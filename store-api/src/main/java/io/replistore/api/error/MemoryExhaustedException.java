@@ -3,7 +3,7 @@ package io.replistore.api.error;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store ran out of memory. No data is damaged. If it happened while a write was being applied,
+ * The store ran out of memory. No data is damaged. If it happened on one of the store's threads,
  * the store has stopped itself, as {@link io.replistore.api.ReplicatedStore#status()} reports, and
  * the other members continue. Give the JVM more memory, and reopen the store: {@code -Xmx} sets its
  * heap, and {@code -XX:MaxDirectMemorySize} its direct memory. docs/operations/sizing.md lists how

@@ -26,6 +26,7 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.threads.Dispatcher;
 import io.replistore.core.time.Ticker;
 import io.replistore.core.util.Closer;
+import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,12 +55,13 @@ public final class LocalStore {
       AutoCompaction autoCompaction,
       MemoryBudget memory,
       Duration sessionTtl) {
-    threads =
-        given.isPresent()
-            ? Optional.empty()
-            : Optional.of(new StoreThreads("replistore-", 1, () -> {}));
-    Ticker clock = given.orElseGet(() -> threads.orElseThrow().ticker());
-    try {
+    ThreadFailures failures = new ThreadFailures();
+    try (ThreadFailures.Scope unused = failures.enter()) {
+      threads =
+          given.isPresent()
+              ? Optional.empty()
+              : Optional.of(new StoreThreads("replistore-", 1, () -> {}));
+      Ticker clock = given.orElseGet(() -> threads.orElseThrow().ticker());
       closer.add(() -> threads.ifPresent(StoreThreads::close));
       closer.add(inline::settle);
       Dispatcher dispatcher = threads.map(t -> t.ofState().dispatcher()).orElse(inline);
@@ -93,6 +95,8 @@ public final class LocalStore {
       closer.add(space::close);
       closer.add(() -> threads.ifPresent(StoreThreads::beginClosing));
       engine = newEngine(space.writes(), sessionTtl);
+      closer.add(failures::close);
+      failures.stopBy(state::stopAfterError);
     } catch (RuntimeException | Error e) {
       closer.run();
       throw e;

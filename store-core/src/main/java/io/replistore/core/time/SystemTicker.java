@@ -1,6 +1,7 @@
 package io.replistore.core.time;
 
 import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -50,10 +51,13 @@ public final class SystemTicker implements Ticker, AutoCloseable {
   }
 
   private static void runLogged(Runnable task) {
+    // The executor would swallow what the task throws.
     try {
       task.run();
-    } catch (RuntimeException | Error e) {
-      // The executor would swallow it.
+    } catch (RuntimeException e) {
+      log.error("a scheduled task failed", e);
+    } catch (Error e) {
+      ThreadFailures.ofThread().report(e);
       log.error("a scheduled task failed", e);
     }
   }

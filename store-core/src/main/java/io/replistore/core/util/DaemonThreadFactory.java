@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
  * Creates the daemon threads of pools and timers. They inherit nothing from the thread that happens
  * to start them: neither inheritable thread locals, such as the user of a request, nor the context
  * class loader. They use the loader of the thread that created the factory, through which
- * application code finds its classes.
+ * application code finds its classes. An {@link Error} that ends a thread stops the store that
+ * created the factory; see {@link ThreadFailures}.
  */
 public final class DaemonThreadFactory implements ThreadFactory {
   private final Supplier<String> names;
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+  private final ThreadFailures failures = ThreadFailures.current();
 
   private DaemonThreadFactory(Supplier<String> names) {
     this.names = names;
@@ -49,6 +51,20 @@ public final class DaemonThreadFactory implements ThreadFactory {
       this.factory = factory;
       super.setDaemon(true);
       super.setContextClassLoader(factory.loader);
+    }
+
+    final ThreadFailures failures() {
+      return factory.failures;
+    }
+
+    @Override
+    public void run() {
+      try {
+        super.run();
+      } catch (Error e) {
+        factory.failures.report(e);
+        throw e;
+      }
     }
   }
 }

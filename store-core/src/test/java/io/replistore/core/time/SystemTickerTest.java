@@ -3,11 +3,13 @@ package io.replistore.core.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.replistore.core.util.ThreadFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,25 @@ class SystemTickerTest {
   @AfterEach
   void close() {
     ticker.close();
+  }
+
+  /** The task may have been about to schedule its next run. */
+  @Test
+  void schedule_taskThrowsError_stopsTheStore() {
+    ThreadFailures failures = new ThreadFailures();
+    CompletableFuture<Throwable> stopped = new CompletableFuture<>();
+    failures.stopBy(stopped::complete);
+    OutOfMemoryError error = new OutOfMemoryError("on purpose");
+    try (ThreadFailures.Scope unused = failures.enter();
+        SystemTicker clock = new SystemTicker("failing-ticker")) {
+      clock.schedule(
+          Duration.ZERO,
+          () -> {
+            throw error;
+          });
+
+      assertThat(stopped.orTimeout(30, TimeUnit.SECONDS).join()).isSameAs(error);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.replistore.api.cluster.TimingListener.LogStep;
 import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StoreException;
 import io.replistore.core.engine.state.LocalState;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.jraft.JRaftNode;
@@ -133,6 +134,8 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
 
   /** Receives the events of the node's log. */
   MemberDisk.LogListener logListener() {
+    ThreadFailures failures = ThreadFailures.current();
+    Thread.UncaughtExceptionHandler whenLogThreadEnds = (thread, error) -> failures.report(error);
     return new MemberDisk.LogListener() {
       @Override
       public void onFailure(StoreException cause) {
@@ -141,6 +144,8 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
 
       @Override
       public void onSynced(long nanos) {
+        // jraft creates the log's thread, and its error handler ends that thread if memory is out.
+        Thread.currentThread().setUncaughtExceptionHandler(whenLogThreadEnds);
         state.timings().onLogStep(LogStep.SYNC, nanos);
       }
     };

@@ -13,6 +13,7 @@ import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.util.Closer;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.Members;
 import io.replistore.raft.internal.disk.DamagedDirectory;
@@ -39,6 +40,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
   private final boolean repairs;
   private final Closer closer = new Closer();
   private final ForwardingServices current = new ForwardingServices();
+  private final ThreadFailures failures = new ThreadFailures();
   private final StoreThreads threads;
   private final LocalState state;
   private final ForwardingCluster cluster;
@@ -70,7 +72,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     this.counts = counts;
     this.repairs = repairs;
     members = Members.of(config);
-    try {
+    try (ThreadFailures.Scope unused = failures.enter()) {
       disk = openDisk();
       closer.add(() -> disk.close());
       threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);
@@ -101,6 +103,8 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       closer.add(space::close);
       store = newStore(space, onClose);
       closer.add(repairer::close);
+      closer.add(failures::close);
+      failures.stopBy(state::stopAfterError);
       repairer.start();
     } catch (CorruptionException e) {
       closer.run();

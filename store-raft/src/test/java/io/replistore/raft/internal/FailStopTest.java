@@ -8,7 +8,9 @@ import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.Role;
 import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.api.error.StoreException;
+import io.replistore.api.watch.WatchSignal;
 import io.replistore.core.recipes.Proxies;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.ChangingCluster;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.context.PauseGate;
@@ -17,8 +19,13 @@ import io.replistore.raft.internal.memory.MemoryDisk;
 import io.replistore.raft.internal.transport.inprocess.InProcessNetwork;
 import io.replistore.raft.shaded.alipay.sofa.jraft.FSMCaller;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.BallotBoxOptions;
+import io.replistore.raft.shaded.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +73,75 @@ class FailStopTest {
     member.node().get().parts().applier().addLastAppliedLogIndexListener(this::allocate);
 
     assertStopsWithNextPut(member);
+  }
+
+  @Test
+  void raftTimer_taskThrowsError_memberStops() {
+    assertStopsAfterErrorOn(
+        (member, task) -> {
+          var unused =
+              member.node().get().node().getTimerManager().schedule(task, 0, TimeUnit.SECONDS);
+        });
+  }
+
+  @Test
+  void pool_taskThrowsError_memberStops() {
+    assertStopsAfterErrorOn(
+        (member, task) ->
+            member
+                .node()
+                .get()
+                .node()
+                .getOptions()
+                .getAppendEntriesExecutors()
+                .next()
+                .execute(task));
+  }
+
+  @Test
+  void sharedPool_taskThrowsError_memberStops() {
+    assertStopsAfterErrorOn(
+        (member, task) -> {
+          var unused = ThreadPoolsFactory.runInThread("fail-stop", task);
+        });
+  }
+
+  private void assertStopsAfterErrorOn(BiConsumer<RaftMember, Runnable> executor) {
+    RaftMember member = open();
+    try (ReplicatedStore store = member.store()) {
+      List<WatchSignal> signals = new CopyOnWriteArrayList<>();
+      store.watch().prefix("other", signals::add);
+
+      isExhausted.set(true);
+      executor.accept(member, () -> allocate(0));
+
+      await().until(() -> store.status().failure().isPresent());
+      assertThat(store.status().failure()).containsInstanceOf(MemoryExhaustedException.class);
+      assertThat(store.cluster().localHealth().healthy()).isFalse();
+      await().until(() -> !member.node().get().node().isLeader());
+      await().until(() -> signals.stream().anyMatch(WatchSignal.Closed.class::isInstance));
+    }
+  }
+
+  /** The thread that failed may have had no memory for more than recording its error. */
+  @Test
+  void status_errorIsOnlyRecorded_failsLiveness() {
+    RaftMember member = open();
+    try (ReplicatedStore store = member.store()) {
+      member
+          .node()
+          .get()
+          .node()
+          .getOptions()
+          .getAppendEntriesExecutors()
+          .next()
+          .execute(() -> ThreadFailures.ofThread().record(new OutOfMemoryError("on purpose")));
+
+      await().until(() -> store.status().failure().isPresent());
+      assertThat(store.cluster().isReady()).isFalse();
+      assertThatThrownBy(() -> store.kv().put("k", "later"))
+          .isInstanceOf(MemoryExhaustedException.class);
+    }
   }
 
   private void assertStopsWithNextPut(RaftMember member) {

@@ -31,8 +31,10 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.core.watch.WatchHub;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -51,7 +53,7 @@ public final class LocalState implements AutoCloseable {
   private final MemoryBudget memory;
   private final ResponseBudget responses;
   private final StateThreads threads;
-  private final ServingState serving = new ServingState();
+  private final ServingState serving = new ServingState(ThreadFailures.current());
   private final MvccStore store;
   private final LeaseTable leases;
   private final Compactor compactor;
@@ -70,6 +72,9 @@ public final class LocalState implements AutoCloseable {
   private final AlarmSources alarmSources;
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile Consumer<StoreException> failureHandler = this::stop;
+
+  /** Whether {@link #stop} has run to its end. */
+  private volatile boolean hasStopped;
 
   /** Opens the state with the default memory budget, except for the size of the key cache. */
   public LocalState(
@@ -383,6 +388,18 @@ public final class LocalState implements AutoCloseable {
     if (serving.stop(cause)) {
       abort(cause);
       whenFailed.accept(cause);
+      hasStopped = true;
+    }
+  }
+
+  /** Like {@link #stop}, but also ends a repair, and completes a stop that an error cut short. */
+  public void stopAfterError(Throwable error) {
+    if (!hasStopped) {
+      StoreException cause = ServingState.failureOf(error);
+      serving.abort(cause);
+      StoreException first = Objects.requireNonNullElse(serving.failure(), cause);
+      abort(first);
+      whenFailed.accept(first);
     }
   }
 

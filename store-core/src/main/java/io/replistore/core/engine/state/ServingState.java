@@ -6,6 +6,7 @@ import io.replistore.api.error.UnavailableException;
 import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.threads.Rethrown;
+import io.replistore.core.util.ThreadFailures;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ServingState {
+  private final ThreadFailures threads;
+
   // All written under this object's lock.
   private volatile @Nullable StoreException failure;
   private volatile @Nullable UnavailableException repair;
@@ -31,7 +34,9 @@ public final class ServingState {
   private volatile long epoch;
   private volatile Runnable gate = () -> {};
 
-  ServingState() {}
+  ServingState(ThreadFailures threads) {
+    this.threads = threads;
+  }
 
   /**
    * Sets a gate that every request calls first, on the thread of its caller. Tests use a gate that
@@ -47,14 +52,25 @@ public final class ServingState {
 
   /** A copy, for the caller, of the failure that stopped replication; null if it is running. */
   public @Nullable StoreException failure() {
-    StoreException cause = failure;
+    StoreException cause = cause();
     return cause == null ? null : Rethrown.here(cause);
+  }
+
+  /** Includes the error of a thread that has not had the memory to stop this member yet. */
+  private @Nullable StoreException cause() {
+    StoreException cause = failure;
+    Throwable error = threads.first();
+    return cause != null || error == null ? cause : failureOf(error);
+  }
+
+  static StoreException failureOf(Throwable threadError) {
+    return StoreException.unexpected("a thread of the store failed", threadError);
   }
 
   /** As {@link #failure}, but null while a repair is expected to end it. */
   public @Nullable StoreException reportedFailure() {
     StoreException cause = failure();
-    return repair == null || isRepairOverdue ? cause : null;
+    return repair == null || isRepairOverdue || threads.first() != null ? cause : null;
   }
 
   /** Rejects all later requests with {@code cause}. Returns false if already stopped or damaged. */
@@ -132,7 +148,7 @@ public final class ServingState {
 
   /** Why requests are rejected; null if they are served. */
   public @Nullable StoreException reason() {
-    StoreException cause = failure;
+    StoreException cause = cause();
     StoreException temporary = repair;
     StoreException reason = temporary == null ? cause : temporary;
     return reason == null ? null : Rethrown.here(reason);
@@ -157,7 +173,7 @@ public final class ServingState {
     admit();
     StoreException cause;
     synchronized (this) {
-      cause = repair == null ? failure : null;
+      cause = repair == null ? cause() : null;
     }
     if (cause != null) {
       throw Rethrown.here(cause);

@@ -2,6 +2,8 @@ package io.replistore.gateway.port;
 
 import io.replistore.gateway.service.flow.LogThrottle;
 import io.replistore.gateway.shaded.netty.channel.Channel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +15,7 @@ final class ConnectionCount {
 
   private final int max;
   private final AtomicInteger open = new AtomicInteger();
+  private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
   private final LogThrottle warnings = new LogThrottle();
 
   ConnectionCount(int max) {
@@ -23,9 +26,19 @@ final class ConnectionCount {
     return open.get();
   }
 
+  void closeAll() {
+    channels.forEach(Channel::close);
+  }
+
+  private void remove(Channel connection) {
+    channels.remove(connection);
+    open.decrementAndGet();
+  }
+
   void add(Channel connection) {
     boolean isTooMany = open.incrementAndGet() > max;
-    connection.closeFuture().addListener(closed -> open.decrementAndGet());
+    channels.add(connection);
+    connection.closeFuture().addListener(closed -> remove(connection));
     if (isTooMany) {
       connection.close();
       if (warnings.isDue()) {

@@ -37,7 +37,6 @@ import io.replistore.gateway.service.members.MemberUrls;
 import io.replistore.gateway.service.members.PendingMembers;
 import io.replistore.gateway.shaded.grpc.Server;
 import io.replistore.gateway.shaded.grpc.netty.NettyServerBuilder;
-import io.replistore.gateway.shaded.netty.channel.socket.nio.NioServerSocketChannel;
 import io.replistore.gateway.shaded.netty.util.internal.PlatformDependent;
 import io.replistore.gateway.translate.EtcdIds;
 import java.io.IOException;
@@ -155,6 +154,7 @@ public final class GatewayServer implements AutoCloseable {
         .ifPresent(
             tls -> parts.add(store.monitoring().monitorCertificates("gateway", tls.contexts())));
     ConnectionCount connections = new ConnectionCount(limits.connectionsMax());
+    threads.afterError(connections::closeAll);
     ClientTraffic traffic = new ClientTraffic();
     StoreLatencies times = new StoreLatencies(identity);
     parts.add(store.monitoring().addTimingListener(times));
@@ -237,7 +237,7 @@ public final class GatewayServer implements AutoCloseable {
     NettyServerBuilder builder = NettyServerBuilder.forAddress(listeners.get(0).address());
     listeners.stream().skip(1).map(ListenEndpoint::address).forEach(builder::addListenAddress);
     return builder
-        .channelType(NioServerSocketChannel.class)
+        .channelFactory(threads::newServerChannel)
         .bossEventLoopGroup(threads.accepting())
         .workerEventLoopGroup(threads.connections())
         .directExecutor()

@@ -1,7 +1,7 @@
 package io.replistore.gateway.port;
 
 import io.replistore.gateway.shaded.netty.channel.EventLoopGroup;
-import io.replistore.gateway.shaded.netty.channel.MultiThreadIoEventLoopGroup;
+import io.replistore.gateway.shaded.netty.channel.ServerChannel;
 import io.replistore.gateway.shaded.netty.channel.nio.NioIoHandler;
 import io.replistore.gateway.shaded.netty.util.ResourceLeakDetector;
 import java.util.List;
@@ -44,6 +44,8 @@ final class GatewayThreads implements AutoCloseable {
     }
   }
 
+  private volatile Runnable closeConnections = () -> {};
+  private final ErrorRecovery recovery = new ErrorRecovery(() -> closeConnections.run());
   private final EventLoopGroup accepting = loops(1, "accept");
   private final EventLoopGroup connections = loops(PROCESSORS, "connection");
   private final ExecutorService responses =
@@ -67,32 +69,40 @@ final class GatewayThreads implements AutoCloseable {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(PASSWORDS_WAITING_MAX),
           named("password"));
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(named("timer"));
+  private final ScheduledExecutorService timer = recovery.timer(named("timer"));
 
   GatewayThreads() {
     blocking.allowCoreThreadTimeOut(true);
     passwords.allowCoreThreadTimeOut(true);
   }
 
-  private static EventLoopGroup loops(int count, String name) {
-    return new MultiThreadIoEventLoopGroup(count, named(name), NioIoHandler.newFactory());
+  private EventLoopGroup loops(int count, String name) {
+    return recovery.loops(count, named(name), NioIoHandler.newFactory());
   }
 
   /**
    * Shared threads: they inherit no thread-locals, such as a request's user, but use the context
    * class loader of the thread that opens the gateway.
    */
-  private static ThreadFactory named(String name) {
+  private ThreadFactory named(String name) {
     AtomicInteger number = new AtomicInteger();
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
     return task -> {
       String full = "gateway-" + name + "-" + number.incrementAndGet();
-      Thread thread = new Thread(null, task, full, 0, false);
+      Thread thread = new Thread(null, () -> recovery.run(task), full, 0, false);
       thread.setDaemon(true);
       thread.setContextClassLoader(loader);
       return thread;
     };
+  }
+
+  /** Sets how to close all connections after an error; see {@link ErrorRecovery}. */
+  void afterError(Runnable action) {
+    closeConnections = action;
+  }
+
+  ServerChannel newServerChannel() {
+    return recovery.newServerChannel();
   }
 
   EventLoopGroup accepting() {
@@ -126,6 +136,7 @@ final class GatewayThreads implements AutoCloseable {
   /** Stops the threads. Blocking calls are interrupted, and end when they notice. */
   @Override
   public void close() {
+    recovery.close();
     timer.shutdownNow();
     blocking.shutdownNow();
     backups.shutdownNow();

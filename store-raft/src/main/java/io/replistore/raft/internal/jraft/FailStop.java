@@ -45,13 +45,25 @@ final class FailStop implements ExceptionHandler<Object> {
 
   /** Makes {@code node} step down and stop because of {@code failure}. Blocks on its lock. */
   static void stop(GuardedNode node, Throwable failure) {
+    // The node notifies its member through the apply thread, which may be the one that failed.
+    if (failure instanceof Error) {
+      node.failures().record(failure);
+    }
+    stopNode(node, failure);
+    if (failure instanceof Error) {
+      node.failures().report(failure);
+    }
+  }
+
+  /** As {@link #stop}, without a {@code failure} if the member has already stopped. */
+  static void stopNode(GuardedNode node, @Nullable Throwable failure) {
     while (!isStopped(node, failure)) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
   /** Stops the node; returns whether there was enough memory for it. */
-  private static boolean isStopped(GuardedNode node, Throwable failure) {
+  private static boolean isStopped(GuardedNode node, @Nullable Throwable failure) {
     try {
       log.debug("a Raft node thread failed node={}", node.getNodeId(), failure);
       RaftException error = new RaftException(ErrorType.ERROR_TYPE_STATE_MACHINE);

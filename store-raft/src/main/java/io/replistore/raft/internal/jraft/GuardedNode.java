@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.jraft;
 
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.jraft.timer.AdaptiveElectionTimeout;
 import io.replistore.raft.internal.read.LeaderLease;
 import io.replistore.raft.internal.read.VoteGuard;
@@ -35,6 +36,7 @@ import java.util.function.Supplier;
 public final class GuardedNode extends NodeImpl {
   private final Optional<VoteGuard> guard;
   private final LeaderLease lease;
+  private final ThreadFailures failures = ThreadFailures.current();
   private final AdaptiveElectionTimeout electionTimeout;
   private final Object adjusting = new Object();
   private volatile boolean isVoter = true;
@@ -63,6 +65,11 @@ public final class GuardedNode extends NodeImpl {
         () -> {
           Future<?> unused = RpcUtils.runInThread(this::adjustTimeouts);
         });
+  }
+
+  /** Where this node's threads report their errors. */
+  ThreadFailures failures() {
+    return failures;
   }
 
   Duration heartbeatInterval() {

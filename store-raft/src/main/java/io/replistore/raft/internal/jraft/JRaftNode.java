@@ -14,11 +14,8 @@ import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.internal.jraft.timer.RaftTimers;
 import io.replistore.raft.shaded.alipay.sofa.jraft.StateMachine;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.State;
-import io.replistore.raft.shaded.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.PeerId;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.Task;
-import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftError;
-import io.replistore.raft.shaded.alipay.sofa.jraft.error.RaftException;
 import io.replistore.raft.shaded.alipay.sofa.jraft.option.NodeOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RaftServerService;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcClient;
@@ -101,11 +98,11 @@ public final class JRaftNode implements AutoCloseable {
       Environment around) {
     RaftStoreConfig config = context.config();
     Members members = context.members();
-    SharedExecutor.useFor(members.cluster());
     node.setVoter(members.isVoter());
     JRaftNode started = new JRaftNode(node, members, around.gate);
     boolean isReady = false;
     try {
+      SharedExecutor.of(members.cluster()).add(node.failures());
       StateMachine gated = new GatedStateMachine(machine, around.gate);
       NodeOptions options =
           JRaftOptions.of(config, members, around.disk.raftPaths(), gated, started.appendExecutors);
@@ -168,9 +165,7 @@ public final class JRaftNode implements AutoCloseable {
    * the node's lock, so must not be called on one of the node's threads.
    */
   public void fail() {
-    node.onError(
-        new RaftException(
-            ErrorType.ERROR_TYPE_STATE_MACHINE, RaftError.ESTATEMACHINE, "the store has stopped"));
+    FailStop.stopNode(node, null);
   }
 
   /** The node's role when it is not the leader. */
@@ -292,6 +287,7 @@ public final class JRaftNode implements AutoCloseable {
     } else {
       FailedNode.close(node);
     }
+    SharedExecutor.of(members.cluster()).remove(node.failures());
     timers.close();
     DaemonThreads.closeAll(appendExecutors);
   }

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.jraft.timer;
 
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.context.PauseGate;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Replicator;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.Scheduler;
@@ -40,6 +41,7 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   private final ScheduledThreadPoolExecutor executor;
   private final ScheduledThreadPoolExecutor heartbeatThread;
   private final HeartbeatTimer heartbeats;
+  private final ThreadFailures failures = ThreadFailures.current();
   private final PauseGate gate;
   private final LongSupplier clock;
 
@@ -107,12 +109,13 @@ public final class RaftTimers implements Timer, Scheduler, AutoCloseable {
   }
 
   private Runnable gated(Runnable task) {
-    return () -> {
-      if (awaitStarted()) {
-        gate.pass();
-        task.run();
-      }
-    };
+    return failures.guard(
+        () -> {
+          if (awaitStarted()) {
+            gate.pass();
+            task.run();
+          }
+        });
   }
 
   /** Returns false if the timers are being closed. */

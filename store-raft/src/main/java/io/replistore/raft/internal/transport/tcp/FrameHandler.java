@@ -1,5 +1,6 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.internal.transport.ConnectionListener;
 import io.replistore.raft.internal.transport.Frame;
 import io.replistore.raft.shaded.netty.channel.ChannelHandlerContext;
@@ -39,6 +40,15 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    try {
+      endAfter(context, cause);
+    } catch (Error e) {
+      // Closing is what recovers from an error in a handler, and Netty would only log this one.
+      ThreadFailures.ofThread().report(e);
+    }
+  }
+
+  private void endAfter(ChannelHandlerContext context, Throwable cause) {
     String text = Causes.describe(cause);
     port.noteMemory(context.channel(), cause);
     if (!ended && cause instanceof DecoderException) {
@@ -59,7 +69,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext context) {
     ended = true;
     if (!port.isClosed()) {
-      listener.onClosed(reason);
+      try {
+        listener.onClosed(reason);
+      } catch (Error e) {
+        ThreadFailures.ofThread().report(e); // Nothing else would fail its calls or reconnect.
+      }
     }
   }
 }

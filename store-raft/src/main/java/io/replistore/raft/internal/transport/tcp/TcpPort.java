@@ -166,7 +166,7 @@ final class TcpPort implements NetworkPort {
 
   @Override
   public Optional<Executor> ownThread() {
-    return Optional.of(threads.loop());
+    return Optional.of(threads::execute);
   }
 
   @Override

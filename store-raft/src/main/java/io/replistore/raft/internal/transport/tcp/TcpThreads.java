@@ -1,8 +1,10 @@
 package io.replistore.raft.internal.transport.tcp;
 
+import io.replistore.api.error.MemoryExhaustedException;
 import io.replistore.core.threads.DaemonThreads;
 import io.replistore.core.time.Deadline;
 import io.replistore.core.util.DaemonThreadFactory;
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.shaded.netty.channel.EventLoopGroup;
 import io.replistore.raft.shaded.netty.channel.nio.NioEventLoopGroup;
 import io.replistore.raft.shaded.netty.util.concurrent.Future;
@@ -26,13 +28,31 @@ final class TcpThreads implements AutoCloseable {
   private final EventLoopGroup loop;
   private final ExecutorService names;
   private final ExecutorService handshakes;
+  private final ThreadFailures failures = ThreadFailures.current();
+
+  /** Created in advance, because there is no memory when it is needed. */
+  private final MemoryExhaustedException loopEnded =
+      new MemoryExhaustedException(
+          "the network thread ended after an Error, most likely OutOfMemoryError", null);
+
+  private volatile boolean closed;
 
   TcpThreads(String member) {
     String prefix = "replistore-" + member + "-";
     ThreadFactory factory = DaemonThreadFactory.named(prefix + "network");
-    loop = new NioEventLoopGroup(1, (ThreadFactory) work -> track(factory.newThread(work)));
+    loop =
+        new NioEventLoopGroup(
+            1, (ThreadFactory) work -> track(factory.newThread(() -> runLoop(work))));
     names = DaemonThreads.pool(prefix + "names", NAMES_MAX);
     handshakes = DaemonThreads.pool(prefix + "handshake", HANDSHAKES_MAX);
+  }
+
+  /** Netty ends its loop after an {@link Error}, and passes the error only to its logger. */
+  private void runLoop(Runnable work) {
+    work.run();
+    if (!closed) {
+      failures.report(loopEnded);
+    }
   }
 
   private Thread track(Thread thread) {
@@ -43,6 +63,11 @@ final class TcpThreads implements AutoCloseable {
   /** Reads and writes; never blocked. */
   EventLoopGroup loop() {
     return loop;
+  }
+
+  /** Runs the member's own tasks on {@link #loop}, which would only log their errors. */
+  void execute(Runnable task) {
+    loop.execute(failures.guard(task));
   }
 
   /** Resolves host names, which can be slow for names that do not exist. */
@@ -57,6 +82,7 @@ final class TcpThreads implements AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     boolean interrupted = Thread.interrupted();
     Future<?> unused = loop.shutdownGracefully(0, END_SECONDS_MAX, TimeUnit.SECONDS);
     for (Thread thread : started) {
