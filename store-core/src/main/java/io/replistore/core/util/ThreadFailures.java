@@ -114,7 +114,8 @@ public final class ThreadFailures implements AutoCloseable {
         headroom = null;
         action.accept(error);
         return;
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError | InternalError e) {
+        // The JDK wraps an OutOfMemoryError that occurs while it links a lambda.
         LockSupport.parkNanos(PAUSE_NANOS);
       }
     }

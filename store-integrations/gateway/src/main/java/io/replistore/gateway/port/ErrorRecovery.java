@@ -47,8 +47,8 @@ final class ErrorRecovery implements AutoCloseable {
         closeConnections.run();
         log.error("a gateway thread failed; closed all client connections", error);
         return;
-      } catch (OutOfMemoryError e) {
-        // Retry.
+      } catch (OutOfMemoryError | InternalError e) {
+        // The JDK wraps an OutOfMemoryError that occurs while it links a lambda.
       }
     }
   }
