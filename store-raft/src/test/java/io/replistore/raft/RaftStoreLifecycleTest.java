@@ -184,7 +184,7 @@ class RaftStoreLifecycleTest {
       cluster.any().kv().put("k", "v");
       cluster.stop("a");
       Set<Thread> before = Thread.getAllStackTraces().keySet();
-      Path meta = filesBelow(cluster.directory("a").resolve("meta"), "").iterator().next();
+      Path meta = cluster.directory("a").resolve("meta").resolve("vote");
       byte[] good = Files.readAllBytes(meta);
       Files.write(meta, new byte[] {0, 0, 0, 9, 1});
 
