@@ -44,7 +44,7 @@ archive_option() {
   key=$({ "$java" -Xinternalversion; LC_ALL=C TZ=UTC ls -Lin "$self"; echo "$layout"; } | cksum) ||
     return
   stem=$cache/@name@-${key%% *}
-  [ "$self" -nt "$stem.jsa" ] && rm -f "$stem.jsa"
+  find_archive
 
   for list in "$cache"/@name@-*.classes; do
     pid=${list%.classes}
@@ -52,16 +52,33 @@ archive_option() {
     # In a container, each start has the same process ID.
     [ "$pid" != $$ ] && kill -0 "$pid" && continue
     # A run that only printed its help, or failed early, lacks the marker class.
-    [ "$list" = "$stem.$pid.classes" ] && [ ! -e "$stem.jsa" ] && grep -q '^@marker@' "$list" &&
-      build_archive >/dev/null
+    [ "$list" = "$stem.$pid.classes" ] && [ -z "$jsa" ] && grep -q '^@marker@' "$list" &&
+      build_archive >/dev/null && find_archive
     rm -f "$list"
   done
 
-  if [ -s "$stem.jsa" ]; then
-    echo "-XX:SharedArchiveFile=$stem.jsa"
-  elif [ ! -e "$stem.jsa" ]; then
+  if [ -s "$jsa" ]; then
+    echo "-XX:SharedArchiveFile=$jsa"
+  elif [ -z "$jsa" ]; then
     echo "-XX:DumpLoadedClassList=$stem.$$.classes"
   fi
+}
+
+# Sets jsa to the usable archive, if any, and deletes the others. The name contains the size,
+# because Java 17 crashes on a truncated archive, as a power loss or an interrupted copy leaves it.
+find_archive() {
+  jsa=
+  for file in "$stem".*.jsa; do
+    if [ "$file" = "$(archive_name "$file")" ] && [ ! "$self" -nt "$file" ]; then
+      jsa=$file
+    else
+      rm -f "$file"
+    fi
+  done
+}
+
+archive_name() {
+  [ -f "$1" ] && size=$(wc -c <"$1") && echo "$stem.$((size)).jsa"
 }
 
 build_archive() {
@@ -71,7 +88,7 @@ build_archive() {
   # An empty archive records a failure, so that later starts do not repeat it.
   (cd "$work" && "$java" $layout -Xshare:dump -XX:SharedClassListFile=classes \
     -XX:SharedArchiveFile=archive -cp "$self" </dev/null) || true >"$work/archive"
-  mv -f "$work/archive" "$stem.jsa"
+  mv -f "$work/archive" "$(archive_name "$work/archive")"
   rm -rf "$work"
   ls -dt "$cache"/@name@-* | sed 1,8d | while IFS= read -r old; do rm -rf "$old"; done
 }
@@ -91,7 +108,7 @@ set -- -jar "$self" "$@"
 set -f
 set -- @options@ ${JAVA_OPTS:-} "$@"
 if [ -n "$archive" ]; then
-  # The JVM ignores a damaged archive. Its warning must not mix with the program's output.
+  # The JVM ignores an archive with a wrong checksum. Its warning must not mix with the output.
   set -- "$archive" -XX:+VerifySharedSpaces -Xlog:all=off:stdout -Xlog:all=warning:stderr "$@"
 fi
 # exec, so that the JVM receives the signals.

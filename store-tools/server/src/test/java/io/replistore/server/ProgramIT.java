@@ -95,11 +95,12 @@ class ProgramIT {
     assertThat(run(verbose).output()).contains(Main.class.getName() + " source: shared objects");
 
     Path archive = archives().get(0);
-    byte[] truncated = Arrays.copyOf(Files.readAllBytes(archive), 1 << 20);
+    // Java 17 would crash when it verifies the missing half.
+    byte[] truncated = Arrays.copyOf(Files.readAllBytes(archive), (int) Files.size(archive) / 2);
     Files.delete(archive);
     Files.write(archive, truncated);
-    ProcessBuilder damaged = program(BUILT, "--version").redirectErrorStream(false);
-    assertThat(run(damaged)).isEqualTo(plain);
+    assertThat(run(program(BUILT, "--version"))).isEqualTo(plain);
+    assertThat(archives()).as("discarded, so that the next run prepares a new one").isEmpty();
   }
 
   private List<Path> archives() throws IOException {
