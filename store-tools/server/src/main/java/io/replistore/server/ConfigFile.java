@@ -45,9 +45,14 @@ final class ConfigFile {
   /** The prefix of top-level names that only hold anchors, as in Compose files. */
   private static final String EXTENSION = "x-";
 
+  private record Setting(String name, Node key, Node value) {}
+
   private final YamlFile yaml;
   private final Map<String, String> values = new HashMap<>();
   private final Map<String, String> places = new HashMap<>();
+
+  /** The length of all names and values read so far. An alias counts each time it is used. */
+  private int expandedLength;
 
   private ConfigFile(YamlFile yaml) {
     this.yaml = yaml;
@@ -69,12 +74,12 @@ final class ConfigFile {
     return Optional.ofNullable(places.get(flag));
   }
 
-  private void add(NodeTuple setting) {
-    String name = nameOf(setting);
+  private void add(Setting setting) {
+    String name = setting.name();
     String prefix = SECTIONS.get(name);
     if (prefix != null) {
-      for (NodeTuple inner : settingsOf(setting.getValueNode())) {
-        String flag = prefix + nameOf(inner);
+      for (Setting inner : settingsOf(setting.value())) {
+        String flag = prefix + inner.name();
         put(RENAMED.getOrDefault(flag, flag), inner);
       }
     } else if (!name.startsWith(EXTENSION)) {
@@ -82,24 +87,24 @@ final class ConfigFile {
     }
   }
 
-  private void put(String flag, NodeTuple setting) {
-    Node key = setting.getKeyNode();
-    Node node = setting.getValueNode();
+  private void put(String flag, Setting setting) {
+    Node key = setting.key();
+    Node node = setting.value();
     if (node instanceof MappingNode && !isEmpty(node)) {
       throw wrong(
           key, flag + " is not a section; if it only holds an anchor, prefix it with " + EXTENSION);
     }
     String value = node instanceof SequenceNode list ? joined(list) : textOf(node);
-    boolean isNanos = DURATION.matcher(flag).matches() && value.matches("[0-9]+");
-    if (values.putIfAbsent(flag, isNanos ? value + "ns" : value) != null) {
+    boolean isNanos = DURATION.matcher(flag).matches();
+    if (values.putIfAbsent(flag, isNanos ? Durations.withUnit(value, "ns") : value) != null) {
       throw wrong(key, "sets " + flag + " for the second time");
     }
     places.put(flag, yaml.placeOf(key));
   }
 
-  private List<NodeTuple> settingsOf(Node node) {
-    List<NodeTuple> settings = new ArrayList<>();
-    collect(node, settings, Collections.newSetFromMap(new IdentityHashMap<>()));
+  private List<Setting> settingsOf(Node node) {
+    List<Setting> settings = new ArrayList<>();
+    collect(node, settings, new HashSet<>(), Collections.newSetFromMap(new IdentityHashMap<>()));
     return settings;
   }
 
@@ -107,38 +112,36 @@ final class ConfigFile {
    * Adds the settings of a mapping that are not set yet, and then those of its merge keys. Each
    * mapping is visited once, so aliases can neither loop nor multiply.
    */
-  private void collect(Node node, List<NodeTuple> settings, Set<Node> visited) {
+  private void collect(
+      Node node, List<Setting> settings, Set<String> overridden, Set<Node> visited) {
     if (isEmpty(node) || !visited.add(node)) {
       return;
     }
     if (!(node instanceof MappingNode mapping)) {
       throw wrong(node, "expected \"name: value\"");
     }
-    Set<String> overridden = new HashSet<>();
-    settings.forEach(setting -> overridden.add(nameOf(setting)));
+    List<Setting> own = new ArrayList<>();
     List<Node> merged = new ArrayList<>();
     for (NodeTuple setting : mapping.getValue()) {
+      Node key = setting.getKeyNode();
       Node value = setting.getValueNode();
-      if (setting.getKeyNode().getTag().equals(Tag.MERGE)) {
+      if (key.getTag().equals(Tag.MERGE)) {
         merged.addAll(value instanceof SequenceNode list ? list.getValue() : List.of(value));
-      } else if (!overridden.contains(nameOf(setting))) {
-        settings.add(setting);
+      } else {
+        own.add(new Setting(textOf(key).toLowerCase(Locale.ROOT), key, value));
       }
     }
-    merged.forEach(other -> collect(other, settings, visited));
-  }
-
-  private String nameOf(NodeTuple setting) {
-    return textOf(setting.getKeyNode()).toLowerCase(Locale.ROOT);
+    // A name that this mapping repeats stays twice, so that it is reported.
+    own.removeIf(setting -> overridden.contains(setting.name()));
+    own.forEach(setting -> overridden.add(setting.name()));
+    settings.addAll(own);
+    merged.forEach(other -> collect(other, settings, overridden, visited));
   }
 
   private String joined(SequenceNode list) {
     StringJoiner items = new StringJoiner(",");
     for (Node item : list.getValue()) {
       items.add(itemOf(list, item));
-      if (items.length() > YamlFile.BYTES_MAX) {
-        throw wrong(list, "the list exceeds 1 MiB when its aliases are expanded");
-      }
     }
     return items.toString();
   }
@@ -146,7 +149,7 @@ final class ConfigFile {
   /** As in 0.2.0, {@code [null]} is that word, and an item that is indented too far is an item. */
   private String itemOf(SequenceNode list, Node item) {
     if (list.getFlowStyle() == FlowStyle.FLOW && item instanceof ScalarNode word && isEmpty(word)) {
-      return word.getValue();
+      return expand(word);
     }
     boolean isFolded = item.getStartMark().getLine() != item.getEndMark().getLine();
     return isFolded ? textOf(item).replace(" - ", ",") : textOf(item);
@@ -164,7 +167,17 @@ final class ConfigFile {
       throw wrong(node, "the tag " + tag + " is not supported; write the value itself");
     }
     // A block scalar ends with a line break.
-    return scalar.getValue().replaceFirst("\n\\z", "");
+    return expand(scalar).replaceFirst("\n\\z", "");
+  }
+
+  private String expand(ScalarNode scalar) {
+    expandedLength += scalar.getValue().length();
+    if (expandedLength > YamlFile.BYTES_MAX) {
+      throw wrong(
+          scalar,
+          "the settings exceed the limit of 1 MiB when aliases are expanded; use this value less often");
+    }
+    return scalar.getValue();
   }
 
   private static boolean isEmpty(Node node) {

@@ -26,6 +26,14 @@ final class Durations {
     return parse(flag, text.matches("[0-9]+") ? text + "ns" : text);
   }
 
+  /** Appends {@code unit} to a bare number, and leaves any other text unchanged. */
+  static String withUnit(String text, String unit) {
+    return Numbers.parse(text)
+        .filter(number -> number >= 0)
+        .map(number -> number + unit)
+        .orElse(text);
+  }
+
   static Duration parse(String flag, String text) {
     if (text.equals("0")) {
       return Duration.ZERO;
@@ -33,7 +41,7 @@ final class Durations {
     Matcher part = PART.matcher(text.toLowerCase(Locale.ROOT));
     double nanos = 0;
     int end = 0;
-    while (part.find() && part.start() == end) {
+    while (part.region(end, part.regionEnd()).lookingAt()) {
       nanos += Double.parseDouble(part.group(1)) * NANOS.getOrDefault(part.group(2), 0L);
       end = part.end();
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,9 @@ final class Flags {
   private static final Set<String> ON = Set.of("true", "t", "1", "yes", "on");
 
   private static final Set<String> OFF = Set.of("false", "f", "0", "no", "off");
+
+  /** With the whitespace around it. The lookbehind keeps a long run of spaces linear. */
+  private static final Pattern COMMA = Pattern.compile("(?:(?<!\\s)\\s++)?,\\s*+");
 
   private final Map<String, String> values;
 
@@ -183,7 +187,7 @@ final class Flags {
   /** Comma-separated values. */
   List<String> list(String name, String otherwise) {
     String text = text(name, otherwise);
-    return text.isEmpty() ? List.of() : List.of(text.trim().split("\\s*,\\s*"));
+    return text.isEmpty() ? List.of() : List.of(COMMA.split(text.trim()));
   }
 
   boolean isOn(String name) {
@@ -196,11 +200,19 @@ final class Flags {
 
   long number(String name, long otherwise) {
     String text = text(name, Long.toString(otherwise));
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException e) {
-      throw invalid(name, text, "a number");
+    long number =
+        Numbers.parse(text)
+            .orElseThrow(
+                () -> invalid(name, text, "a number without a fraction that fits into 64 bits"));
+    if (Numbers.isOctalInEtcd(text)) {
+      warn(
+          "--"
+              + name
+              + " "
+              + text
+              + " is decimal here, but octal in etcd; remove the leading zero");
     }
+    return number;
   }
 
   int number(String name, int otherwise, int min, int max) {

@@ -186,8 +186,7 @@ final class MemberOptions {
   private AutoCompaction autoCompaction() {
     String retention = flags.text(RETENTION, "0");
     String mode = flags.word("auto-compaction-mode", "periodic");
-    Duration time =
-        Durations.parse(RETENTION, retention.matches("[0-9]+") ? retention + "h" : retention);
+    Duration time = Durations.parse(RETENTION, Durations.withUnit(retention, "h"));
     if (time.isZero()) {
       return AutoCompaction.off();
     }

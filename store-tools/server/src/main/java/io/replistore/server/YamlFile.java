@@ -15,6 +15,10 @@ import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
@@ -28,6 +32,10 @@ import org.yaml.snakeyaml.resolver.Resolver;
  */
 final class YamlFile {
   static final int BYTES_MAX = 1 << 20;
+
+  /** A node takes about 300 bytes of heap, and as little as 2 bytes of the file. */
+  static final int NODES_MAX = 50_000;
+
   private static final int ALIASES_MAX = 50;
   private static final int DEPTH_MAX = 20;
 
@@ -84,11 +92,11 @@ final class YamlFile {
     return new UsageException(file + " is not in UTF-8; save it in that encoding");
   }
 
-  private static Optional<Node> parse(String text) {
+  private Optional<Node> parse(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(ALIASES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
-    ParserImpl parser = new ParserImpl(new StreamReader(new StringReader(text)), options);
+    ParserImpl parser = new BoundedParser(text, options);
     return Optional.ofNullable(new Composer(parser, new Resolver(), options).getSingleNode());
   }
 
@@ -116,5 +124,38 @@ final class YamlFile {
             : String.format(" (%s that starts in line %d)", e.getContext(), begun.getLine() + 1);
     return new UsageException(
         place(found.getLine()) + ": invalid YAML: " + e.getProblem() + context);
+  }
+
+  /** Rejects a file before its tree fills the heap. */
+  private final class BoundedParser extends ParserImpl {
+    private int nodes;
+
+    /** A {@code %TAG} directive copies its prefix into every tag that uses it. */
+    private int tagsLength;
+
+    BoundedParser(String text, LoaderOptions options) {
+      super(new StreamReader(new StringReader(text)), options);
+    }
+
+    @Override
+    public Event getEvent() {
+      Event event = super.getEvent();
+      if (event instanceof NodeEvent && ++nodes > NODES_MAX) {
+        throw tooLarge(event, "the file exceeds the limit of " + NODES_MAX + " names and values");
+      }
+      String tag =
+          event instanceof ScalarEvent scalar
+              ? scalar.getTag()
+              : event instanceof CollectionStartEvent start ? start.getTag() : null;
+      tagsLength += tag == null ? 0 : tag.length();
+      if (tagsLength > BYTES_MAX) {
+        throw tooLarge(event, "the tags exceed the limit of 1 MiB when they are expanded");
+      }
+      return event;
+    }
+
+    private UsageException tooLarge(Event event, String what) {
+      return new UsageException(place(event.getStartMark().getLine()) + ": " + what);
+    }
   }
 }

@@ -9,7 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -131,5 +135,40 @@ class ConfigFileTest {
                 assertThatThrownBy(() -> read(text))
                     .isInstanceOf(UsageException.class)
                     .hasMessageContaining(cause));
+  }
+
+  @Test
+  void read_aliasesThatAreTooLargeOnlyTogether_areRejected() {
+    String anchor = "x-a: &a " + "a".repeat(9999) + "\n";
+    for (String line : new String[] {"s%d: [*a, *a]\n", "s%d: *a\n", "x-%d: 1\n<<: {*a : 1}\n"}) {
+      assertThatThrownBy(() -> read(anchor + numbered(line, 200)))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContainingAll("etcd.yml, line ", "1 MiB", "aliases");
+    }
+  }
+
+  @Test
+  @Tag("heavy")
+  void read_treeThatWouldFillTheHeap_isRejected() {
+    assertThatThrownBy(() -> read("x-a: [" + "a,".repeat(YamlFile.NODES_MAX) + "]"))
+        .hasMessageContainingAll("etcd.yml, line 1", "50000 names and values");
+    assertThatThrownBy(
+            () ->
+                read(
+                    "%TAG !t! " + "t".repeat(9999) + "\n---\nx-a: [" + "!t!a a,".repeat(200) + "]"))
+        .hasMessageContainingAll("etcd.yml, line 3", "tags", "1 MiB");
+  }
+
+  @Test
+  @Tag("heavy")
+  @Timeout(10)
+  void read_manyMergesOverManySettings_takesLinearTime() throws IOException {
+    String text = numbered("x-%d: 1\n", 12_000) + "<<:\n" + "- name: a\n".repeat(8_000);
+
+    assertThat(read(text).values()).containsOnly(entry("name", "a"));
+  }
+
+  private static String numbered(String line, int count) {
+    return IntStream.range(0, count).mapToObj(line::formatted).collect(Collectors.joining());
   }
 }
