@@ -4,11 +4,15 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import io.replistore.api.error.StoreException;
 import io.replistore.core.codec.IndexEntry;
 import io.replistore.core.memory.MemoryBudget;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A size-bounded cache of the newest versions of frequently read keys. Readers add entries; the
@@ -26,11 +30,15 @@ import org.jspecify.annotations.Nullable;
  * at that moment.
  */
 public final class ReadCache {
+  private static final Logger log = LoggerFactory.getLogger(ReadCache.class);
   private static final int STRIPES = 4096;
   private final long bytesMax;
 
   /** Null until the first fill, so that a member without readers never loads Caffeine. */
   private volatile @Nullable Cache<Bytes, KeyValue> created;
+
+  /** Set if Caffeine cannot create the cache, which then stays empty. */
+  private volatile boolean isUnavailable;
 
   /** For each stripe, the revision of its last change. */
   private final AtomicLongArray lastChange = new AtomicLongArray(STRIPES);
@@ -42,19 +50,29 @@ public final class ReadCache {
     this.bytesMax = bytesMax;
   }
 
-  private Cache<Bytes, KeyValue> entries() {
+  private @Nullable Cache<Bytes, KeyValue> entries() {
     Cache<Bytes, KeyValue> entries = created;
-    return entries != null ? entries : create();
+    return entries != null || isUnavailable ? entries : create();
   }
 
-  private synchronized Cache<Bytes, KeyValue> create() {
-    if (created == null) {
+  private synchronized @Nullable Cache<Bytes, KeyValue> create() {
+    if (created != null || isUnavailable) {
+      return created;
+    }
+    try {
       created =
           Caffeine.newBuilder()
               .maximumWeight(bytesMax)
               .weigher(ReadCache::weigh)
               .executor(Runnable::run)
               .build();
+    } catch (IllegalStateException e) {
+      // Caffeine loads its implementations by name, so jar minimizers remove them.
+      isUnavailable = true;
+      log.warn(
+          "the read cache is off because Caffeine cannot load its classes, so reads are slower; if"
+              + " the jar is minimized, keep all of com.github.ben-manes.caffeine:caffeine reason={}",
+          StoreException.describe(e));
     }
     return created;
   }
@@ -83,6 +101,9 @@ public final class ReadCache {
   /** Adds a version that a reader has found to be the newest at {@code revision}. */
   public void fill(KeyValue read, long revision) {
     Cache<Bytes, KeyValue> entries = entries();
+    if (entries == null) {
+      return;
+    }
     int stripe = stripe(read.key());
     filling.incrementAndGet(stripe);
     try {
@@ -107,7 +128,7 @@ public final class ReadCache {
       if (value == null) {
         throw new IllegalStateException("a pending version has no value");
       }
-      entries().put(key, entry.toKeyValue(key, value));
+      Objects.requireNonNull(created).put(key, entry.toKeyValue(key, value));
     }
   }
 
