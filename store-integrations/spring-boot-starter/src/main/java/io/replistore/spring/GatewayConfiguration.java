@@ -28,7 +28,12 @@ class GatewayConfiguration {
   @Bean(destroyMethod = "close")
   @Lazy(false)
   @ConditionalOnMissingBean
-  EtcdGateway replistoreGateway(ReplicatedStore store, WrittenProperties written) {
+  EtcdGateway replistoreGateway(
+      ReplicatedStore store, WrittenProperties written, StoreFactory replistoreFactory) {
+    if (replistoreFactory.isTemporary()) {
+      // Clients must not reach it, and the address and certificates may not exist yet.
+      return EtcdGateway.open(store, GatewayConfig.builder().listen("127.0.0.1:0").build());
+    }
     written.requireExpanded(SECTION);
     ReplistoreProperties.Gateway properties = written.bound().gateway();
     try {

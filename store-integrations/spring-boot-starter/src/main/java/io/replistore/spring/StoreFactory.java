@@ -48,6 +48,7 @@ final class StoreFactory {
   private final ReplistoreProperties properties;
   private final String applicationName;
   private volatile @Nullable RaftStoreConfig opened;
+  private volatile boolean isTemporary;
 
   StoreFactory(WrittenProperties written, String applicationName) {
     this.written = written;
@@ -59,7 +60,16 @@ final class StoreFactory {
     return properties.cluster() == null ? applicationName : properties.cluster();
   }
 
+  /** Whether the opened store is that of a {@link TrainingRun}. */
+  boolean isTemporary() {
+    return isTemporary;
+  }
+
   ReplicatedStore open(Stream<RaftStoreCustomizer> customizers) {
+    if (TrainingRun.replacesStore(properties)) {
+      isTemporary = true;
+      return TrainingRun.openStore();
+    }
     ReplicatedStore store = openWithoutBackups(customizers);
     ReplistoreProperties.Backup backup = properties.backup();
     if (backup.directory() != null) {
