@@ -199,6 +199,9 @@ public interface ReplicatedStore extends AutoCloseable {
    *
    * <p>Under autopilot, a voter whose shutdown could be part of a scale-down that costs the quorum
    * also waits up to 5 seconds to hand over its vote.
+   *
+   * <p>If the disk hangs, this returns after about 15 seconds. Closing continues in the background,
+   * and the data directory stays locked until it completes.
    */
   @Override
   void close();

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Backs up a storage that no store has open.
+ * Backs up a storage that serves no requests.
  *
  * @param cluster the name of the storage's cluster
  * @param member the member that owns the storage
@@ -32,6 +32,17 @@ public record StateSaver(String cluster, MemberId member) {
    */
   public BackupSummary save(OrderedStorage storage, Path file, BackupOptions options, Instant now) {
     try (StateCopy state = StateCopy.of(storage)) {
+      return save(state, file, options, now);
+    }
+  }
+
+  /** The same for the state of a member that has stopped, with its history. */
+  public BackupSummary save(StateCopy state, Path file, Instant now) {
+    return save(state, file, BackupOptions.DEFAULT, now);
+  }
+
+  private BackupSummary save(StateCopy state, Path file, BackupOptions options, Instant now) {
+    try {
       return BackupFile.write(file, out -> write(state, out, options, now));
     } catch (IOException e) {
       throw new BackupFailedException(file.toString(), e);

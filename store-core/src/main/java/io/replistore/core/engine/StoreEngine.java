@@ -162,7 +162,8 @@ public final class StoreEngine implements ReplicatedStore, InternalAccess, Reser
                 state.limits(),
                 state.ages(),
                 state.memory(),
-                state.serving()::epoch),
+                state.serving()::epoch,
+                state.serving()::stalledFor),
             seams.sessionTtl());
     sessions.common(RejectedConfigs.class, state::rejectedConfigs); // for the views to report to
     this.recipes = new Recipes(sessions);

@@ -6,6 +6,7 @@ import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.recipes.session.RecipeContext;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /** Creates contexts with the default limits, for recipes that run outside of a store. */
@@ -31,6 +32,7 @@ public final class TestContexts {
         StoreLimits.DEFAULT,
         ages,
         MemoryBudget.onHeap(),
-        () -> 0);
+        () -> 0,
+        () -> Duration.ZERO);
   }
 }

@@ -22,6 +22,7 @@ import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.internal.jraft.JRaftConfiguration;
 import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.JRaftReplication;
+import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.membership.MemberAttributes;
 import io.replistore.raft.internal.membership.MembershipView;
 import io.replistore.raft.internal.membership.autopilot.Autopilot;
@@ -72,6 +73,7 @@ final class ClusterServices {
   private final ConfiguredPeers peers;
   private final CorruptionCheck corruptionCheck;
   private final SplitBrainGuard splitBrain;
+  private final StallDetector stalls;
 
   /**
    * Creates the components.
@@ -100,6 +102,8 @@ final class ClusterServices {
             this::hasVote,
             node::onRemoved,
             node::onReplaced);
+    stalls = new StallDetector(context.ticker(), node, this::appliedElsewhere);
+    state.serving().measureStallsBy(stalls::stalledFor);
     RaftProposer proposer = requests.proposer();
     replication = new JRaftReplication(node, requests.transfer(), () -> proposeNothing(proposer));
     leader =
@@ -183,12 +187,31 @@ final class ClusterServices {
     return state.report(node.role(), term, node.committedIndex(), applied);
   }
 
+  /** The highest applied index among the last responses of the other members. */
+  private long appliedElsewhere() {
+    return context.members().others().stream()
+        .flatMap(id -> reports.lastReport(id).stream())
+        .filter(received -> received.error() == null)
+        .flatMap(received -> received.report().stream())
+        .mapToLong(MemberReport::appliedIndex)
+        .max()
+        .orElse(0);
+  }
+
+  /** Checks the files of {@code disk} with each round, until the result is closed. */
+  DirectoryWatch watch(MemberDisk disk, LocalState state) {
+    DirectoryWatch watch = new DirectoryWatch(context.config(), disk, state, stalls);
+    monitor.withEachRound(watch::check);
+    return watch;
+  }
+
   /** Called after each round of health checks. */
   private void onRound(
       ReplicationWatchdog watchdog,
       AddressUpdates addresses,
       AddressLookup lookup,
       RejoinCoordinator rejoins) {
+    stalls.onRound();
     rejoins.check();
     peers.onRound();
     splitBrain.onRound();

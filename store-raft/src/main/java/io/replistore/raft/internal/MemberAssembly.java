@@ -248,6 +248,7 @@ final class MemberAssembly implements AutoCloseable {
             started -> connect(connections, started),
             started -> withdraw(connections, started),
             started -> end(connections, started));
+    closer.add(clusterParts.watch(disk, state)::close);
     closer.add(nodeStart::close);
     closer.add(this::leave);
     closer.add(this::reject);
@@ -402,6 +403,7 @@ final class MemberAssembly implements AutoCloseable {
     // The node waits for a snapshot that is being saved or loaded.
     snapshotReads.close();
     started.close();
+    node.awaitSync();
     snapshots.record(started.durableIndexAtClose());
   }
 

@@ -12,8 +12,10 @@ import io.replistore.raft.internal.jraft.JRaftNode;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.internal.jraft.TimeoutNow;
 import io.replistore.raft.internal.repair.Repairer;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,12 +24,14 @@ import org.slf4j.LoggerFactory;
 /** A member's Raft node as other components see it: absent until it has started. */
 final class MemberNode implements Supplier<@Nullable JRaftNode> {
   private static final Logger log = LoggerFactory.getLogger(MemberNode.class);
+  private static final long SYNC_POLL_NANOS = 100_000_000;
 
   private final MemberContext context;
   private final LocalState state;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
   private volatile @Nullable JRaftNode started;
+  private volatile OptionalLong syncBeganNanos = OptionalLong.empty();
 
   MemberNode(MemberContext context, LocalState state) {
     this.context = context;
@@ -132,6 +136,23 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     return isRemoved.get();
   }
 
+  /** When the log began the write that is in progress, if any. */
+  OptionalLong syncBeganNanos() {
+    return syncBeganNanos;
+  }
+
+  /** A node stops waiting for its own shutdown, but a hung write still uses the directory. */
+  void awaitSync() {
+    boolean interrupted = false;
+    while (syncBeganNanos.isPresent()) {
+      LockSupport.parkNanos(SYNC_POLL_NANOS);
+      interrupted |= Thread.interrupted();
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /** Receives the events of the node's log. */
   MemberDisk.LogListener logListener() {
     ThreadFailures failures = ThreadFailures.current();
@@ -140,6 +161,12 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
       @Override
       public void onFailure(StoreException cause) {
         state.fail(cause);
+      }
+
+      @Override
+      public void onSyncing(boolean isSyncing) {
+        syncBeganNanos =
+            isSyncing ? OptionalLong.of(context.ticker().nanos()) : OptionalLong.empty();
       }
 
       @Override

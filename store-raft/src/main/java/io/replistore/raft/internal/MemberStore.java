@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The components that last as long as the application's handle: the local state, the engine and the
@@ -34,11 +36,14 @@ import org.jspecify.annotations.Nullable;
  * beneath them.
  */
 final class MemberStore implements Repairer.Member, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(MemberStore.class);
+
   private final RaftStoreConfig config;
   private final MemberEnvironment environment;
   private final LongFunction<SnapshotCounts> counts;
   private final boolean repairs;
   private final Closer closer = new Closer();
+  private final CloseDeadline deadline;
   private final ForwardingServices current = new ForwardingServices();
   private final ThreadFailures failures = new ThreadFailures();
   private final StoreThreads threads;
@@ -72,13 +77,14 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
     this.counts = counts;
     this.repairs = repairs;
     members = Members.of(config);
+    deadline = new CloseDeadline(threadPrefix(), this::progress);
     try (ThreadFailures.Scope unused = failures.enter()) {
       disk = openDisk();
-      closer.add(() -> disk.close());
+      addLimited(() -> disk.close());
       threads = new StoreThreads(threadPrefix(), 2, environment.gate()::pass);
-      closer.add(threads::close);
+      closer.add(() -> deadline.runInOrder(threads::close));
       raftThreads = newRaftThreads();
-      closer.add(() -> raftThreads.close());
+      addLimited(() -> raftThreads.close());
       state = openState();
       closer.add(this::closeState);
       state.serving().admitThrough(environment.gate()::pass);
@@ -89,7 +95,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
           .ifPresent(tls -> state.certificates().monitor("peer", tls::sslContext));
       Repairer repairer = new Repairer(config, repairs, state, this);
       current.set(newParts(damage));
-      closer.add(() -> current.get().close());
+      addLimited(() -> current.get().close());
       cluster = new ForwardingCluster(current.get().cluster());
       closer.add(cluster::close);
       QuotaManager space =
@@ -102,7 +108,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
               config.requestTimeout());
       closer.add(space::close);
       store = newStore(space, onClose);
-      closer.add(repairer::close);
+      addLimited(repairer::close);
       closer.add(failures::close);
       failures.stopBy(state::stopAfterError);
       repairer.start();
@@ -113,6 +119,15 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
       closer.run();
       throw e;
     }
+  }
+
+  /** Adds a closing step that a hung disk can block. */
+  private void addLimited(Runnable step) {
+    closer.add(() -> deadline.runLimited(step));
+  }
+
+  private long progress() {
+    return state.machine().appliedIndex() + disk.fileBytes();
   }
 
   private RaftThreads newRaftThreads() {
@@ -185,7 +200,7 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
             config.requestTimeout(),
             config.sessionTtl(),
             onClose,
-            () -> threads.isInside() || raftThreads.isInside()));
+            () -> threads.isInside() || raftThreads.isInside() || deadline.isInside()));
   }
 
   ReplicatedStore store() {
@@ -249,21 +264,34 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
 
   private void closeState() {
     StoreException failure = state.serving().failure();
-    if (environment.gate().isEnded() || failure != null) {
-      state.abandon();
-    } else {
-      // This flushes the data, so the next start need not apply the end of the log again.
-      state.close();
+    boolean isCrash = environment.gate().isEnded() || failure != null;
+    deadline.runLimited(state.compactor()::stop);
+    try {
+      state.endServing(); // On this thread, which may be that of a listener.
+    } finally {
+      // Closing flushes the data, so the next start need not apply the end of the log again.
+      deadline.runLimited(isCrash ? state::abandon : state::close);
     }
   }
 
   @Override
   public void close() {
+    if (!raftThreads.isInside()) { // Another thread would wait for this one.
+      deadline.begin();
+    }
     try {
-      parts().transferVote();
+      deadline.runLimited(() -> parts().transferVote());
     } finally {
       threads.beginClosing();
       closer.run();
+    }
+    if (!deadline.end()) {
+      log.error(
+          "closing makes no progress and continues in the background; the data directory stays locked until the disk responds store={} member={} path={} limit={}",
+          config.clusterName(),
+          config.self(),
+          config.dataDirectory(),
+          CloseDeadline.LIMIT);
     }
   }
 }

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -70,6 +71,7 @@ public final class LocalState implements AutoCloseable {
   private final CertificateMonitor certificates;
   private final RejectedConfigs rejectedConfigs = new RejectedConfigs();
   private final AlarmSources alarmSources;
+  private final AtomicBoolean hasEnded = new AtomicBoolean();
   private volatile Consumer<StoreException> whenFailed = cause -> {};
   private volatile Consumer<StoreException> failureHandler = this::stop;
 
@@ -452,6 +454,7 @@ public final class LocalState implements AutoCloseable {
    */
   @Override
   public void close() {
+    compactor.stop();
     endServing();
     try {
       ages.save();
@@ -463,16 +466,20 @@ public final class LocalState implements AutoCloseable {
 
   /** Closes it as a crash would: changes that were not flushed are lost. */
   public void abandon() {
+    compactor.stop();
     endServing();
     store.close();
   }
 
-  private void endServing() {
+  /** The part of closing that needs no disk. Waits for the listeners of watchers. Idempotent. */
+  public void endServing() {
+    if (hasEnded.getAndSet(true)) {
+      return;
+    }
     serving.abort(new StoreClosedException());
     gate.fail(new StoreClosedException());
     ages.stop();
     tableFlush.stop();
-    compactor.stop();
     certificates.close();
     hub.close();
   }

@@ -7,8 +7,10 @@ import io.replistore.core.mvcc.MvccStore;
 import io.replistore.core.mvcc.ReadView;
 import io.replistore.core.threads.Rethrown;
 import io.replistore.core.util.ThreadFailures;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class ServingState {
   private volatile long repairs;
   private volatile long epoch;
   private volatile Runnable gate = () -> {};
+  private volatile Supplier<Duration> stall = () -> Duration.ZERO;
 
   ServingState(ThreadFailures threads) {
     this.threads = threads;
@@ -44,6 +47,15 @@ public final class ServingState {
    */
   public void admitThrough(Runnable changed) {
     gate = changed;
+  }
+
+  public void measureStallsBy(Supplier<Duration> changed) {
+    stall = changed;
+  }
+
+  /** How long this member has been unable to apply writes; zero if it can. Does not block. */
+  public Duration stalledFor() {
+    return stall.get();
   }
 
   public void admit() {

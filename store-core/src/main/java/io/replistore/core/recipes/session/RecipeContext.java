@@ -6,8 +6,10 @@ import io.replistore.core.recipes.request.AsyncCalls;
 import io.replistore.core.threads.Tasks;
 import io.replistore.core.time.RevisionAges;
 import io.replistore.core.time.Ticker;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * What recipes need besides a store.
@@ -20,6 +22,7 @@ import java.util.function.LongSupplier;
  * @param ages the ages of the store's revisions
  * @param memory the memory budget of the store
  * @param epoch increases when a repair begins; revisions of different epochs are not comparable
+ * @param stall how long this member has been unable to apply writes; zero if it can
  */
 public record RecipeContext(
     Executor listeners,
@@ -29,7 +32,8 @@ public record RecipeContext(
     StoreLimits limits,
     RevisionAges ages,
     MemoryBudget memory,
-    LongSupplier epoch) {
+    LongSupplier epoch,
+    Supplier<Duration> stall) {
 
   /**
    * Runs a task that blocks, on the listener or the callback threads, whichever is free first.

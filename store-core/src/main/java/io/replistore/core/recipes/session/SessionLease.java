@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  *   sent            sent            sent                    deadline
  *    |---- ttl/3 ----|---- ttl/3 ----|---- ttl after the last that was acknowledged ----|
  * </pre>
+ *
+ * <p>A member that cannot apply writes can still reach the leader, but cannot use what its sessions
+ * hold. Its renewals therefore count as sent when the stall began, so the session is lost, and its
+ * lease revoked, once the stall has lasted for a TTL.
  *
  * <p>No lock is held while anything else is called.
  */
@@ -48,6 +53,7 @@ public final class SessionLease {
   private final AsyncStore part;
   private final Ticker ticker;
   private final Executor own;
+  private final Supplier<Duration> stall;
   private final LeaseId id;
   private final Duration ttl;
   private final long grantSentNanos;
@@ -89,6 +95,7 @@ public final class SessionLease {
     this.part = part;
     this.ticker = context.ticker();
     this.own = context.own();
+    this.stall = context.stall();
     this.id = granted.id();
     this.ttl = granted.ttl();
     this.grantSentNanos = sentNanos;
@@ -163,8 +170,15 @@ public final class SessionLease {
     if (!isAlive()) {
       return;
     }
-    long sentNanos = ticker.nanos();
-    renewIn(ttl.dividedBy(RENEWALS_PER_TTL));
+    Duration stalled = stall.get();
+    Duration interval = ttl.dividedBy(RENEWALS_PER_TTL);
+    if (stalled.compareTo(ttl.minus(interval)) >= 0) {
+      // The revocation may fail, and then the lease should not outlast the session by much.
+      renewIn(ttl.dividedBy(RETRIES_PER_TTL));
+      return;
+    }
+    long sentNanos = ticker.nanos() - stalled.toNanos();
+    renewIn(ttl.minus(stalled).dividedBy(RENEWALS_PER_TTL));
     CompletableFuture<?> unused =
         part.leases()
             .keepAlive(id)

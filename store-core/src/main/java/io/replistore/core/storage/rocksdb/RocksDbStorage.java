@@ -13,6 +13,7 @@ import io.replistore.core.storage.Table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.RocksDBException;
@@ -197,6 +198,20 @@ public final class RocksDbStorage implements OrderedStorage {
       return current.sizeBytes();
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(root, e);
+    } finally {
+      current.uses().release();
+    }
+  }
+
+  /** See {@link LiveFiles#findMissing}. Empty while this is closed or being restored. */
+  public Optional<Path> missingFile() {
+    RocksDatabase current = database;
+    if (!current.uses().tryAcquire()) {
+      return Optional.empty();
+    }
+    try {
+      // It has no write-ahead files to remember.
+      return new LiveFiles(directory.live()).findMissing(current.db());
     } finally {
       current.uses().release();
     }

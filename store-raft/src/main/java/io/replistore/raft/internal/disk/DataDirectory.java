@@ -82,6 +82,8 @@ final class DataDirectory implements AutoCloseable {
   /** The content of IDENTITY. Guarded by this. */
   private DirectoryIdentity written = identity;
 
+  private volatile boolean isAbandoned;
+
   private DataDirectory(Path root, DirectoryLock lock) {
     this.root = root;
     this.lock = lock;
@@ -410,11 +412,20 @@ final class DataDirectory implements AutoCloseable {
     if (next.text().equals(written.text())) {
       return;
     }
+    if (isAbandoned) {
+      identity = next;
+      return;
+    }
     try {
       write(next);
     } catch (IOException e) {
       throw new StorageException("cannot write the IDENTITY file", e);
     }
+  }
+
+  /** Stops updating IDENTITY, which may now be that of another directory. */
+  void abandon() {
+    isAbandoned = true;
   }
 
   /** Whether a log exists, even an empty one. */

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A file system directory with two RocksDB databases, one for the state and one for the log. */
 public final class DirectoryDisk implements MemberDisk {
@@ -29,9 +30,13 @@ public final class DirectoryDisk implements MemberDisk {
 
   private final DataDirectory directory;
   private final long rocksDbMemoryBytes;
+  private final DirectoryFiles files;
+  private volatile @Nullable RocksDbStorage state;
+  private volatile @Nullable LogCheck log;
 
   private DirectoryDisk(DataDirectory directory, long rocksDbMemoryBytes) {
     this.directory = directory;
+    this.files = new DirectoryFiles(directory);
     this.rocksDbMemoryBytes = rocksDbMemoryBytes;
   }
 
@@ -159,13 +164,16 @@ public final class DirectoryDisk implements MemberDisk {
   @Override
   public OrderedStorage openState() {
     long writeBuffer = Math.max(WRITE_BUFFER_BYTES_MIN, rocksDbMemoryBytes / (WRITE_BUFFERS + 1));
-    return RocksDbStorage.open(
-        directory.stateDirectory(),
-        new RocksDbOptions(
-            rocksDbMemoryBytes - WRITE_BUFFERS * writeBuffer,
-            writeBuffer,
-            RocksDbOptions.DEFAULT.maxBackgroundJobs(),
-            RocksDbOptions.DEFAULT.maxOpenFiles()));
+    RocksDbStorage opened =
+        RocksDbStorage.open(
+            directory.stateDirectory(),
+            new RocksDbOptions(
+                rocksDbMemoryBytes - WRITE_BUFFERS * writeBuffer,
+                writeBuffer,
+                RocksDbOptions.DEFAULT.maxBackgroundJobs(),
+                RocksDbOptions.DEFAULT.maxOpenFiles()));
+    state = opened;
+    return opened;
   }
 
   @Override
@@ -180,7 +188,37 @@ public final class DirectoryDisk implements MemberDisk {
   public JRaftServiceFactory raftStorages(
       boolean isOnlyVoter, long appliedIndex, LogListener listener) {
     LogOptions.register();
-    return new LogCheck(directory, isOnlyVoter, appliedIndex, listener);
+    LogCheck created = new LogCheck(directory, isOnlyVoter, appliedIndex, listener);
+    log = created;
+    return created;
+  }
+
+  @Override
+  public Optional<Path> missingFile() {
+    return files
+        .findMissing()
+        .or(() -> Optional.ofNullable(log).flatMap(LogCheck::missingFile))
+        .or(() -> Optional.ofNullable(state).flatMap(RocksDbStorage::missingFile));
+  }
+
+  @Override
+  public void probe() {
+    files.probe();
+  }
+
+  @Override
+  public void abandon() {
+    directory.abandon();
+  }
+
+  @Override
+  public void recreate() throws IOException {
+    files.recreate();
+  }
+
+  @Override
+  public long fileBytes() {
+    return files.bytes();
   }
 
   @Override

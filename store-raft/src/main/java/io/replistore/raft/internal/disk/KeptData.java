@@ -20,9 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The subdirectory {@code kept} of a data directory, for former data directories that may hold
- * writes that the cluster lacks. No release deletes anything there; only an operator does. Each is
- * named by a sequence number and its revision, such as {@code 1-revision-5012}.
+ * The subdirectory {@code kept} of a data directory, for former data directories and rescued
+ * backups that may hold writes that the cluster lacks. No release deletes anything there; only an
+ * operator does. Each is named by a sequence number and its revision, such as {@code
+ * 1-revision-5012}.
  */
 public final class KeptData {
   static final String NAME = "kept";
@@ -70,12 +71,25 @@ public final class KeptData {
    * @param revision its revision; 0 to read it from the files
    */
   void add(Path former, long revision) throws IOException {
-    int number = list().stream().mapToInt(Entry::number).max().orElse(0) + 1;
-    String name = number + "-revision-" + (revision == 0 ? revisionIn(former) : revision);
+    Path entry = after(list(), revision == 0 ? revisionIn(former) : Long.toString(revision));
     DurableFiles.createDirectories(kept);
-    FileRetries.SYSTEM.move(former, kept.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    FileRetries.SYSTEM.move(former, entry, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncDirectory(kept);
     DurableFiles.syncDirectory(root);
+  }
+
+  /** The path for a new entry, even if the directory cannot be read. */
+  public Path next(long revision) {
+    try {
+      return after(list(), Long.toString(revision));
+    } catch (IOException e) {
+      return after(List.of(), Long.toString(revision));
+    }
+  }
+
+  private Path after(List<Entry> entries, String revision) {
+    int number = entries.stream().mapToInt(Entry::number).max().orElse(0) + 1;
+    return kept.resolve(number + "-revision-" + revision);
   }
 
   private static String revisionIn(Path former) {

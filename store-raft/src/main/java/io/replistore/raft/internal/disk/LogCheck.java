@@ -11,6 +11,9 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.LogStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.RaftMetaStorage;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotStorage;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks, before a Raft node starts, whether its directory still contains everything that the
@@ -25,6 +28,8 @@ final class LogCheck extends DefaultJRaftServiceFactory {
 
   /** The term of the last entry, once the log is open. */
   private long logTerm;
+
+  private volatile @Nullable ReportingLogStorage storage;
 
   /**
    * Checks {@code directory}.
@@ -51,7 +56,14 @@ final class LogCheck extends DefaultJRaftServiceFactory {
 
   @Override
   public LogStorage createLogStorage(String uri, RaftOptions options) {
-    return new CheckedLogStorage(uri, options);
+    ReportingLogStorage created = new CheckedLogStorage(uri, options);
+    storage = created;
+    return created;
+  }
+
+  /** A file that the open log needs, and that no longer exists. */
+  Optional<Path> missingFile() {
+    return Optional.ofNullable(storage).flatMap(ReportingLogStorage::missingFile);
   }
 
   private final class CheckedLogStorage extends ReportingLogStorage {

@@ -2,6 +2,7 @@ package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreException;
+import io.replistore.core.storage.rocksdb.LiveFiles;
 import io.replistore.core.storage.rocksdb.NativePaths;
 import io.replistore.core.storage.rocksdb.RecordFiles;
 import io.replistore.core.storage.rocksdb.RocksDbFailures;
@@ -13,6 +14,7 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.option.RaftOptions;
 import io.replistore.raft.shaded.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -26,6 +28,7 @@ import org.rocksdb.WriteOptions;
  */
 class ReportingLogStorage extends RocksDBLogStorage {
   private final Path directory;
+  private final LiveFiles files;
   private final MemberDisk.LogListener listener;
 
   /**
@@ -37,9 +40,12 @@ class ReportingLogStorage extends RocksDBLogStorage {
   /** Sending the newest entry requires the term of the previous one, and must not wait for it. */
   private volatile @Nullable LogEntry beforeNewest;
 
+  private volatile boolean isOpen;
+
   ReportingLogStorage(String uri, RaftOptions options, MemberDisk.LogListener listener) {
     super(NativePaths.of(Path.of(uri)), options);
     this.directory = Path.of(uri);
+    this.files = new LiveFiles(directory);
     this.listener = listener;
   }
 
@@ -53,6 +59,8 @@ class ReportingLogStorage extends RocksDBLogStorage {
     try {
       LogOptions.afterOpen(database());
       database().verifyChecksum();
+      Optional<Path> unused = files.findMissing(database()); // notes the write-ahead file
+      isOpen = true;
       return true;
     } catch (RocksDBException e) {
       throw RocksDbFailures.of(directory, e);
@@ -136,7 +144,13 @@ class ReportingLogStorage extends RocksDBLogStorage {
   @Override
   public int appendEntries(List<LogEntry> entries) {
     long began = System.nanoTime();
-    int appended = super.appendEntries(entries);
+    int appended;
+    listener.onSyncing(true);
+    try {
+      appended = super.appendEntries(entries);
+    } finally {
+      listener.onSyncing(false);
+    }
     if (appended < entries.size()) {
       listener.onFailure(whyNotWritten());
     } else if (appended > 0) {
@@ -145,6 +159,19 @@ class ReportingLogStorage extends RocksDBLogStorage {
       listener.onSynced(System.nanoTime() - began);
     }
     return appended;
+  }
+
+  /** See {@link LiveFiles#findMissing}. Empty unless the log is open. */
+  Optional<Path> missingFile() {
+    if (!isOpen || !readLock().tryLock()) {
+      return Optional.empty();
+    }
+    try {
+      RocksDB database = db();
+      return database == null ? Optional.empty() : files.findMissing(database);
+    } finally {
+      readLock().unlock();
+    }
   }
 
   /** After a failed write, RocksDB rejects every further write with the original error. */

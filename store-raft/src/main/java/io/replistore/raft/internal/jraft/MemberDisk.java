@@ -6,7 +6,9 @@ import io.replistore.core.storage.OrderedStorage;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.corruption.Standing;
 import io.replistore.raft.shaded.alipay.sofa.jraft.JRaftServiceFactory;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +36,9 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
   interface LogListener {
     /** The log can no longer be read or written because of {@code cause}. */
     void onFailure(StoreException cause);
+
+    /** A write of entries has begun, or has ended with any result. */
+    default void onSyncing(boolean isSyncing) {}
 
     /** Entries were written and synced, which took {@code nanos}. */
     default void onSynced(long nanos) {}
@@ -100,6 +105,28 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
    * @throws io.replistore.api.error.StorageException if it cannot be written
    */
   default void keepState(Consumer<Path> checkpoint, long revision) {}
+
+  /**
+   * A file or directory that the next start needs, and that was deleted or replaced since this
+   * storage was opened. Blocks; one thread at a time.
+   */
+  default Optional<Path> missingFile() {
+    return Optional.empty();
+  }
+
+  /** Returns once the disk has responded to a sync, successfully or not. */
+  default void probe() {}
+
+  /** Stops recording progress, because the path may now lead to another directory. */
+  default void abandon() {}
+
+  /** Makes an abandoned directory exist and look used, so that it never leads to a bootstrap. */
+  default void recreate() throws IOException {}
+
+  /** The total size of the files, which changes while they are written. Blocks; any thread. */
+  default long fileBytes() {
+    return 0;
+  }
 
   /** Releases the storage. Idempotent. */
   @Override

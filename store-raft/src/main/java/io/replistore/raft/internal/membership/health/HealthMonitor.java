@@ -55,6 +55,7 @@ public final class HealthMonitor {
   private final Runnable onRound;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean isPolling = new AtomicBoolean();
+  private volatile Runnable companion = () -> {};
   private volatile boolean closed;
 
   /**
@@ -88,6 +89,14 @@ public final class HealthMonitor {
   private static Duration intervalFor(Duration electionTimeout) {
     return Collections.min(
         List.of(INTERVAL_MAX, Collections.max(List.of(INTERVAL_MIN, electionTimeout))));
+  }
+
+  /**
+   * Runs {@code task} on the thread that has begun a periodic round, which saves it a timer. It may
+   * block without delaying the rounds, and is then called again on another thread.
+   */
+  public void withEachRound(Runnable task) {
+    companion = task;
   }
 
   /** Polls now, and periodically from then on. */
@@ -129,7 +138,13 @@ public final class HealthMonitor {
 
   private void tick() {
     if (!closed) {
-      timing.retries().soon(() -> round(this::next));
+      timing
+          .retries()
+          .soon(
+              () -> {
+                round(this::next);
+                companion.run();
+              });
     }
   }
 

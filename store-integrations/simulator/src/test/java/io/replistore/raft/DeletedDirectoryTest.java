@@ -1,0 +1,125 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.replistore.api.error.StorageException;
+import io.replistore.core.Backup;
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.raft.internal.disk.KeptData;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Files of running members are deleted or replaced. */
+@Simulated(seeds = 1)
+@Tag("heavy")
+class DeletedDirectoryTest {
+  private static final Duration DETECTION = Duration.ofSeconds(3);
+
+  private Simulation simulation;
+  private SimulatedCluster cluster;
+  private long revision;
+
+  @BeforeEach
+  void open() {
+    simulation = Simulation.current();
+    cluster = simulation.cluster();
+    cluster.awaitHealthy();
+    SimulatedMember leader = cluster.leader();
+    revision = leader.call(() -> leader.store().kv().put("k", "v")).revision().value();
+    simulation.sleep(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void oneDirectoryIsDeleted_memberStops_andIsRepairedAfterARestart() throws IOException {
+    SimulatedMember member = cluster.leader();
+    DurableFiles.deleteTree(member.dataDirectory());
+    simulation.sleep(DETECTION);
+    assertStoppedAndSaved(member);
+
+    member.stop();
+    member.restart();
+    cluster.awaitHealthy();
+    assertThat(member.call(() -> member.store().kv().get("k").exists())).isTrue();
+    assertThat(new KeptData(member.dataDirectory()).list()).isNotEmpty();
+  }
+
+  @Test
+  void allDirectoriesAreDeleted_eachSavesItsData_andNoEmptyClusterStarts() throws IOException {
+    for (SimulatedMember member : cluster.members()) {
+      DurableFiles.deleteTree(member.dataDirectory());
+    }
+    simulation.sleep(DETECTION);
+    for (SimulatedMember member : cluster.members()) {
+      assertStoppedAndSaved(member);
+    }
+
+    cluster.members().forEach(SimulatedMember::stop);
+    cluster.members().forEach(SimulatedMember::restart);
+    simulation.sleep(Duration.ofSeconds(20));
+    for (SimulatedMember member : cluster.members()) {
+      assertThat(member.call(() -> member.store().cluster().localHealth().state()))
+          .isEqualTo("REPAIRING");
+    }
+  }
+
+  @Test
+  void singleFilesAreDeleted_membersStop() throws IOException {
+    List<SimulatedMember> members = cluster.members();
+    delete(members.get(0).dataDirectory().resolve("log"), "*.log");
+    delete(members.get(1).dataDirectory().resolve("state/db"), "*.sst");
+    delete(members.get(2).dataDirectory().resolve("meta"), "*");
+    simulation.sleep(DETECTION);
+
+    for (SimulatedMember member : members) {
+      assertStoppedAndSaved(member);
+    }
+  }
+
+  @Test
+  void directoryIsReplacedByACopy_memberStops_andLeavesItsIdentityAlone() throws IOException {
+    SimulatedMember member = cluster.leader();
+    Path root = member.dataDirectory();
+    Path moved = Files.move(root, root.resolveSibling("moved-" + member.name()));
+    try (Stream<Path> paths = Files.walk(moved)) {
+      for (Path path : paths.sorted().toList()) {
+        Files.copy(path, root.resolve(moved.relativize(path)));
+      }
+    }
+    String identity = Files.readString(root.resolve("IDENTITY"));
+    simulation.sleep(DETECTION);
+    assertStoppedAndSaved(member);
+
+    member.stop();
+    assertThat(Files.readString(root.resolve("IDENTITY"))).isEqualTo(identity);
+  }
+
+  private static void delete(Path directory, String glob) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  private void assertStoppedAndSaved(SimulatedMember member) {
+    Path file = member.dataDirectory().resolve("kept/1-revision-" + revision + "/rescued.backup");
+    assertThatThrownBy(() -> member.call(() -> member.store().kv().put("later", "v")))
+        .isInstanceOf(StorageException.class)
+        .hasMessageContainingAll("revision " + revision, file.toString());
+    assertThat(member.call(() -> member.store().cluster().localHealth().healthy())).isFalse();
+    assertThat(Backup.open(file).header().revision().value()).isEqualTo(revision);
+  }
+}
