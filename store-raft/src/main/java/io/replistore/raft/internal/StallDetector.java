@@ -49,9 +49,7 @@ final class StallDetector {
   /** A member applies nothing while it catches up this way, so only its disk can show a stall. */
   boolean isInstallingSnapshot() {
     JRaftNode running = node.get();
-    return running != null
-        && running.node().snapshotExecutor() != null
-        && running.node().snapshotExecutor().isInstallingSnapshot();
+    return running != null && running.isInstallingSnapshot();
   }
 
   /** Runs a check of the disk, which counts as a stall until it returns. One at a time. */

@@ -249,6 +249,11 @@ public final class JRaftNode implements AutoCloseable {
     return Objects.requireNonNull(parts, "not started");
   }
 
+  /** Whether it is fetching or loading the leader's snapshot. Never blocks. */
+  public boolean isInstallingSnapshot() {
+    return node.snapshotExecutor() != null && node.snapshotExecutor().isInstallingSnapshot();
+  }
+
   /** Whether a reachable follower still needs entries that the next snapshot would truncate. */
   public boolean isLogNeeded() {
     return members.others().stream()
