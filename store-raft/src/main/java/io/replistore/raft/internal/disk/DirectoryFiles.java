@@ -23,7 +23,7 @@ final class DirectoryFiles {
   private final DataDirectory directory;
   private final Path identity;
 
-  /** Tells the directory from a copy at the same path. Windows has no such key. */
+  /** Distinguishes the directory from a copy at the same path. Windows has no such key. */
   private final Optional<Object> key;
 
   DirectoryFiles(DataDirectory directory) {
