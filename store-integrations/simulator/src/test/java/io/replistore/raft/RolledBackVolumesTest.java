@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
+import io.replistore.api.coordination.Session;
 import io.replistore.api.error.CorruptionException;
 import io.replistore.api.view.LiveView;
 import io.replistore.raft.internal.disk.ClosedDirectory;
 import io.replistore.simulator.Simulated;
+import io.replistore.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +92,21 @@ class RolledBackVolumesTest {
     }
     assertThat(RaftRecovery.inspect(root.resolve("learner/kept/1-revision-12")).revision().value())
         .isGreaterThan(10);
+  }
+
+  @Test
+  void learnerWithNewerData_reportsHigherIndex_voterKeepsItsSessions() throws IOException {
+    rollBackTheVoter();
+    Duration ttl = Duration.ofSeconds(6);
+
+    try (ReplicatedStore voter = RaftStore.open(config("voter", 0).sessionTtl(ttl).build());
+        Session session = voter.coordination().openSession();
+        ReplicatedStore learner = RaftStore.open(learner())) {
+      await().until(() -> learner.status().failure().isPresent());
+      Simulation.current().sleep(ttl.multipliedBy(3));
+
+      assertThat(session.isAlive()).isTrue();
+    }
   }
 
   /** Without new writes the voter's log is only shorter; with them it is longer, and different. */

@@ -187,15 +187,26 @@ final class ClusterServices {
     return state.report(node.role(), term, node.committedIndex(), applied);
   }
 
-  /** The highest applied index among the last responses of the other members. */
+  /**
+   * The highest index that another member has applied. One with a different history can report any
+   * index, so only the leader's counts beyond this member's commit index.
+   */
   private long appliedElsewhere() {
+    MemberId leader = context.leadership().view().leader();
+    long committed = node.committedIndex();
     return context.members().others().stream()
-        .flatMap(id -> reports.lastReport(id).stream())
-        .filter(received -> received.error() == null)
-        .flatMap(received -> received.report().stream())
-        .mapToLong(MemberReport::appliedIndex)
+        .mapToLong(id -> id.equals(leader) ? appliedBy(id) : Math.min(appliedBy(id), committed))
         .max()
         .orElse(0);
+  }
+
+  private long appliedBy(MemberId id) {
+    return reports
+        .lastReport(id)
+        .filter(received -> received.error() == null)
+        .flatMap(MemberReports.LastReport::report)
+        .map(MemberReport::appliedIndex)
+        .orElse(0L);
   }
 
   /** Checks the files of {@code disk} with each round, until the result is closed. */
