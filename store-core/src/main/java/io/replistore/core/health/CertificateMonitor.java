@@ -129,7 +129,7 @@ public final class CertificateMonitor implements AutoCloseable {
           inspected = context;
         }
         isUnreadable = false;
-      } catch (SSLException | RuntimeException e) {
+      } catch (SSLException | RuntimeException | Error e) { // the supplier is the application's
         if (!isUnreadable) {
           log.warn(
               "cannot check when the TLS certificates expire member={} use={} reason={}",

@@ -61,8 +61,9 @@ public final class AddressLookup {
       List<String> found = discovery.find().stream().limit(ADDRESSES_MAX).toList();
       context.members().addresses().onDiscovered(found.stream().filter(this::isUsable).toList());
       isFailing = false;
-    } catch (IOException | RuntimeException e) {
-      // Log only once until discovery succeeds again.
+    } catch (IOException | RuntimeException | Error e) {
+      // An application's error must not stop the member. Log only once until discovery succeeds
+      // again.
       if (!isFailing) {
         log.warn(
             "member discovery failed; using the last known addresses store={} member={}",

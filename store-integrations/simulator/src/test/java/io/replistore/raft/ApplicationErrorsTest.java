@@ -1,0 +1,58 @@
+package io.replistore.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.simulator.Simulated;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An error in application code that the store polls must not stop the member. */
+@Simulated(seeds = 1)
+@Tag("heavy")
+class ApplicationErrorsTest {
+  @TempDir Path root;
+  private final AtomicInteger calls = new AtomicInteger();
+
+  private RaftStoreConfig.Builder config() {
+    return RaftStoreConfig.builder()
+        .clusterName("errors")
+        .self("a", "127.0.0.1:" + TcpCluster.freePorts(1).get(0))
+        .dataDirectory(root);
+  }
+
+  private <T> T failAfterFirstCall() {
+    if (calls.incrementAndGet() == 1) {
+      throw new IllegalStateException("not ready");
+    }
+    throw new NoClassDefFoundError("com/example/CloudClient");
+  }
+
+  private void assertKeepsPolling(ReplicatedStore store) {
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .until(() -> calls.get() >= 3 || store.status().failure().isPresent());
+    assertThat(store.status().failure()).isEmpty();
+  }
+
+  @Test
+  void discoveryThrowsError_memberKeepsRunning() {
+    try (ReplicatedStore store =
+        RaftStore.open(config().discover(this::failAfterFirstCall).build())) {
+      assertKeepsPolling(store);
+    }
+  }
+
+  @Test
+  void certificateSupplierThrowsError_memberKeepsRunning() {
+    try (ReplicatedStore store = RaftStore.open(config().build())) {
+      var unused = store.monitoring().monitorCertificates("web", this::failAfterFirstCall);
+      assertKeepsPolling(store);
+    }
+  }
+}
