@@ -3,8 +3,11 @@ package io.replistore.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.replistore.api.KeyRange;
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.backup.BackupTarget;
 import io.replistore.simulator.Simulated;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Simulated(seeds = 1)
 @Tag("heavy")
 class ApplicationErrorsTest {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
   @TempDir Path root;
   private final AtomicInteger calls = new AtomicInteger();
 
@@ -52,6 +57,28 @@ class ApplicationErrorsTest {
   void certificateSupplierThrowsError_memberKeepsRunning() {
     try (ReplicatedStore store = RaftStore.open(config().build())) {
       var unused = store.monitoring().monitorCertificates("web", this::failAfterFirstCall);
+      assertKeepsPolling(store);
+    }
+  }
+
+  /** A job's threads belong to the store if one of its listeners has scheduled the job. */
+  @Test
+  void backupTargetThrowsError_memberKeepsRunning() {
+    BackupTarget target =
+        (BackupTarget)
+            Proxy.newProxyInstance(
+                BackupTarget.class.getClassLoader(),
+                new Class<?>[] {BackupTarget.class},
+                (proxy, method, arguments) -> failAfterFirstCall());
+    try (ReplicatedStore store = RaftStore.open(config().build())) {
+      store.kv().put("ready", "1");
+      var unused =
+          store
+              .watch()
+              .watch(
+                  KeyRange.single("start"),
+                  signal -> store.maintenance().scheduleBackups(target, o -> o.every(MINUTE)));
+      store.kv().put("start", "1");
       assertKeepsPolling(store);
     }
   }

@@ -292,7 +292,7 @@ final class BackupJob implements ScheduledBackups {
       if (!isClosed) {
         ownFiles.deleteExpired(schedule);
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       log.debug("cannot delete old backups after a failure cluster={}", cluster.name(), e);
     }
   }
