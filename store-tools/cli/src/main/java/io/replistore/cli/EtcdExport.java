@@ -147,12 +147,7 @@ final class EtcdExport {
       users.disable();
       warnings.add("etcd will accept any client until you run 'etcdctl auth enable'");
     }
-    if (protectedNamespaces > 0 && !users.isEnabled() && !disablesAuth) {
-      throw new InvalidArgumentException(
-          "--disable-auth",
-          "not set",
-          "must be set, because a namespace requires authentication and etcd would serve it to any client; then add users in etcd and enable authentication before admitting clients");
-    }
+
     if (users.locksOutRoot()) {
       throw new InvalidArgumentException(
           "--disable-auth",

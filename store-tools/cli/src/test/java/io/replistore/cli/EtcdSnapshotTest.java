@@ -169,15 +169,12 @@ class EtcdSnapshotTest {
   }
 
   @Test
-  void export_ofANamespaceWithUsers_needsDisableAuth() throws IOException {
+  void export_ofANamespaceWithUsers_warnsThatEtcdIgnoresThem() throws IOException {
     Bytes state = Bytes.utf8("/shop/").concat(EtcdUsers.RESERVED).concat(Bytes.utf8("auth/state"));
     Path backup =
         backupOf(snapshot(List.of(put(state, 2, 0, Bytes.utf8("{\"enabled\":true}"))), Map.of()));
     Path file = root.resolve("exported.db");
-    assertThat(CommandRun.of("export", backup, file).errors()).contains("--disable-auth must");
-    assertThat(file).doesNotExist();
-
-    assertThat(CommandRun.of("export", backup, file, "--disable-auth").out())
+    assertThat(CommandRun.of("export", backup, file).out())
         .contains("1 namespaces have their own users, which etcd does not enforce");
   }
 

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rocksdb.RocksDB;
 
 /**
  * Finds files that an open database needs for its next start, and that no longer exist. It opens
@@ -28,9 +28,13 @@ public final class LiveFiles {
     this.directory = directory;
   }
 
-  /** A missing file; empty if there is none, or if the directory cannot be read. */
-  public Optional<Path> findMissing(RocksDB db) {
-    Set<String> tables = tables(db);
+  /**
+   * A missing file; empty if there is none, or if the directory cannot be read.
+   *
+   * @param liveTables the names of the table files that the database uses now
+   */
+  public Optional<Path> findMissing(Supplier<Stream<String>> liveTables) {
+    Set<String> tables = namesOf(liveTables);
     Set<String> names;
     try (Stream<Path> files = Files.list(directory)) {
       names = files.map(file -> String.valueOf(file.getFileName())).collect(Collectors.toSet());
@@ -54,7 +58,7 @@ public final class LiveFiles {
     newestWal = wal;
     tables.removeAll(names);
     if (!tables.isEmpty()) {
-      tables.retainAll(tables(db)); // A compaction may have replaced them in the meantime.
+      tables.retainAll(namesOf(liveTables)); // A compaction may have replaced them in the meantime.
     }
     return tables.stream().sorted().findFirst().map(directory::resolve);
   }
@@ -65,9 +69,10 @@ public final class LiveFiles {
         : 0;
   }
 
-  private static Set<String> tables(RocksDB db) {
-    return db.getLiveFilesMetaData().stream()
-        .map(file -> file.fileName().replace("/", "").replace("\\", ""))
+  private static Set<String> namesOf(Supplier<Stream<String>> tables) {
+    return tables
+        .get()
+        .map(name -> name.replace("/", "").replace("\\", ""))
         .collect(Collectors.toCollection(HashSet::new));
   }
 }

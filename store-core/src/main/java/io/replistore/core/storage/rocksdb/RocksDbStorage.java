@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,7 +213,9 @@ public final class RocksDbStorage implements OrderedStorage {
     }
     try {
       // It has no write-ahead files to remember.
-      return new LiveFiles(directory.live()).findMissing(current.db());
+      RocksDB db = current.db();
+      return new LiveFiles(directory.live())
+          .findMissing(() -> db.getLiveFilesMetaData().stream().map(LiveFileMetaData::fileName));
     } finally {
       current.uses().release();
     }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -59,7 +60,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     try {
       LogOptions.afterOpen(database());
       database().verifyChecksum();
-      Optional<Path> unused = files.findMissing(database()); // notes the write-ahead file
+      Optional<Path> unused = findMissingOf(database()); // notes the write-ahead file
       isOpen = true;
       return true;
     } catch (RocksDBException e) {
@@ -161,6 +162,11 @@ class ReportingLogStorage extends RocksDBLogStorage {
     return appended;
   }
 
+  private Optional<Path> findMissingOf(RocksDB database) {
+    return files.findMissing(
+        () -> database.getLiveFilesMetaData().stream().map(LiveFileMetaData::fileName));
+  }
+
   /** See {@link LiveFiles#findMissing}. Empty unless the log is open. */
   Optional<Path> missingFile() {
     if (!isOpen || !readLock().tryLock()) {
@@ -168,7 +174,7 @@ class ReportingLogStorage extends RocksDBLogStorage {
     }
     try {
       RocksDB database = db();
-      return database == null ? Optional.empty() : files.findMissing(database);
+      return database == null ? Optional.empty() : findMissingOf(database);
     } finally {
       readLock().unlock();
     }
