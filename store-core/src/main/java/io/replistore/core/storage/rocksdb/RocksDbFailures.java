@@ -30,7 +30,7 @@ public final class RocksDbFailures {
     if (isOutOfMemory(e)) {
       return new MemoryExhaustedException("the storage failed: " + directory, e);
     }
-    return isOfTheMedium(e)
+    return isOfTheMedium(e) || cannotCreateFile(e)
         ? new StorageException("the storage failed: " + directory, e)
         : new CorruptionException("the storage is corrupt: " + directory, e);
   }
@@ -49,6 +49,15 @@ public final class RocksDbFailures {
     return hasCode(e, Status.Code.IOError)
         && e instanceof RocksDBException failure
         && failure.getStatus().getSubCode() != Status.SubCode.Undefined;
+  }
+
+  /**
+   * Whether a new file could not be created, as in a deleted directory. The open files are intact
+   * then, and may be the last copy of the data. RocksDB has no status code for that.
+   */
+  private static boolean cannotCreateFile(Exception e) {
+    return hasCode(e, Status.Code.IOError)
+        && message(e).contains("While open a file for appending");
   }
 
   private static boolean isOutOfMemory(Exception e) {

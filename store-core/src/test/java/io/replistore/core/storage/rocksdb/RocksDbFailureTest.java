@@ -16,6 +16,7 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.DataDirectoryInUseException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
+import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.StorageIterator;
 import io.replistore.core.storage.StorageSnapshot;
@@ -30,6 +31,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
@@ -163,6 +166,19 @@ class RocksDbFailureTest {
         .isInstanceOf(StorageException.class);
     assertThat(RocksDbFailures.of(temp, new NoSuchFileException("000007.sst")))
         .isInstanceOf(CorruptionException.class);
+  }
+
+  /** A member saves the data of its open files only if they do not count as corrupt. */
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "open files cannot be deleted")
+  void flush_directoryIsDeleted_isNotCorruption_andTheDataStaysReadable() throws IOException {
+    try (OrderedStorage storage = open()) {
+      put(storage, INDEX, "a", "1");
+      DurableFiles.deleteTree(temp.resolve("db"));
+
+      assertThatThrownBy(storage::flush).isInstanceOf(StorageException.class);
+      assertThat(get(storage, INDEX, "a")).isEqualTo("1");
+    }
   }
 
   private void writeOneTableFile() {

@@ -21,7 +21,9 @@ public final class KeptDataAlarm implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   private static final String REMEDY =
-      "read it with `replistore backup`, compare that with `replistore diff`, and then remove it";
+      "read it with `replistore backup`, compare that with `replistore diff`, and then remove it."
+          + " If it contains rescued.backup, use that file as the backup, and restore it if no"
+          + " other member has the data";
 
   private final RaftStoreConfig config;
   private final Ticker ticker;
