@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +73,7 @@ final class ClientRecipes {
       case "MemoryBudget" -> MemoryBudget.onHeap();
       case "LongSupplier" -> (LongSupplier) () -> 0;
       case "AsyncCalls" -> new AsyncCalls(listeners, () -> {}, false);
-      case "Duration" -> Duration.ofSeconds(15);
+      case "Supplier" -> (Supplier<Duration>) () -> Duration.ZERO;
       default -> throw new IllegalStateException("no argument of " + type);
     };
   }
