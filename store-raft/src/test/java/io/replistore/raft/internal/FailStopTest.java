@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,11 +116,13 @@ class FailStopTest {
       isExhausted.set(true);
       executor.accept(member, () -> allocate(0));
 
-      await().until(() -> store.status().failure().isPresent());
+      // Awaitility would rethrow the error that ends the thread, and JUnit abort the whole run.
+      ConditionFactory despiteError = await().dontCatchUncaughtExceptions();
+      despiteError.until(() -> store.status().failure().isPresent());
       assertThat(store.status().failure()).containsInstanceOf(MemoryExhaustedException.class);
       assertThat(store.cluster().localHealth().healthy()).isFalse();
-      await().until(() -> !member.node().get().node().isLeader());
-      await().until(() -> signals.stream().anyMatch(WatchSignal.Closed.class::isInstance));
+      despiteError.until(() -> !member.node().get().node().isLeader());
+      despiteError.until(() -> signals.stream().anyMatch(WatchSignal.Closed.class::isInstance));
     }
   }
 
