@@ -13,14 +13,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A store without threads whose data can diverge from its cluster's, and then be repaired. */
-final class RepairableStore implements AutoCloseable {
-  final ManualTicker clock = new ManualTicker();
+public final class RepairableStore implements AutoCloseable {
+  public final ManualTicker clock = new ManualTicker();
   private final InMemoryStorage storage = new InMemoryStorage();
-  final ReplicatedStore store = LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(clock));
+  public final ReplicatedStore store =
+      LocalStore.open(storage, StoreLimits.DEFAULT, Optional.of(clock));
   private InMemoryStorage ofCluster = new InMemoryStorage();
 
   /** The cluster has the data up to here. Later writes are lost in the repair. */
-  void diverge(int extraRevisions) {
+  public void diverge(int extraRevisions) {
     ofCluster = storage.copy();
     for (int i = 0; i < extraRevisions; i++) {
       store.kv().put("extra", "x");
@@ -28,7 +29,7 @@ final class RepairableStore implements AutoCloseable {
   }
 
   /** Writes to the cluster's data, which this member sees only after the repair. */
-  void inCluster(Consumer<ReplicatedStore> writes) {
+  public void inCluster(Consumer<ReplicatedStore> writes) {
     try (ReplicatedStore cluster =
         LocalStore.open(ofCluster, StoreLimits.DEFAULT, Optional.of(new ManualTicker()))) {
       writes.accept(cluster);
@@ -36,23 +37,23 @@ final class RepairableStore implements AutoCloseable {
     }
   }
 
-  void beginRepair() {
+  public void beginRepair() {
     state().suspend(new CorruptionException("damaged"));
     state().threads().dispatcher().settle();
   }
 
   /** Serves again. Views that are retrying have not listed yet. */
-  void endRepair() {
+  public void endRepair() {
     state().restartOn(() -> ofCluster);
     state().resume();
     state().threads().dispatcher().settle();
   }
 
-  void runRetries() {
+  public void runRetries() {
     clock.advance(Duration.ofSeconds(2));
   }
 
-  void repair() {
+  public void repair() {
     beginRepair();
     endRepair();
     runRetries();
