@@ -74,6 +74,7 @@ public final class Agent implements ClassFileTransformer {
     if (name == null
         || name.startsWith(RUNTIME)
         || name.startsWith("org/objectweb/asm/")
+        || name.startsWith("org/jacoco/agent/")
         || location.equals(home)) {
       return null;
     }

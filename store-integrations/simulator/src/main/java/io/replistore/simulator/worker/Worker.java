@@ -70,8 +70,14 @@ public final class Worker {
       responses.println("\n" + OUTCOME + outcome.encode());
       responses.flush();
     }
-    DurableFiles.deleteTree(Path.of(System.getProperty(PROPERTY)));
-    Runtime.getRuntime().halt(0);
+    try {
+      Coverage.write();
+      DurableFiles.deleteTree(Path.of(System.getProperty(PROPERTY)));
+    } catch (IOException e) {
+      e.printStackTrace(responses);
+    } finally {
+      Runtime.getRuntime().halt(0);
+    }
   }
 
   private Outcome run(long seed, int minutesMax, String test)

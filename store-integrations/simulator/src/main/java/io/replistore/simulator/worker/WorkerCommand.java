@@ -67,6 +67,7 @@ final class WorkerCommand {
         .filter(OWN_PROPERTY.asMatchPredicate().negate())
         .forEach(name -> arguments.add("-D" + name + "=" + System.getProperty(name)));
     arguments.addAll(OPTIONS);
+    Coverage.workerOption().ifPresent(arguments::add);
     Stream.of(Settings.get("replistore.simulator.jvm").orElse("").split("\\s+"))
         .filter(option -> !option.isEmpty())
         .forEach(arguments::add);

@@ -10,6 +10,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A worker JVM, which runs one seed at a time. It exits when this JVM does. */
 public final class WorkerProcess implements AutoCloseable {
@@ -17,6 +18,7 @@ public final class WorkerProcess implements AutoCloseable {
   private static final Path MEMORY = Path.of("/dev/shm");
 
   private static final long MEMORY_BYTES_MIN = 1L << 30;
+  private static final int EXIT_SECONDS_MAX = 20;
 
   private final Path directory;
   private final Process process;
@@ -42,6 +44,10 @@ public final class WorkerProcess implements AutoCloseable {
     }
     requests = process.outputWriter(UTF_8);
     responses = process.inputReader(UTF_8);
+    if (Coverage.isMeasured()) {
+      // The build reads the coverage as soon as this JVM has exited.
+      Runtime.getRuntime().addShutdownHook(new Thread(this::awaitCoverage));
+    }
   }
 
   /** Runs the test with the JUnit unique ID {@code test}. */
@@ -66,8 +72,25 @@ public final class WorkerProcess implements AutoCloseable {
     return new Outcome(seed, 0, 0, 0, 0, crash, List.of(), "", true);
   }
 
+  /** A worker writes its coverage when its input ends, and then exits. */
+  private void awaitCoverage() {
+    try {
+      requests.close();
+      if (!process.waitFor(EXIT_SECONDS_MAX, TimeUnit.SECONDS)) {
+        System.err.println("a worker JVM is still busy, so its coverage may be missing");
+      }
+    } catch (IOException e) {
+      // It has already exited.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   @Override
   public void close() {
+    if (Coverage.isMeasured()) {
+      awaitCoverage();
+    }
     process.destroyForcibly().onExit().join();
     try {
       DurableFiles.deleteTree(directory);
