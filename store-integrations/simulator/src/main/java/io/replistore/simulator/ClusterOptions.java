@@ -5,12 +5,13 @@ import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.raft.RaftStoreConfig;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link SimulatedCluster}. Immutable. */
 public final class ClusterOptions {
   private static final int SIZE_MAX = 7;
 
-  static final ClusterOptions DEFAULT = new ClusterOptions(3, config -> config, store -> {});
+  static final ClusterOptions DEFAULT = new ClusterOptions(3, config -> config, store -> {}, null);
 
   /** What each process does with its store. */
   @FunctionalInterface
@@ -23,15 +24,39 @@ public final class ClusterOptions {
     void run(ReplicatedStore store) throws Exception;
   }
 
+  /**
+   * Starts an application that opens its own store, such as one of Spring Boot.
+   *
+   * @since 0.4.0
+   */
+  @FunctionalInterface
+  public interface Launcher {
+    /**
+     * Runs on the main thread at each start of a process. It must open the member's store, and
+     * return once the application has started. Exceptions are treated as those of an {@link
+     * Application}, even if they only have a {@code StoreException} as a cause.
+     *
+     * @param arguments the member's options as properties of the Spring Boot starter, such as
+     *     {@code --replistore.member=a}
+     * @return what {@link SimulatedMember#stop} closes, such as the application context
+     */
+    AutoCloseable launch(String[] arguments) throws Exception;
+  }
+
   final int size;
   final UnaryOperator<RaftStoreConfig.Builder> config;
   final Application application;
+  final @Nullable Launcher launcher;
 
   private ClusterOptions(
-      int size, UnaryOperator<RaftStoreConfig.Builder> config, Application application) {
+      int size,
+      UnaryOperator<RaftStoreConfig.Builder> config,
+      Application application,
+      @Nullable Launcher launcher) {
     this.size = size;
     this.config = config;
     this.application = application;
+    this.launcher = launcher;
   }
 
   /**
@@ -44,7 +69,7 @@ public final class ClusterOptions {
       throw new InvalidArgumentException(
           "size", Integer.toString(members), "must be from 1 to " + SIZE_MAX);
     }
-    return new ClusterOptions(members, config, application);
+    return new ClusterOptions(members, config, application, launcher);
   }
 
   /**
@@ -53,11 +78,28 @@ public final class ClusterOptions {
    */
   public ClusterOptions config(UnaryOperator<RaftStoreConfig.Builder> options) {
     Objects.requireNonNull(options, "options");
-    return new ClusterOptions(size, builder -> options.apply(config.apply(builder)), application);
+    return new ClusterOptions(
+        size, builder -> options.apply(config.apply(builder)), application, launcher);
   }
 
   /** Sets the application that runs in each member's process. */
   public ClusterOptions application(Application main) {
-    return new ClusterOptions(size, config, Objects.requireNonNull(main, "main"));
+    return new ClusterOptions(size, config, Objects.requireNonNull(main, "main"), launcher);
+  }
+
+  /**
+   * Lets each process launch an application that opens the store itself, as in production:
+   *
+   * <pre>{@code
+   * simulation.cluster(o -> o.launch(arguments -> SpringApplication.run(Shop.class, arguments)));
+   * }</pre>
+   *
+   * <p>The options of {@link #config} override those of the application. An {@link #application}
+   * runs after the launch.
+   *
+   * @since 0.4.0
+   */
+  public ClusterOptions launch(Launcher main) {
+    return new ClusterOptions(size, config, application, Objects.requireNonNull(main, "main"));
   }
 }

@@ -56,6 +56,9 @@ final class HealthCheck {
       return Optional.of(
           cause != null ? "has exited: " + cause : member.isPaused() ? "is paused" : "is not open");
     }
+    if (member.isLaunching()) {
+      return Optional.of("is still starting: its launcher has not returned");
+    }
     try {
       return member.call(() -> problemOf(member.store()));
     } catch (StoreException | ProcessDownException e) {

@@ -54,7 +54,7 @@ public final class SimulatedCluster {
             member,
             "127.0.0.1:" + (7001 + simulation.processCount()),
             config -> own.apply(options.config.apply(config.clusterName(name))),
-            options.application);
+            options);
     simulation.add(added);
     members.add(added);
     return added;

@@ -12,37 +12,55 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A process that opens one member of a {@link SimulatedCluster}, and then runs the application. */
+/** A process with one member of a {@link SimulatedCluster}, and the application. */
 public final class SimulatedMember extends SimulatedProcess {
+  /** How long {@link #stop} waits for a launch, which may itself be waiting for a quorum. */
+  private static final Duration LAUNCH_WAIT = Duration.ofSeconds(30);
+
+  private static final Duration POLL = Duration.ofMillis(5);
+
   private final Simulation simulation;
   private final String address;
   private final UnaryOperator<RaftStoreConfig.Builder> config;
-  private final ClusterOptions.Application application;
+  private final ClusterOptions options;
   private @Nullable ReplicatedStore store;
+
+  /** The launched application, once it has started. */
+  private @Nullable AutoCloseable launched;
 
   SimulatedMember(
       Simulation simulation,
       String name,
       String address,
       UnaryOperator<RaftStoreConfig.Builder> config,
-      ClusterOptions.Application application) {
+      ClusterOptions options) {
     super(simulation, name, process -> ((SimulatedMember) process).run());
     this.simulation = simulation;
     this.address = address;
     this.config = config;
-    this.application = application;
+    this.options = options;
   }
 
   @Override
   void start() {
     store = null;
+    launched = null;
     super.start();
   }
 
   private void run() throws Exception {
     RaftStoreConfig.Builder builder =
         RaftStoreConfig.builder().self(name(), address).dataDirectory(dataDirectory());
-    ReplicatedStore opened = RaftStore.open(config.apply(builder).build());
+    RaftStoreConfig own = config.apply(builder).build();
+    if (options.launcher == null) {
+      onOpened(RaftStore.open(own));
+    } else {
+      launched = new Launch(this, config).run(options.launcher, own);
+    }
+    options.application.run(store());
+  }
+
+  void onOpened(ReplicatedStore opened) {
     var unused =
         opened
             .cluster()
@@ -53,7 +71,11 @@ public final class SimulatedMember extends SimulatedProcess {
                   }
                 });
     store = opened;
-    application.run(opened);
+  }
+
+  /** Whether it is up, and its {@link ClusterOptions.Launcher} has not returned yet. */
+  boolean isLaunching() {
+    return isUp() && options.launcher != null && launched == null;
   }
 
   /** Its address in the simulated network. */
@@ -74,7 +96,7 @@ public final class SimulatedMember extends SimulatedProcess {
    */
   public ReplicatedStore store() {
     while (isUp() && store == null) {
-      simulation.sleep(Duration.ofMillis(5));
+      simulation.sleep(POLL);
     }
     if (!isUp() || store == null) {
       throw new ProcessDownException(
@@ -85,13 +107,23 @@ public final class SimulatedMember extends SimulatedProcess {
 
   /**
    * Shuts it down gracefully, if it is up: closes the store while the application still runs, and
-   * then ends the process.
+   * then ends the process. A {@linkplain ClusterOptions#launch launched} application is closed
+   * instead of the store, or killed if it is still starting after 30 s.
    */
   public void stop() {
     resume();
+    Duration deadline = simulation.elapsed().plus(LAUNCH_WAIT);
+    while (isLaunching()) {
+      if (simulation.elapsed().compareTo(deadline) > 0) {
+        end("is killed, because it should stop and is still starting", false);
+        return;
+      }
+      simulation.sleep(POLL);
+    }
     try {
-      ReplicatedStore closing = store();
-      simulation.note(name() + " closes its store");
+      ReplicatedStore open = store();
+      AutoCloseable closing = launched == null ? open : launched;
+      simulation.note(name() + " closes its " + (launched == null ? "store" : "application"));
       var unused =
           call(
               () -> {

@@ -28,9 +28,11 @@ final class HookTable {
           "runtime/ParkHooks",
           "runtime/PoolHooks",
           "runtime/RandomHooks",
+          "runtime/ReflectionHooks",
           "runtime/SystemHooks",
           "runtime/ThreadHooks",
           "device/InvariantHooks",
+          "device/LaunchHooks",
           "device/RocksHooks",
           "device/StoreHooks");
 

@@ -61,6 +61,7 @@ public final class Worker {
     PrintStream captured = new PrintStream(worker.output, true, UTF_8);
     System.setOut(captured);
     System.setErr(captured);
+    SpringState.configure();
     NativeLibrary.load(); // This may start a process.
     BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = requests.readLine(); line != null; line = requests.readLine()) {
@@ -83,6 +84,7 @@ public final class Worker {
   private Outcome run(long seed, int minutesMax, String test)
       throws IOException, InterruptedException {
     long cpuBefore = cpuNanos();
+    SpringState.reset();
     Path files = Files.createDirectories(directory.resolve("run"));
     Scheduler scheduler = new Scheduler(seed, TimeUnit.MINUTES.toNanos(minutesMax));
     World world = World.begin(seed, scheduler, files);
