@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Revision;
+import io.replistore.api.coordination.FencedLock;
+import io.replistore.api.coordination.HeldLock;
 import io.replistore.api.error.EmptyKeyException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.kv.Op;
 import io.replistore.core.InMemoryStore;
 import io.replistore.examples.guide.AsyncGuide;
 import io.replistore.examples.guide.ClusterOfThree;
@@ -22,6 +25,7 @@ import io.replistore.examples.guide.TransactionsGuide;
 import io.replistore.examples.guide.WatchesGuide;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +36,25 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the snippets of the README and docs/guide, and checks the output their comments state. */
 class GuideTest {
+  @Test
+  void fencedLock_commitsAndReleases() {
+    try (ReplicatedStore store = InMemoryStore.create()) {
+      assertThat(sendBill(store)).isTrue();
+
+      assertThat(store.kv().get("/bills/42").utf8()).isEqualTo("sent");
+      assertThat(store.coordination().lock("billing").tryLock()).isPresent();
+    }
+  }
+
+  /** The first snippet of the README. */
+  private static boolean sendBill(ReplicatedStore store) {
+    FencedLock lock = store.coordination().lock("billing");
+    try (HeldLock held = lock.lock(Duration.ofSeconds(5))) {
+      // Commits only while this instance holds the lock, even after a long GC pause.
+      return store.txn().when(held.guard()).then(Op.put("/bills/42", "sent")).commit().succeeded();
+    }
+  }
+
   @Test
   void quickstart_swapsAndSeesTheKeyExpire() {
     assertThat(CapturedOutput.ofMain(Quickstart::main))
