@@ -54,7 +54,23 @@ public enum Fault {
   LOST_DISK,
 
   /** One process restarts from an old volume snapshot. Under the same condition. */
-  ROLLED_BACK_DISK;
+  ROLLED_BACK_DISK,
+
+  /**
+   * Calls of the store return to the application late, by up to twice the session TTL, as if their
+   * thread had lost the CPU.
+   *
+   * @since 0.4.0
+   */
+  LATE_RETURN,
+
+  /**
+   * Writes are applied, but the application gets an {@link
+   * io.replistore.api.error.IndeterminateException}.
+   *
+   * @since 0.4.0
+   */
+  UNKNOWN_OUTCOME;
 
   /** The kinds that are injected unless a test names others. */
   public static Set<Fault> defaults() {

@@ -1,16 +1,22 @@
 package io.replistore.simulator;
 
 import io.replistore.api.cluster.Role;
+import io.replistore.simulator.device.FaultLog;
+import io.replistore.simulator.device.Holds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
-/** Chooses and injects faults. */
+/**
+ * Chooses and injects faults. Each fault has a number and its own random stream, so a run that
+ * leaves one out still plans the same kinds and lengths for the others.
+ */
 final class Nemesis {
   private static final Duration SHORTEST = Duration.ofMillis(30);
 
@@ -21,45 +27,86 @@ final class Nemesis {
   private static final int OVERLAPPING_MAX = 3;
   private static final int RECOVERY_CRASHES_MAX = 8;
 
+  private static final List<Fault> AT_CALLS = List.of(Fault.LATE_RETURN, Fault.UNKNOWN_OUTCOME);
+
+  /** Mostly pauses, because only a holder that survives can act on what it has lost. */
+  private static final List<Fault> AT_HOLDERS =
+      List.of(Fault.PAUSE, Fault.PAUSE, Fault.PAUSE, Fault.KILL);
+
+  /** How long a successor may need after the TTL: for a failover, and to start its work. */
+  private static final Duration TAKEOVER = Duration.ofSeconds(3);
+
   private final Simulation simulation;
   private final SimulatedCluster cluster;
   private final SimulatedNetwork network;
-  private final Random random;
+  private final FaultLog log;
+  private final Holds holds;
+  private final SplittableRandom seeds;
   private final List<Fault> kinds;
+  private final List<Fault> holderKinds;
+  private final List<CallFaults> callFaults = new ArrayList<>();
   private final SyncTrap trap;
   private final boolean crashesRecovery;
+
+  /** The stream of the current fault. */
+  private Random random;
 
   /** Each seed uses only some kinds, which finds bugs that need one fault several times. */
   Nemesis(Simulation simulation, SimulatedCluster cluster, List<Fault> allowed) {
     this.simulation = simulation;
     this.cluster = cluster;
     network = simulation.network();
-    random = simulation.random();
+    log = simulation.world().faults();
+    holds = simulation.world().holds();
+    seeds = new SplittableRandom(simulation.seed() + ((long) log.nextStream() << 48));
+    random = new Random(seeds.nextLong());
     List<Fault> shuffled = new ArrayList<>(allowed);
+    shuffled.removeAll(AT_CALLS);
     Collections.shuffle(shuffled, random);
     kinds = shuffled.subList(0, Math.min(shuffled.size(), 2 + random.nextInt(6)));
+    holderKinds =
+        random.nextInt(4) > 0 ? AT_HOLDERS.stream().filter(allowed::contains).toList() : List.of();
     trap = new SyncTrap(simulation);
     crashesRecovery = allowed.contains(Fault.KILL) && random.nextInt(3) == 0;
+    for (Fault kind : AT_CALLS) {
+      if (allowed.contains(kind) && (kinds.isEmpty() || random.nextBoolean())) {
+        int number = log.nextNumber();
+        Random own = new Random(seeds.nextLong());
+        if (log.isSelected(number)) {
+          callFaults.add(
+              new CallFaults(
+                  simulation.world(), kind, number, own, name -> isMember(cluster, name)));
+        }
+      }
+    }
+  }
+
+  private static boolean isMember(SimulatedCluster cluster, String name) {
+    return cluster.members().stream().anyMatch(member -> member.name().equals(name));
   }
 
   void run(Duration duration, Executor injector) {
-    Duration end = simulation.elapsed().plus(duration);
+    callFaults.forEach(CallFaults::start);
+    try {
+      if (kinds.isEmpty()) {
+        simulation.sleep(duration);
+      } else {
+        injectUntil(simulation.elapsed().plus(duration), injector);
+      }
+    } finally {
+      callFaults.forEach(CallFaults::close);
+    }
+  }
+
+  private void injectUntil(Duration end, Executor injector) {
     int active = 0;
     while (simulation.elapsed().compareTo(end) < 0) {
+      random = new Random(seeds.nextLong());
+      boolean heals = random.nextInt(3) > 0 || ++active == OVERLAPPING_MAX;
       trap.observe(cluster.members());
-      if (random.nextInt(3) == 0) {
-        injector.execute(() -> inject(pick(kinds), awaitRareSync().orElseGet(this::target)));
-      } else {
-        simulation.sleep(between(SHORTEST, GAP_MAX));
-        injector.execute(() -> inject(pick(kinds), target()));
-      }
-      // Most failovers take a second or two, and most bugs are near them.
-      Duration length =
-          random.nextInt(4) == 0
-              ? Duration.ofMillis(random.nextLong(LONGEST.toMillis() / 3, LONGEST.toMillis()))
-              : between(SHORTEST, Duration.ofSeconds(6));
+      Duration length = injectNext(injector, end.minus(simulation.elapsed()));
       simulation.sleep(Collections.min(List.of(length, end.minus(simulation.elapsed()))));
-      if (++active == OVERLAPPING_MAX || random.nextInt(3) > 0) {
+      if (heals) {
         injector.execute(cluster::heal);
         active = 0;
         if (crashesRecovery) {
@@ -69,16 +116,58 @@ final class Nemesis {
     }
   }
 
+  /** Returns how long the fault should last. */
+  private Duration injectNext(Executor injector, Duration left) {
+    int number = log.nextNumber();
+    // Most failovers take a second or two, and most bugs are near them.
+    Duration length =
+        random.nextInt(4) == 0
+            ? Duration.ofMillis(random.nextLong(LONGEST.toMillis() / 3, LONGEST.toMillis()))
+            : between(SHORTEST, Duration.ofSeconds(6));
+    if (random.nextInt(3) == 0 && holds.isUsed() && !holderKinds.isEmpty()) {
+      Fault kind = pick(holderKinds);
+      Duration pastTtl =
+          between(holds.ttl(), holds.ttl().multipliedBy(3).dividedBy(2)).plus(TAKEOVER);
+      boolean outlastsTtl = random.nextInt(4) > 0 && pastTtl.compareTo(left) < 0;
+      simulation.sleep(between(SHORTEST, GAP_MAX));
+      injector.execute(() -> inject(number, kind, awaitHolder(kind).orElseGet(this::target)));
+      return outlastsTtl ? pastTtl : length;
+    }
+    Fault kind = pick(kinds);
+    if (random.nextInt(3) == 0) {
+      injector.execute(() -> inject(number, kind, awaitRareSync().orElseGet(this::target)));
+    } else {
+      simulation.sleep(between(SHORTEST, GAP_MAX));
+      injector.execute(() -> inject(number, kind, target()));
+    }
+    return length;
+  }
+
   /** Kills members between the steps of what follows a fault: restarts, votes and snapshots. */
   private void crashDuringRecovery() {
+    int number = log.nextNumber();
+    random = new Random(seeds.nextLong());
     for (int left = random.nextInt(RECOVERY_CRASHES_MAX + 1); left > 0; left--) {
       Optional<SimulatedMember> caught = awaitRareSync();
-      if (caught.isEmpty()) {
+      if (caught.isEmpty() || !log.isSelected(number)) {
         return;
       }
-      caught.get().kill();
+      inject(number, Fault.KILL, caught.get());
       caught.get().restart();
     }
+  }
+
+  private Optional<SimulatedMember> awaitHolder(Fault kind) {
+    return new HolderTrap(simulation, cluster.members(), random, kind == Fault.KILL)
+        .await(GAP_MAX)
+        .filter(member -> cluster.members().contains(member))
+        .or(this::anyHolder);
+  }
+
+  private Optional<SimulatedMember> anyHolder() {
+    List<SimulatedMember> holders =
+        cluster.members().stream().filter(member -> holds.isHolder(member.name())).toList();
+    return holders.isEmpty() ? Optional.empty() : Optional.of(pick(holders));
   }
 
   private Optional<SimulatedMember> awaitRareSync() {
@@ -88,10 +177,17 @@ final class Nemesis {
 
   private SimulatedMember target() {
     SimulatedMember any = pick(cluster.members());
-    return random.nextBoolean() ? cluster.findLeader().orElse(any) : any;
+    if (random.nextBoolean()) {
+      return cluster.findLeader().orElse(any);
+    }
+    return random.nextBoolean() ? anyHolder().orElse(any) : any;
   }
 
-  private void inject(Fault kind, SimulatedMember target) {
+  private void inject(int number, Fault kind, SimulatedMember target) {
+    if (!log.isSelected(number)) {
+      return;
+    }
+    log.add(number, kind.name());
     switch (kind) {
       case KILL -> target.kill();
       case KILL_ALL -> cluster.members().forEach(SimulatedMember::kill);
@@ -120,6 +216,8 @@ final class Nemesis {
           target.disk().slowDownReads(between(Duration.ofMillis(300), Duration.ofSeconds(3)));
       case LOST_DISK -> destroyData(target, target.disk()::lose);
       case ROLLED_BACK_DISK -> rollBack(target);
+      case LATE_RETURN, UNKNOWN_OUTCOME ->
+          throw new IllegalArgumentException(kind + " has no target");
     }
   }
 
@@ -200,8 +298,12 @@ final class Nemesis {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** Each order of magnitude is equally likely. */
   private Duration between(Duration min, Duration max) {
+    return between(random, min, max);
+  }
+
+  /** Each order of magnitude is equally likely. */
+  static Duration between(Random random, Duration min, Duration max) {
     double ratio = (double) max.toMillis() / min.toMillis();
     return Duration.ofMillis((long) (min.toMillis() * StrictMath.pow(ratio, random.nextDouble())));
   }

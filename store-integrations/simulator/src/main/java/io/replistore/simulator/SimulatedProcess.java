@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A process on a machine with its own disk and wall clock. It owns the threads that its program
  * starts and the thread pools that it creates. Static fields are shared by all processes.
  *
- * <p>A kill or a pause takes effect for each thread when it next waits, for example for the disk,
- * the network, a queue or a timer.
+ * <p>A kill or a pause stops each thread wherever it can be preempted. A thread that holds a lock
+ * first continues until it releases the lock or waits, for example for the disk or a timer.
  */
 public sealed class SimulatedProcess permits SimulatedMember {
   /** The main method of a process. */

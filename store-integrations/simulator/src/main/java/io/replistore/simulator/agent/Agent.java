@@ -35,7 +35,7 @@ public final class Agent implements ClassFileTransformer {
     // A class that the agent itself needs must not be loaded while it is being transformed.
     for (String name : List.of("java/lang/Thread", "java/util/concurrent/ConcurrentHashMap")) {
       try (InputStream in = ClassLoader.getSystemResourceAsStream(name + ".class")) {
-        byte[] unused = agent.rewrite(null, Depth.ofJdk(name), in.readAllBytes());
+        byte[] unused = agent.rewrite(null, Depth.ofJdk(name), "", in.readAllBytes());
       }
     }
     instrumentation.addTransformer(agent, true);
@@ -81,14 +81,14 @@ public final class Agent implements ClassFileTransformer {
     boolean isJdk = loader == null || location.startsWith("jrt:") || name.startsWith("jdk/");
     Depth depth = isJdk ? Depth.ofJdk(name) : Depth.of(name, location);
     try {
-      return changes(name, depth) ? rewrite(loader, depth, bytes) : null;
+      return changes(name, depth) ? rewrite(loader, depth, location, bytes) : null;
     } catch (RuntimeException | LinkageError e) {
       failure = "cannot be simulated: failed to rewrite class " + name + ": " + e;
       return null;
     }
   }
 
-  private byte[] rewrite(@Nullable ClassLoader loader, Depth depth, byte[] bytes) {
+  private byte[] rewrite(@Nullable ClassLoader loader, Depth depth, String location, byte[] bytes) {
     ClassReader reader = new ClassReader(bytes);
     ClassNode type = new ClassNode();
     reader.accept(type, 0);
@@ -110,6 +110,9 @@ public final class Agent implements ClassFileTransformer {
           Advice.apply(hook, method);
         }
       }
+    }
+    if (depth == Depth.LIBRARY || depth == Depth.PREEMPTIBLE) {
+      ApiBridges.add(type, location);
     }
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     type.accept(writer);

@@ -31,8 +31,10 @@ final class HookTable {
           "runtime/ReflectionHooks",
           "runtime/SystemHooks",
           "runtime/ThreadHooks",
+          "device/ApiHooks",
           "device/InvariantHooks",
           "device/LaunchHooks",
+          "device/RecipeHooks",
           "device/RocksHooks",
           "device/StoreHooks");
 

@@ -3,11 +3,9 @@ package io.replistore.simulator.device;
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
-import io.replistore.api.coordination.Leadership;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.shaded.lang.NonRejectingPool;
-import io.replistore.simulator.runtime.CodeHooks;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.PoolHooks;
 import io.replistore.simulator.runtime.Task;
@@ -43,20 +41,5 @@ public final class StoreHooks {
         .local(pool, NonRejectingPool.class, () -> new NonRejectingPool("replistore-raft-"))
         .execute(work);
     return true;
-  }
-
-  @Hook(
-      value = AFTER,
-      type = "io.replistore.core.recipes.lock.LockHandle",
-      methods = "<init>",
-      anyArguments = true)
-  public static void acquired(Object handle) {
-    Task me = Task.active();
-    if (me != null) {
-      CodeHooks.beginQuiet();
-      String action = handle instanceof Leadership ? " wins the election " : " acquires ";
-      World.current().timeline().addHolder(me.group().name() + action + handle);
-      CodeHooks.endQuiet();
-    }
   }
 }

@@ -20,6 +20,10 @@ public final class World {
   private final Timeline timeline;
   private final Fabric fabric;
   private final List<Drive> drives = new ArrayList<>();
+  private final Tally tally = new Tally();
+  private final FaultLog faults = new FaultLog(tally);
+  private final Holds holds = new Holds();
+  private final ApiBoundary api = new ApiBoundary();
   private boolean checksInvariants;
   private boolean isDataDestroyed;
 
@@ -59,6 +63,22 @@ public final class World {
 
   public Timeline timeline() {
     return timeline;
+  }
+
+  public Tally tally() {
+    return tally;
+  }
+
+  public FaultLog faults() {
+    return faults;
+  }
+
+  public Holds holds() {
+    return holds;
+  }
+
+  public ApiBoundary api() {
+    return api;
   }
 
   public Fabric fabric() {

@@ -83,6 +83,15 @@ public final class ParkHooks {
     return false;
   }
 
+  /** Counts the locks of a thread. The workers of a pool are locks too, but are not shared. */
+  @Hook(value = BEFORE, type = "java.util.concurrent.locks.AbstractOwnableSynchronizer")
+  public static void setExclusiveOwnerThread(Object lock, @Nullable Thread owner) {
+    Task me = Task.current();
+    if (me != null && !(lock instanceof Runnable)) {
+      me.locks += owner == null ? -1 : 1;
+    }
+  }
+
   private static AssertionError outside(Thread thread, String action) {
     return new AssertionError(
         "thread \""

@@ -19,7 +19,7 @@ public final class Scheduler {
   /** Longer waits count as endless, so that deadlines cannot overflow. */
   private static final long WAIT_NANOS_MAX = 1L << 60;
 
-  /** A thread of a halted process that never waits is stopped after this many points. */
+  /** A thread of a halted process that keeps a lock is stopped after this many points. */
   private static final int OVERRUN_MAX = 20_000;
 
   private static final int SWITCH_NANOS_MAX = 10_000;
@@ -213,12 +213,15 @@ public final class Scheduler {
   /** A place where {@code me} may lose the CPU. */
   void point(Task me, int place) {
     me.checkAlive();
-    if (me.group.isHalted) {
-      if (++me.group.overrun > OVERRUN_MAX) {
-        me.delay(0);
-      }
-      return;
+    if (!me.group.isHalted) {
+      perturb(me, place);
     }
+    if (me.group.isHalted && (!me.holdsLock() || ++me.group.overrun > OVERRUN_MAX)) {
+      me.delay(0);
+    }
+  }
+
+  private void perturb(Task me, int place) {
     long stall =
         me.pointsUntilStall-- == 0
             ? me.plannedStallNanos

@@ -51,6 +51,9 @@ public final class Task implements Comparable<Task> {
   /** How many of its monitors it entered before it joined its present group. */
   int outerMonitors;
 
+  /** How many exclusive locks of {@code java.util.concurrent} it holds. */
+  int locks;
+
   /** A planned stall begins at the point where this is 0. */
   long pointsUntilStall = -1;
 
@@ -80,6 +83,11 @@ public final class Task implements Comparable<Task> {
   public void stallAfter(int points, long nanos) {
     pointsUntilStall = points;
     plannedStallNanos = nanos;
+  }
+
+  /** Whether it holds a monitor or an exclusive lock. */
+  public boolean holdsLock() {
+    return locks > 0 || !monitors.isEmpty();
   }
 
   static @Nullable Task running() {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The threads of one simulated process, from its start until it is killed.
  *
- * <p>A pause or a kill takes effect for each thread when it next waits for anything but a lock. A
- * thread that stopped anywhere else could hold a lock that it shares with the test.
+ * <p>A pause or a kill takes effect for each thread at its next scheduling point or wait. A thread
+ * that holds a lock continues until it releases it or waits, because the test may share the lock.
  */
 public final class TaskGroup {
   private static final long POLL_NANOS = 50_000;
@@ -50,6 +50,10 @@ public final class TaskGroup {
 
   public String name() {
     return name;
+  }
+
+  public boolean isDead() {
+    return isDead;
   }
 
   public @Nullable Disk disk() {
