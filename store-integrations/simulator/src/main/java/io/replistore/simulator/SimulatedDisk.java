@@ -3,6 +3,7 @@ package io.replistore.simulator;
 import io.replistore.core.storage.DurableFiles;
 import io.replistore.simulator.device.Drive;
 import io.replistore.simulator.device.World;
+import io.replistore.simulator.runtime.CodeHooks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ public final class SimulatedDisk {
   SimulatedDisk(World world, SimulatedProcess process) {
     this.world = world;
     this.process = process;
-    this.drive = world.newDrive();
+    this.drive = world.drive(process.name());
   }
 
   Drive drive() {
@@ -32,10 +33,13 @@ public final class SimulatedDisk {
 
   /** A real directory for the files of the process. It is deleted after the seed. */
   public Path directory() {
+    CodeHooks.beginQuiet(); // It is the mount point, which no power failure removes.
     try {
       return Files.createDirectories(world.directory().resolve(process.name()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } finally {
+      CodeHooks.endQuiet();
     }
   }
 
@@ -93,7 +97,7 @@ public final class SimulatedDisk {
    */
   public void lose() {
     replace(directory(), world.directory().resolve(".nothing"));
-    world.onDataDestroyed();
+    drive.markDamaged();
     note("is lost");
   }
 
@@ -117,7 +121,7 @@ public final class SimulatedDisk {
           "the disk of " + process + " has no snapshot; call takeSnapshot first");
     }
     replace(directory(), snapshot());
-    world.onDataDestroyed();
+    drive.markDamaged();
     note("is rolled back");
   }
 

@@ -113,7 +113,8 @@ public sealed class SimulatedProcess permits SimulatedMember {
   /**
    * Crashes it, if it is up. No catch or finally block runs, and a write to the Raft log that is
    * not synced yet is torn. The seed decides whether its connections are reset, as after {@code
-   * kill -9}, or fall silent, as after a power failure.
+   * kill -9}, or fall silent, as after a power failure. A power failure can also undo whatever it
+   * has done to files in the last 30 s without a sync.
    */
   public void kill() {
     boolean losesPower = simulation.random().nextBoolean();
@@ -132,7 +133,11 @@ public sealed class SimulatedProcess permits SimulatedMember {
     world.fabric().crash(name, losesPower);
     ending.kill();
     long tornBytes = disk.drive().crash();
-    simulation.note(name + " " + event + (tornBytes > 0 ? ", which tears a write" : ""));
+    String loss = tornBytes > 0 ? ", which tears a write" : "";
+    if (losesPower && disk.drive().losePower()) {
+      loss = ", and unsynced changes to its files";
+    }
+    simulation.note(name + " " + event + loss);
     threads = null;
     isPaused = false;
     isEnding = false;

@@ -25,6 +25,7 @@ final class HookTable {
       List.of(
           "runtime/ClockHooks",
           "runtime/CodeHooks",
+          "runtime/FileHooks",
           "runtime/ParkHooks",
           "runtime/PoolHooks",
           "runtime/RandomHooks",

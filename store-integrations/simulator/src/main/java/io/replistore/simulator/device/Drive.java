@@ -1,5 +1,6 @@
 package io.replistore.simulator.device;
 
+import io.replistore.simulator.runtime.CodeHooks;
 import io.replistore.simulator.runtime.Task;
 import io.replistore.simulator.runtime.TaskGroup;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class Drive implements TaskGroup.Disk {
   }
 
   private final Random random;
+  private final PageCache cache;
   private final List<AutoCloseable> resources = new ArrayList<>();
   private final List<Database> databases = new ArrayList<>();
   private long syncNanosMax = SYNC_NANOS_MAX;
@@ -68,10 +70,25 @@ public final class Drive implements TaskGroup.Disk {
   private long hangNanos = NEVER;
   private @Nullable Task hanging;
   private int failedWrites;
+  private boolean isDamaged;
   private Runnable syncListener = () -> {};
 
-  public Drive(Random random) {
+  Drive(Random random, PageCache cache) {
     this.random = random;
+    this.cache = cache;
+  }
+
+  /**
+   * Declares that the test has damaged, deleted or replaced its files. From now on its member may
+   * report damage, and no power failure takes back what was written so far.
+   */
+  public void markDamaged() {
+    isDamaged = true;
+    PageCache.quietly(() -> cache.flush(this));
+  }
+
+  boolean isDamaged() {
+    return isDamaged;
   }
 
   public void setSyncNanosMax(long nanos) {
@@ -208,6 +225,19 @@ public final class Drive implements TaskGroup.Disk {
     }
   }
 
+  /** Precedes a native call that fills and syncs {@code directory}, but not its parent. */
+  void beginNativeDirectory(String directory) {
+    PageCache.quietly(
+        () -> {
+          Path path = Path.of(directory);
+          if (Files.isDirectory(path)) {
+            cache.syncedNatively(path);
+          } else if (Files.isDirectory(path.toAbsolutePath().resolveSibling(""))) {
+            cache.creating(path).run();
+          }
+        });
+  }
+
   /** Waits for RocksDB's own threads, so that their timing does not affect the run. */
   void awaitBackgroundWork() throws RocksDBException {
     for (Database database : databases) {
@@ -240,7 +270,20 @@ public final class Drive implements TaskGroup.Disk {
       throw new IllegalStateException("cannot release the files of a killed process", e);
     } finally {
       databases.clear();
+      cache.closeAll(this);
       failedWrites = 0;
+    }
+  }
+
+  /** Follows {@link #crash}, and returns whether unsynced changes to files were lost. */
+  public boolean losePower() {
+    CodeHooks.beginQuiet();
+    try {
+      return cache.losePower(this, random);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      CodeHooks.endQuiet();
     }
   }
 
@@ -255,10 +298,13 @@ public final class Drive implements TaskGroup.Disk {
     if (log.isEmpty() || random.nextInt(4) == 0) {
       return 0;
     }
+    CodeHooks.beginQuiet(); // A write of the test would make the file's directories durable.
     try (FileChannel channel = FileChannel.open(log.get(), StandardOpenOption.WRITE)) {
       long lost = Math.min(channel.size(), 1 + random.nextLong(unsyncedBytes));
       channel.truncate(channel.size() - lost);
       return lost;
+    } finally {
+      CodeHooks.endQuiet();
     }
   }
 }

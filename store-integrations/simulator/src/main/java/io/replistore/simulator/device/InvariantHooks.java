@@ -119,7 +119,7 @@ public final class InvariantHooks {
       methods = "<init>",
       anyArguments = true)
   public static void damageReported(Object report) {
-    if (member() != null && !World.current().isDataDestroyed()) {
+    if (member() != null && !isDamaged()) {
       fail("reports damage, but no fault has destroyed data: " + report);
     }
   }
@@ -134,11 +134,15 @@ public final class InvariantHooks {
     member.hasFailed = true;
     if (cause instanceof CorruptionException) {
       damageReported(cause);
-    } else if (!World.current().isDataDestroyed()
+    } else if (!isDamaged()
         && SystemHooks.disk() instanceof Drive drive
         && drive.failedWrites() == 0) {
       fail("stops, but no write has failed: " + cause);
     }
+  }
+
+  private static boolean isDamaged() {
+    return SystemHooks.disk() instanceof Drive drive && drive.isDamaged();
   }
 
   /** Null unless invariants are checked. */

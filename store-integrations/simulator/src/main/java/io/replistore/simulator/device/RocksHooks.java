@@ -31,7 +31,14 @@ public final class RocksHooks {
         .setAvoidUnnecessaryBlockingIO(false)
         .setMaxFileOpeningThreads(1);
     families.forEach(family -> family.getOptions().setDisableAutoCompactions(true));
-    beforeSync();
+    beforeDirectory(path);
+  }
+
+  private static void beforeDirectory(String path) throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive drive) {
+      drive.beginNativeSync();
+      drive.beginNativeDirectory(path);
+    }
   }
 
   @Hook(
@@ -103,9 +110,9 @@ public final class RocksHooks {
     }
   }
 
-  @Hook(value = BEFORE, type = CHECKPOINT, anyArguments = true)
-  public static void createCheckpoint() throws RocksDBException {
-    beforeSync();
+  @Hook(value = BEFORE, type = CHECKPOINT)
+  public static void createCheckpoint(Object checkpoint, String path) throws RocksDBException {
+    beforeDirectory(path);
   }
 
   @Hook(value = AFTER, type = CHECKPOINT, methods = "createCheckpoint", anyArguments = true)

@@ -1,9 +1,10 @@
 package io.replistore.simulator.device;
 
+import io.replistore.simulator.runtime.FileHooks;
 import io.replistore.simulator.runtime.Scheduler;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -19,13 +20,13 @@ public final class World {
   private final Random random;
   private final Timeline timeline;
   private final Fabric fabric;
-  private final List<Drive> drives = new ArrayList<>();
   private final Tally tally = new Tally();
   private final FaultLog faults = new FaultLog(tally);
   private final Holds holds = new Holds();
   private final ApiBoundary api = new ApiBoundary();
+  private final PageCache cache;
+  private final Map<String, Drive> drives = new LinkedHashMap<>();
   private boolean checksInvariants;
-  private boolean isDataDestroyed;
 
   private World(long seed, Scheduler scheduler, Path directory) {
     this.seed = seed;
@@ -35,12 +36,14 @@ public final class World {
     random = new Random(new SplittableRandom(seed).nextLong());
     timeline = new Timeline(scheduler::now);
     fabric = new Fabric(scheduler, newRandom());
+    cache = new PageCache(scheduler, directory);
   }
 
   /** Replaces the world of the previous seed. */
   public static World begin(long seed, Scheduler scheduler, Path directory) {
     World world = new World(seed, scheduler, directory);
     current = world;
+    FileHooks.listen(world.cache);
     return world;
   }
 
@@ -89,10 +92,9 @@ public final class World {
     return new Random(random.nextLong());
   }
 
-  public Drive newDrive() {
-    Drive drive = new Drive(newRandom());
-    drives.add(drive);
-    return drive;
+  /** The disk of the process with this name. */
+  public Drive drive(String process) {
+    return drives.computeIfAbsent(process, absent -> new Drive(newRandom(), cache));
   }
 
   /** Turns on the {@link InvariantHooks}. */
@@ -104,17 +106,8 @@ public final class World {
     return checksInvariants;
   }
 
-  /** From now on, members have a reason to report damage. */
-  public void onDataDestroyed() {
-    isDataDestroyed = true;
-  }
-
-  boolean isDataDestroyed() {
-    return isDataDestroyed;
-  }
-
   /** Releases native resources, once all threads have ended. */
   public void end() {
-    drives.forEach(Drive::crash);
+    drives.values().forEach(Drive::crash);
   }
 }

@@ -19,7 +19,7 @@ public @interface Hook {
   /** The names of the methods; by default that of the hook. */
   String[] methods() default {};
 
-  /** Whether it applies to all overloads, and is passed the receiver at most. */
+  /** Whether it applies to all overloads, and is passed only the parameters that it declares. */
   boolean anyArguments() default false;
 
   /** When a hook is called. */

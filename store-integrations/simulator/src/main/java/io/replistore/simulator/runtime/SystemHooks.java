@@ -31,17 +31,18 @@ public final class SystemHooks {
 
   /** Nothing has to survive a real crash, so the real fsync is skipped. */
   @Hook(value = BEFORE, type = CHANNEL, anyArguments = true)
-  public static boolean force() throws IOException {
+  public static boolean force(Object file) throws IOException {
     TaskGroup.Disk disk = disk();
     if (disk != null) {
       disk.sync();
     }
+    FileHooks.synced(file);
     return Task.current() != null;
   }
 
   @Hook(value = INSTEAD, type = "java.io.FileDescriptor")
   public static void sync(FileDescriptor file) throws IOException {
-    if (!force()) {
+    if (!force(file)) {
       file.sync();
     }
   }
