@@ -23,7 +23,15 @@ public final class Scheduler {
   private static final int OVERRUN_MAX = 20_000;
 
   private static final int SWITCH_NANOS_MAX = 10_000;
-  private static final int CLOCK_READS_MAX = 1_000;
+
+  /**
+   * This many clock reads without a thread switch are a busy wait. Fewer must not advance the
+   * clock, because their number depends on caches: Spring reads it for each property lookup.
+   */
+  private static final int FIRST_BUSY_WAIT_READS = 2_000_000;
+
+  /** Keeps a run with many busy waits fast. */
+  private static final int LATER_BUSY_WAIT_READS = 1_000;
 
   static volatile @Nullable Scheduler current;
 
@@ -48,6 +56,7 @@ public final class Scheduler {
   private long switches;
   private int lastId;
   private int clockReads;
+  private int clockReadsMax = FIRST_BUSY_WAIT_READS;
   private boolean isEnding;
   private @Nullable Throwable failure;
   private @Nullable Throwable handOff;
@@ -204,7 +213,8 @@ public final class Scheduler {
 
   /** The clock as code reads it. It also advances for a loop that does nothing else. */
   long readClock() {
-    if (++clockReads > CLOCK_READS_MAX) {
+    if (++clockReads > clockReadsMax) {
+      clockReadsMax = LATER_BUSY_WAIT_READS;
       now += SWITCH_NANOS_MAX;
     }
     return now;

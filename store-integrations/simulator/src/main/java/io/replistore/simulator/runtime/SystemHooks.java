@@ -78,6 +78,19 @@ public final class SystemHooks {
     reject("exits the JVM; throw an exception instead");
   }
 
+  /**
+   * Drops listeners of the JVM's management beans, such as Micrometer's for garbage collections.
+   * The JVM would call them on a real thread, at real times, and keep them after a kill.
+   */
+  @Hook(
+      value = BEFORE,
+      type = "sun.management.NotificationEmitterSupport",
+      methods = {"addNotificationListener", "removeNotificationListener"},
+      anyArguments = true)
+  public static boolean ignoresListener() {
+    return Task.current() != null;
+  }
+
   private static void reject(String action) {
     Task me = Task.active();
     if (me != null) {
