@@ -15,6 +15,7 @@
     <api.phase.0.2.0>none</api.phase.0.2.0>
     <module.name>io.replistore.simulator</module.name>
     <asm.version>9.9.1</asm.version>
+    <reactor.version>3.7.19</reactor.version>
   </properties>
 
   <dependencies>
@@ -50,6 +51,12 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>${reactor.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -26,6 +26,17 @@ final class HealthCheck {
 
   /** Calls {@code supervisor} between its attempts. */
   void await(Runnable supervisor) {
+    awaitServing(supervisor);
+    members.get().forEach(member -> member.crashLoop.beginCounting());
+    while (members.get().stream().anyMatch(one -> one.crashLoop.isUndecided(one.isUp()))) {
+      simulation.sleep(POLL);
+      if (!members.get().stream().allMatch(SimulatedMember::isUp)) {
+        awaitServing(supervisor);
+      }
+    }
+  }
+
+  private void awaitServing(Runnable supervisor) {
     Duration timeout = SimulatedCluster.RECOVERY_TIME;
     Duration deadline = simulation.elapsed().plus(timeout);
     for (List<String> problems = problems(); !problems.isEmpty(); problems = problems()) {

@@ -1,10 +1,13 @@
 package io.replistore.simulator;
 
+import io.replistore.simulator.device.World;
 import io.replistore.simulator.worker.Campaign;
 import io.replistore.simulator.worker.Worker;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -13,8 +16,21 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** In the build's JVM, replaces a test by its campaign. In a worker, lets the test run. */
-final class SimulatedExtension implements InvocationInterceptor, ParameterResolver {
+final class SimulatedExtension
+    implements BeforeAllCallback, BeforeEachCallback, InvocationInterceptor, ParameterResolver {
   private static final boolean IS_WORKER = System.getProperty(Worker.PROPERTY) != null;
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    beforeEach(context);
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    if (IS_WORKER) {
+      World.current().scheduler().lostFailures().setTestClass(context.getRequiredTestClass());
+    }
+  }
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -33,6 +33,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
   private final String name;
   private final Program program;
   private final SimulatedDisk disk;
+  final CrashLoopCheck crashLoop;
   private @Nullable TaskGroup threads;
   private boolean isPaused;
   private boolean isEnding;
@@ -45,6 +46,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
     this.world = simulation.world();
     this.name = name;
     this.program = program;
+    this.crashLoop = new CrashLoopCheck(simulation, name);
     this.disk = new SimulatedDisk(world, this);
   }
 
@@ -82,6 +84,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
     started.skewClock(clockSkew.toNanos());
     threads = started;
     exitCause = null;
+    crashLoop.onStart();
     world.fabric().powerOn(name);
     started.start(name + "-main", () -> runProgram(started));
   }
@@ -100,6 +103,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
   private void exit(TaskGroup own, StoreException cause) {
     if (threads == own && !isEnding) {
       exitCause = cause;
+      crashLoop.onExit(cause);
       // The directory differs between runs of the same seed.
       end("exits: " + cause.toString().replace(world.directory() + File.separator, ""), false);
     }

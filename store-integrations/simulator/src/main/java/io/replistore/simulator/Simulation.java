@@ -73,8 +73,8 @@ public final class Simulation {
   }
 
   /**
-   * Fails the seed immediately, from any thread. An {@code AssertionError} does the same, unless a
-   * listener or the application catches it.
+   * Fails the seed immediately, from any thread. An {@code AssertionError} fails it too, unless the
+   * test catches it.
    */
   public void fail(String message) {
     world.scheduler().fail(new AssertionError(message));

@@ -25,7 +25,11 @@ final class Advice {
     }
     boolean isAfter = hook.kind() == Hook.Kind.AFTER;
     boolean hasReceiver = (method.access & Opcodes.ACC_STATIC) == 0;
-    if (isAfter && hook.result().getSort() != Type.VOID) {
+    if (hook.kind() == Hook.Kind.RECEIVER) {
+      InsnList code = call(hook);
+      code.add(new VarInsnNode(Opcodes.ASTORE, 0));
+      method.instructions.insert(code);
+    } else if (isAfter && hook.result().getSort() != Type.VOID) {
       if (hook.result().equals(Type.getReturnType(method.desc))) {
         for (AbstractInsnNode exit : exits(method)) {
           method.instructions.insertBefore(exit, hook.call());

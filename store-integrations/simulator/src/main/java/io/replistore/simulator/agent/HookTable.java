@@ -25,11 +25,13 @@ final class HookTable {
       List.of(
           "runtime/ClockHooks",
           "runtime/CodeHooks",
+          "runtime/FailureHooks",
           "runtime/FileHooks",
           "runtime/ParkHooks",
           "runtime/PoolHooks",
           "runtime/RandomHooks",
           "runtime/ReflectionHooks",
+          "runtime/SharedPoolHooks",
           "runtime/SystemHooks",
           "runtime/ThreadHooks",
           "device/ApiHooks",

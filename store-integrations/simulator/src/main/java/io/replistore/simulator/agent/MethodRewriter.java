@@ -1,7 +1,8 @@
 package io.replistore.simulator.agent;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -24,6 +25,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class MethodRewriter {
   private static final String CODE_HOOKS = "io/replistore/simulator/runtime/CodeHooks";
   private static final String RANDOM_HOOKS = "io/replistore/simulator/runtime/RandomHooks";
+  private static final String FAILURE_HOOKS = "io/replistore/simulator/runtime/FailureHooks";
+  private static final String POOL_HOOKS = "io/replistore/simulator/runtime/SharedPoolHooks";
   private static final String CONCURRENT = "java/util/concurrent/";
   private static final String TAKES_OBJECT = "(Ljava/lang/Object;)V";
 
@@ -138,6 +141,12 @@ final class MethodRewriter {
       } else if (field.name.equals("REVERSE")) {
         code.set(field, new InsnNode(Opcodes.ICONST_0));
       }
+    } else if (field.owner.equals("reactor/core/scheduler/Schedulers")
+        && field.getOpcode() == Opcodes.GETSTATIC
+        && field.desc.equals("L" + CONCURRENT + "atomic/AtomicReference;")) {
+      String descriptor = "(" + field.desc + ")" + field.desc;
+      code.insert(
+          field, new MethodInsnNode(Opcodes.INVOKESTATIC, POOL_HOOKS, "ownCache", descriptor));
     } else if (types.isVolatile(field.owner, field.name)) {
       code.insertBefore(field, point());
     } else if (isInitializer
@@ -182,9 +191,9 @@ final class MethodRewriter {
     surround(before, "monitorExit");
   }
 
-  /** Makes a killed thread skip each catch and finally block. */
+  /** Makes a killed thread skip each catch and finally block, and reports what is caught. */
   private void guardHandlers() {
-    List<LabelNode> handlers = new ArrayList<>();
+    Map<LabelNode, TryCatchBlockNode> handlers = new LinkedHashMap<>();
     for (TryCatchBlockNode block : List.copyOf(method.tryCatchBlocks)) {
       // javac lets some handlers cover their own start, which would catch the kill forever.
       int handler = code.indexOf(block.handler);
@@ -194,16 +203,25 @@ final class MethodRewriter {
         }
         block.end = block.handler;
       }
-      if (!handlers.contains(block.handler)) {
-        handlers.add(block.handler);
-      }
+      handlers.putIfAbsent(block.handler, block);
     }
-    for (LabelNode handler : handlers) {
-      AbstractInsnNode first = handler;
+    for (TryCatchBlockNode block : handlers.values()) {
+      AbstractInsnNode first = block.handler;
       while (first.getOpcode() < 0) {
         first = first.getNext();
       }
       code.insertBefore(first, hook("handler"));
+      if (block.type != null) {
+        boolean catchesAll =
+            block.type.equals("java/lang/Throwable") || block.type.equals("java/lang/Error");
+        code.insertBefore(
+            first,
+            listOf(
+                new InsnNode(Opcodes.DUP),
+                new InsnNode(catchesAll ? Opcodes.ICONST_1 : Opcodes.ICONST_0),
+                new MethodInsnNode(
+                    Opcodes.INVOKESTATIC, FAILURE_HOOKS, "caught", "(Ljava/lang/Object;Z)V")));
+      }
     }
   }
 

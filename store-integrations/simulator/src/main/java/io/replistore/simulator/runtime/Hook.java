@@ -27,6 +27,9 @@ public @interface Hook {
     /** At each call site. This also works for native methods. */
     INSTEAD,
 
+    /** On entry of all overloads, which then run on the object that the hook returns. */
+    RECEIVER,
+
     /** On entry. If it returns true or an object, the method returns immediately. */
     BEFORE,
 

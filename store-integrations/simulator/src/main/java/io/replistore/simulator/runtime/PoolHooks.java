@@ -8,7 +8,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -33,6 +32,14 @@ public final class PoolHooks {
     Task me = Task.active();
     if (me != null) {
       me.startsFor = me.scheduler.pools.getOrDefault(pool, me.scheduler.test());
+      if (me.startsFor.isDead && !me.isKilled) {
+        me.scheduler.onHandOff(
+            new AssertionError(
+                "cannot be simulated: an executor that is shared through a static field was given"
+                    + " work here, but it has ended with process "
+                    + me.startsFor.name
+                    + ", which created it; create one executor per process"));
+      }
     }
   }
 
@@ -44,37 +51,12 @@ public final class PoolHooks {
     }
   }
 
-  /** A future that is never read would swallow a failed assertion. */
-  @Hook(value = BEFORE, type = "java.util.concurrent.FutureTask")
-  public static void setException(Object future, Throwable failure) {
-    encodeThrowable(failure);
-  }
-
-  @Hook(value = BEFORE, type = FUTURE)
-  public static void encodeThrowable(Throwable failure) {
-    Task me = Task.active();
-    if (me != null && !me.isKilled && failure instanceof AssertionError) {
-      me.scheduler.fail(new AssertionError(me + " threw " + failure, failure));
-    }
-  }
-
   /** Whether {@code pool} was created outside of the present run. */
   public static boolean isStatic(Task me, Object pool) {
     return !me.scheduler.pools.containsKey(pool);
   }
 
-  /** The common pool would be shared by all processes, so each task gets a thread. */
-  @Hook(value = BEFORE, type = "java.util.concurrent.ForkJoinPool")
-  public static boolean execute(ForkJoinPool pool, Runnable work) {
-    Task me = Task.active();
-    if (me == null || pool != ForkJoinPool.commonPool()) {
-      return false;
-    }
-    me.group.start("common-pool", work);
-    return true;
-  }
-
-  /** The same goes for the timer thread of futures. */
+  /** The timer thread of futures would be shared by all processes. */
   @Hook(value = INSTEAD, type = FUTURE)
   public static <T> CompletableFuture<T> orTimeout(
       CompletableFuture<T> future, long timeout, TimeUnit unit) {

@@ -60,6 +60,13 @@ public final class RandomHooks {
     return Task.active() == null ? real : draw();
   }
 
+  /** Fork-join pools choose queues by it. The real one depends on the JVM's earlier threads. */
+  @Hook(value = AFTER, type = "java.util.concurrent.ThreadLocalRandom")
+  public static int getProbe(int real) {
+    Task me = Task.active();
+    return me == null ? real : me.id * 0x9E3779B9;
+  }
+
   @Hook(value = INSTEAD, type = "java.lang.Math")
   public static double random() {
     return Dice.fraction(draw());

@@ -40,6 +40,7 @@ public final class Scheduler {
   /** The process that created each thread pool. */
   final IdentityHashMap<Object, TaskGroup> pools = new IdentityHashMap<>();
 
+  private final LostFailures lostFailures = new LostFailures();
   private final Dice dice;
   private final Perturbation perturbation;
   private final long taskSeed;
@@ -115,6 +116,10 @@ public final class Scheduler {
   /** What ended the run early. */
   public @Nullable Throwable failure() {
     return failure;
+  }
+
+  public LostFailures lostFailures() {
+    return lostFailures;
   }
 
   /** The last place that woke a thread which is not simulated; it may explain a failure. */

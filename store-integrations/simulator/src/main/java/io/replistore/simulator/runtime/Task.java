@@ -2,6 +2,7 @@ package io.replistore.simulator.runtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** A real thread that runs only while the scheduler has chosen it. */
@@ -47,6 +48,9 @@ public final class Task implements Comparable<Task> {
 
   /** The owner of the pool whose thread this task is about to start. */
   @Nullable TaskGroup startsFor;
+
+  /** The pool whose worker it is. */
+  @Nullable ExecutorService pool;
 
   /** How many of its monitors it entered before it joined its present group. */
   int outerMonitors;

@@ -38,6 +38,9 @@ public final class TaskGroup {
   boolean isHalted;
   boolean isDead;
 
+  /** Whether it has begun to close a store. */
+  boolean isClosing;
+
   /** How many scheduling points its threads have passed since it was halted. */
   int overrun;
 

@@ -7,6 +7,7 @@ import io.replistore.core.storage.DurableFiles;
 import io.replistore.core.storage.rocksdb.NativeLibrary;
 import io.replistore.simulator.agent.Agent;
 import io.replistore.simulator.device.World;
+import io.replistore.simulator.runtime.LostFailures.Lost;
 import io.replistore.simulator.runtime.Scheduler;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
 /**
  * The main class of a worker JVM. For each request on its input, it runs a test with its whole
@@ -89,12 +91,23 @@ public final class Worker {
     Scheduler scheduler = new Scheduler(seed, TimeUnit.MINUTES.toNanos(minutesMax));
     World world = World.begin(seed, scheduler, files);
     output.begin(scheduler);
+    scheduler.lostFailures().setTimeline(world.timeline()::lines);
     List<Throwable> failures = new ArrayList<>();
     scheduler.start(() -> execute(test, failures));
     AssertionError stuck = await(scheduler);
     Throwable failure = stuck != null ? stuck : scheduler.failure();
     if (failure == null && !failures.isEmpty()) {
       failure = failures.get(0);
+    }
+    long nanos = scheduler.now();
+    List<String> timeline = world.timeline().lines();
+    Lost lost = scheduler.lostFailures().first(failure);
+    if (lost != null && (failure == null || failure instanceof TestAbortedException)) {
+      failure = lost.report;
+      nanos = lost.nanos;
+      timeline = lost.timeline;
+    } else if (lost != null && failure != null) {
+      failure.addSuppressed(lost.report);
     }
     failure = Agent.failure().isPresent() ? Agent.failure().get() : failure;
     if (failure != null && scheduler.handOff() != null) {
@@ -108,10 +121,10 @@ public final class Worker {
         seed,
         scheduler.trace(),
         scheduler.switches(),
-        scheduler.now(),
+        nanos,
         cpuNanos() - cpuBefore,
         failure,
-        world.timeline().lines(),
+        timeline,
         output.text(),
         stuck != null || isLeaking());
   }
@@ -169,6 +182,8 @@ public final class Worker {
             .selectors(selectUniqueId(test))
             .filters(EngineFilter.includeEngines("junit-jupiter"))
             .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+            // Timeouts are for real time, so the build's JVM applies them.
+            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
             .build(),
         new TestExecutionListener() {
           @Override

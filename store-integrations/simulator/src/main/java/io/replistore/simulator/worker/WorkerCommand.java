@@ -41,7 +41,7 @@ final class WorkerCommand {
 
   private static final Pattern INHERITED_OPTION =
       Pattern.compile(
-          "-D.*|-ea.*|-XX:Tier.*|--add-(opens|exports)=(java|jdk)\\..*|--enable-preview");
+          "-D.*|-(ea|da|enableassertions|disableassertions)(:.*)?|-XX:Tier.*|--add-(opens|exports)=(java|jdk)\\..*|--enable-preview");
 
   /** Properties that the JVM sets itself. */
   private static final Pattern OWN_PROPERTY =
@@ -60,6 +60,9 @@ final class WorkerCommand {
   static List<String> prepare(Path directory) throws IOException {
     Path agent = writeAgent(directory);
     List<String> arguments = new ArrayList<>();
+    if (WorkerCommand.class.desiredAssertionStatus()) {
+      arguments.add("-ea"); // Surefire enables assertions in its class loader, without an option.
+    }
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(INHERITED_OPTION.asMatchPredicate())
         .forEach(arguments::add);

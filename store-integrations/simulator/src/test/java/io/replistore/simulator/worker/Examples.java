@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** Simulated tests that other tests run. Most of them fail on purpose. */
 final class Examples {
@@ -75,6 +76,7 @@ final class Examples {
                 new Object().hashCode(),
                 Set.of("a", "b", "c", "d", "e"))
             .toString());
+    IntStream.range(0, 8).parallel().forEach(i -> simulation.note("element " + i));
   }
 
   @Simulated
