@@ -68,8 +68,12 @@ public final class BackupFile {
         channel.force(true);
       }
       FileRetries.SYSTEM.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-      if (canSync) {
-        sync.accept(directory);
+      try {
+        sync.accept(directory); // Even if it failed before, which may have been transient.
+      } catch (IOException e) {
+        if (canSync) {
+          throw e;
+        }
       }
       return result;
     } finally {

@@ -38,6 +38,21 @@ public final class DurableFiles {
     }
   }
 
+  /**
+   * Makes the name of an existing directory durable. Its parent may belong to another user or be
+   * read-only, so a failure is ignored.
+   */
+  public static void syncNameIfPossible(Path directory) {
+    Path parent = directory.toAbsolutePath().getParent();
+    try {
+      if (parent != null) {
+        syncDirectory(parent);
+      }
+    } catch (IOException e) {
+      // A parent that this program has written to can normally be synced.
+    }
+  }
+
   /** Creates {@code directory} and any missing parents, and makes their names durable. */
   public static void createDirectories(Path directory) throws IOException {
     createDirectories(directory.toAbsolutePath(), DurableFiles::syncDirectory);

@@ -7,6 +7,8 @@ import io.replistore.core.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,21 @@ class BackupFileTest {
         });
 
     assertThat(directory.resolve("backup")).hasSize(1);
+  }
+
+  @Test
+  void write_firstDirectorySyncFails_stillSyncsTheName() throws IOException {
+    List<Path> synced = new ArrayList<>();
+
+    write(
+        flaky -> {
+          if (Files.notExists(flaky.resolve("backup"))) {
+            throw new IOException("Input/output error");
+          }
+          synced.add(flaky);
+        });
+
+    assertThat(synced).containsExactly(directory);
   }
 
   @Test

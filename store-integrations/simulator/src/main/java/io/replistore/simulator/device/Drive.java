@@ -62,6 +62,7 @@ public final class Drive implements TaskGroup.Disk {
 
   private final Random random;
   private final PageCache cache;
+  private final DurableState durable = new DurableState();
   private final List<AutoCloseable> resources = new ArrayList<>();
   private final List<Database> databases = new ArrayList<>();
   private long syncNanosMax = SYNC_NANOS_MAX;
@@ -71,6 +72,7 @@ public final class Drive implements TaskGroup.Disk {
   private @Nullable Task hanging;
   private int failedWrites;
   private boolean isDamaged;
+  private List<String> losses = List.of();
   private Runnable syncListener = () -> {};
 
   Drive(Random random, PageCache cache) {
@@ -85,6 +87,16 @@ public final class Drive implements TaskGroup.Disk {
   public void markDamaged() {
     isDamaged = true;
     PageCache.quietly(() -> cache.flush(this));
+  }
+
+  /** Its member relies on {@code path} from now on, so no power failure may change that. */
+  void expectDurable(Path path) {
+    PageCache.quietly(() -> durable.add(path));
+  }
+
+  /** What the last power failure has changed in spite of {@link #expectDurable}. */
+  List<String> losses() {
+    return losses;
   }
 
   boolean isDamaged() {
@@ -279,7 +291,10 @@ public final class Drive implements TaskGroup.Disk {
   public boolean losePower() {
     CodeHooks.beginQuiet();
     try {
-      return cache.losePower(this, random);
+      durable.beforePowerFailure();
+      boolean hasLost = cache.losePower(this, random);
+      losses = durable.findLosses();
+      return hasLost;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

@@ -7,13 +7,16 @@ import io.replistore.api.error.CorruptionException;
 import io.replistore.api.error.StoreException;
 import io.replistore.raft.internal.jraft.GuardedNode;
 import io.replistore.raft.shaded.alipay.sofa.jraft.entity.LogEntry;
+import io.replistore.raft.shaded.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.replistore.raft.shaded.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.SystemHooks;
 import io.replistore.simulator.runtime.Task;
+import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,9 @@ public final class InvariantHooks {
   private static final String JRAFT = "io.replistore.raft.shaded.alipay.sofa.jraft.";
   private static final String NODE = JRAFT + "core.NodeImpl";
   private static final String LOG = JRAFT + "storage.impl.RocksDBLogStorage";
+  private static final String DIRECTORY = "io.replistore.raft.internal.disk.DataDirectory";
+  private static final String VOTE = "meta/vote";
+  private static final String IDENTITY = "IDENTITY";
 
   /** What is known about the member of one process. */
   private static final class Member {
@@ -33,7 +39,10 @@ public final class InvariantHooks {
     private @Nullable GuardedNode node;
     private long firstUnsyncedIndex = Long.MAX_VALUE;
     private int unsyncedEntries;
-    private boolean hasFailed;
+    private @Nullable Object failedRepairer;
+
+    /** The path of each data directory that the process has opened. */
+    private final IdentityHashMap<Object, Path> directories = new IdentityHashMap<>();
   }
 
   private InvariantHooks() {}
@@ -42,7 +51,8 @@ public final class InvariantHooks {
   public static void starting(Object node, Object options) {
     Member member = member();
     if (member != null) {
-      member.node = (GuardedNode) node;
+      member.node = node instanceof GuardedNode guarded ? guarded : null;
+      member.appends.clear();
       member.firstUnsyncedIndex = Long.MAX_VALUE;
     }
   }
@@ -59,6 +69,56 @@ public final class InvariantHooks {
       }
     }
     return isStarted;
+  }
+
+  /** With an older vote a member could vote twice, and without its snapshot its log has a gap. */
+  @Hook(value = AFTER, type = DIRECTORY, methods = "<init>", anyArguments = true)
+  public static void directoryLocked(Object directory, Path root) {
+    Member member = member();
+    if (member != null) {
+      member.directories.put(directory, root);
+      if (!drive().losses().isEmpty()) {
+        fail(
+            "restarts without what it had treated as durable: "
+                + String.join("; ", drive().losses()));
+      }
+    }
+  }
+
+  /** The member acts on the files that it finds, even if a killed process has not synced them. */
+  @Hook(value = AFTER, type = DIRECTORY, methods = "createParts")
+  public static void directoryOpened(Object directory) {
+    expectDurable(directory, IDENTITY);
+    expectDurable(directory, VOTE);
+  }
+
+  @Hook(value = AFTER, type = DIRECTORY, methods = "write", anyArguments = true)
+  public static void identityWritten(Object directory) {
+    expectDurable(directory, IDENTITY);
+  }
+
+  /** Directly follows each write of the vote file, and precedes the message with that vote. */
+  @Hook(value = BEFORE, type = DIRECTORY, methods = "note")
+  public static void voteWritten(Object directory, long term) {
+    expectDurable(directory, VOTE);
+  }
+
+  private static void expectDurable(Object directory, String file) {
+    Member member = member();
+    Path root = member == null ? null : member.directories.get(directory);
+    if (root != null) {
+      drive().expectDurable(root.resolve(file));
+    }
+  }
+
+  /** The log is about to lose the entries that the newest snapshot covers. */
+  @Hook(value = BEFORE, type = JRAFT + "storage.impl.LogManagerImpl")
+  public static void setSnapshot(Object log, SnapshotMeta snapshot) {
+    Member member = member();
+    if (member != null && member.node != null) {
+      String directory = member.node.getOptions().getSnapshotUri();
+      drive().expectDurable(Path.of(directory, "snapshot_" + snapshot.getLastIncludedIndex()));
+    }
   }
 
   @Hook(value = BEFORE, type = LOG)
@@ -119,7 +179,7 @@ public final class InvariantHooks {
       methods = "<init>",
       anyArguments = true)
   public static void damageReported(Object report) {
-    if (member() != null && !isDamaged()) {
+    if (member() != null && !drive().isDamaged()) {
       fail("reports damage, but no fault has destroyed data: " + report);
     }
   }
@@ -128,27 +188,25 @@ public final class InvariantHooks {
   @Hook(value = BEFORE, type = "io.replistore.raft.internal.repair.Repairer")
   public static void onFailure(Object repairer, StoreException cause) {
     Member member = member();
-    if (member == null || member.hasFailed) {
+    if (member == null || member.failedRepairer == repairer) {
       return;
     }
-    member.hasFailed = true;
+    member.failedRepairer = repairer;
     if (cause instanceof CorruptionException) {
       damageReported(cause);
-    } else if (!isDamaged()
-        && SystemHooks.disk() instanceof Drive drive
-        && drive.failedWrites() == 0) {
+    } else if (!drive().isDamaged() && drive().failedWrites() == 0) {
       fail("stops, but no write has failed: " + cause);
     }
   }
 
-  private static boolean isDamaged() {
-    return SystemHooks.disk() instanceof Drive drive && drive.isDamaged();
+  private static Drive drive() {
+    return (Drive) Objects.requireNonNull(SystemHooks.disk());
   }
 
-  /** Null unless invariants are checked. */
+  /** Null unless invariants are checked and the caller belongs to a process. */
   private static @Nullable Member member() {
     Task me = Task.active();
-    return me == null || !World.current().checksInvariants()
+    return me == null || me.group().disk() == null || !World.current().checksInvariants()
         ? null
         : me.group().local(Member.class, Member.class, Member::new);
   }

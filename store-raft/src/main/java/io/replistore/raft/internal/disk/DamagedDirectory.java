@@ -203,7 +203,7 @@ public final class DamagedDirectory {
       DurableFiles.replace(aside.resolve(KEEP), new byte[0]);
     }
     if (Files.exists(identity)) {
-      Files.copy(identity, aside.resolve("IDENTITY"));
+      DurableFiles.replace(aside.resolve("IDENTITY"), Files.readAllBytes(identity));
     }
     DurableFiles.replace(identity, MOVING);
   }

@@ -142,6 +142,7 @@ final class DataDirectory implements AutoCloseable {
       NativePaths.check(root.toAbsolutePath());
       DataDirectory directory = new DataDirectory(root, DirectoryLock.take(root));
       try {
+        directory.syncLeftovers();
         DirectoryReplacement.complete(root);
         identification.accept(directory);
         directory.createParts();
@@ -152,6 +153,21 @@ final class DataDirectory implements AutoCloseable {
       }
     } catch (IOException e) {
       throw unusable(root, e);
+    }
+  }
+
+  /**
+   * A process that was killed before a sync leaves names that are visible, but that a power failure
+   * would still remove. This member is about to rely on them.
+   */
+  private void syncLeftovers() throws IOException {
+    if (!Files.exists(root.resolve("IDENTITY"))) {
+      DurableFiles.syncNameIfPossible(root);
+    }
+    for (Path directory : List.of(root, metaDirectory(), snapshotDirectory())) {
+      if (Files.isDirectory(directory)) {
+        DurableFiles.syncDirectory(directory);
+      }
     }
   }
 

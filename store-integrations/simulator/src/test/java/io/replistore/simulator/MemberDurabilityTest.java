@@ -1,0 +1,104 @@
+package io.replistore.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.internal.disk.DamagedDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+
+/** What a member's data directory keeps across a power failure. */
+@Tag("heavy")
+class MemberDurabilityTest {
+  /** Covers the first start, the first vote and the first snapshot. */
+  private static final int SYNCS = 40;
+
+  /** A killed process leaves changes that its successor sees, but that are not durable yet. */
+  @Simulated(seeds = 1)
+  void acknowledgedWrite_afterAKillAtAnySync_survivesAPowerFailure(Simulation simulation) {
+    simulation.checkInvariants();
+    for (int sync = 1; sync <= SYNCS; sync++) {
+      SimulatedProcess process = simulation.process("p" + sync, self -> {});
+      killAt(process, sync);
+
+      process.restart();
+      var unused = process.call(() -> open(process).kv().put("key", "value"));
+      process.end("loses power", true);
+
+      process.restart();
+      assertThat(process.call(() -> open(process).kv().get("key").exists())).isTrue();
+      process.kill();
+    }
+  }
+
+  @Simulated(seeds = 5)
+  void keptData_afterAPowerFailure_hasItsIdentity(Simulation simulation) throws IOException {
+    SimulatedProcess process = simulation.process("p", self -> {});
+    var unused = process.call(() -> open(process).kv().put("key", "value"));
+    process.kill();
+    process.restart();
+    Path data = config(process).dataDirectory();
+    String identity = Files.readString(data.resolve("IDENTITY"));
+
+    Path kept =
+        process.call(
+            () -> {
+              new DamagedDirectory(config(process)).setAside(2, 0);
+              return data.resolve("kept/1-revision-2");
+            });
+    process.end("loses power", true);
+
+    assertThat(kept.resolve("IDENTITY")).hasContent(identity);
+  }
+
+  private static void killAt(SimulatedProcess process, int sync) {
+    AtomicInteger syncs = new AtomicInteger();
+    CompletableFuture<Boolean> isReached = new CompletableFuture<>();
+    process
+        .disk()
+        .drive()
+        .setSyncListener(
+            () -> {
+              if (syncs.incrementAndGet() == sync) {
+                isReached.complete(true);
+                new CompletableFuture<>().join();
+              }
+            });
+    var unused =
+        process.call(
+            () -> {
+              Thread writer = new Thread(() -> write(open(process)));
+              writer.start();
+              return writer;
+            });
+    isReached.join();
+    process.end("is killed", false);
+  }
+
+  private static void write(ReplicatedStore store) {
+    while (true) {
+      store.kv().put("other", "value");
+    }
+  }
+
+  private static ReplicatedStore open(SimulatedProcess process) {
+    return RaftStore.open(config(process));
+  }
+
+  private static RaftStoreConfig config(SimulatedProcess process) {
+    String address = "127.0.0.1:7000";
+    return RaftStoreConfig.builder()
+        .clusterName(process.name())
+        .self(process.name(), address)
+        .peers(process.name() + "=" + address)
+        .dataDirectory(process.disk().directory().resolve("data"))
+        .snapshotEntries(2)
+        .build();
+  }
+}
