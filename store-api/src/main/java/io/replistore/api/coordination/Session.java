@@ -19,7 +19,8 @@ import java.util.Optional;
  * <p><b>Limits.</b> A process may be paused directly after {@code isAlive} has returned true, and
  * resume when the session has already ended. Its writes to the store are then rejected if they have
  * a {@link Fenced#guard} as a condition. Writes to other systems are not, unless these systems
- * check a {@link FencingToken}.
+ * check a {@link FencingToken}. Guards and tokens also cover a monotonic clock that is slower than
+ * the leader's, with which {@code isAlive} turns false late, by that difference over one TTL.
  *
  * <p>Thread-safe. A session is not garbage collected while it is open: close it, or the store. To
  * simulate the loss of a session in a test, call {@code store.leases().revoke(session.lease())}.

@@ -81,6 +81,7 @@ public sealed class SimulatedProcess permits SimulatedMember {
 
   void start() {
     TaskGroup started = new TaskGroup(world.scheduler(), name, disk.drive());
+    started.setClock(world.newClock(name));
     started.skewClock(clockSkew.toNanos());
     threads = started;
     exitCause = null;

@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Notes down what happens, by one clock. For use by many threads. */
@@ -46,7 +47,8 @@ public final class Recorder {
   private static final Outcome KILLED =
       new Outcome.Unknown(Optional.empty(), "the client was killed during the request");
 
-  private final long began = System.nanoTime();
+  private final LongSupplier clock;
+  private final long began;
   private volatile Origin origin = Origin.EMPTY;
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong newestRevision = new AtomicLong(1);
@@ -61,6 +63,16 @@ public final class Recorder {
   private final Collection<Sighting> sightings = new ConcurrentLinkedQueue<>();
   private final Collection<Proclamation> proclamations = new ConcurrentLinkedQueue<>();
   private final Collection<String> surprises = new ConcurrentLinkedQueue<>();
+
+  public Recorder() {
+    this(System::nanoTime);
+  }
+
+  /** {@code clock} counts nanoseconds, and is the same for all clients. */
+  public Recorder(LongSupplier clock) {
+    this.clock = clock;
+    began = clock.getAsLong();
+  }
 
   /**
    * Begins with what a store has that was just restored, and was opened after this was made: it
@@ -104,7 +116,7 @@ public final class Recorder {
 
   /** Nanoseconds since the beginning. */
   public long now() {
-    return System.nanoTime() - began;
+    return clock.getAsLong() - began;
   }
 
   /** The newest revision that anybody was told of. */

@@ -39,6 +39,7 @@ final class HookTable {
           "device/LaunchHooks",
           "device/RecipeHooks",
           "device/RocksHooks",
+          "device/TickerHooks",
           "device/StoreHooks");
 
   /** One hook for the method {@code target} of the class {@code type}. */

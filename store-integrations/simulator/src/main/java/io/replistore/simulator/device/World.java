@@ -1,6 +1,7 @@
 package io.replistore.simulator.device;
 
 import io.replistore.simulator.runtime.FileHooks;
+import io.replistore.simulator.runtime.MonotonicClock;
 import io.replistore.simulator.runtime.Scheduler;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ public final class World {
   private final PageCache cache;
   private final Map<String, Drive> drives = new LinkedHashMap<>();
   private boolean checksInvariants;
+  private @Nullable ClockDrift drift;
 
   private World(long seed, Scheduler scheduler, Path directory) {
     this.seed = seed;
@@ -95,6 +97,25 @@ public final class World {
   /** The disk of the process with this name. */
   public Drive drive(String process) {
     return drives.computeIfAbsent(process, absent -> new Drive(newRandom(), cache));
+  }
+
+  /**
+   * Gives each process that starts from now on its own monotonic clock. The test must then compare
+   * times only by {@code Simulation.elapsed} and not by {@code nanoTime}. It can send requests to a
+   * store directly, but other calls belong in {@code call}.
+   */
+  public void driftClocks() {
+    drift = new ClockDrift(newRandom());
+  }
+
+  /** If so, a holder with a slow clock can consider its session alive after it has expired. */
+  public boolean hasClockDrift() {
+    return drift != null;
+  }
+
+  /** The clock for a process that starts on {@code machine}. */
+  public MonotonicClock newClock(String machine) {
+    return drift == null ? MonotonicClock.EXACT : drift.newClock(machine);
   }
 
   /** Turns on the {@link InvariantHooks}. */

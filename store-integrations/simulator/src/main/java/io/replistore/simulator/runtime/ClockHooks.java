@@ -1,24 +1,46 @@
 package io.replistore.simulator.runtime;
 
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
+import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 import static io.replistore.simulator.runtime.Hook.Kind.INSTEAD;
 
 import java.time.Instant;
 
-/** The hooks for clocks. All processes share the monotonic clock; each has its own wall clock. */
+/** The hooks for clocks. Each process has a {@link MonotonicClock} and a wall clock. */
 public final class ClockHooks {
   /** Every run begins at 2030-01-01T00:00:00Z. */
   private static final long EPOCH_NANOS = 1_893_456_000_000_000_000L;
 
-  /** Far from 0, because some code uses that for "never". */
-  private static final long UPTIME_NANOS = 86_400_000_000_000L;
+  private static final String TIMERS = "java.util.concurrent.ScheduledThreadPoolExecutor";
 
   private ClockHooks() {}
 
   @Hook(value = INSTEAD, type = "java.lang.System")
   public static long nanoTime() {
     Task me = Task.current();
-    return me == null ? System.nanoTime() : UPTIME_NANOS + read(me);
+    if (me == null) {
+      return System.nanoTime();
+    }
+    return (me.quiet > 0 ? MonotonicClock.EXACT : me.clock()).read(read(me));
+  }
+
+  /** A task is due by the clock of the executor's process, whichever process schedules it. */
+  @Hook(value = BEFORE, type = TIMERS)
+  public static void triggerTime(Object executor, long delay) {
+    Task me = Task.active();
+    TaskGroup owner = me == null ? null : me.scheduler.pools.get(executor);
+    if (me != null && owner != null) {
+      me.borrowClock(owner.clock());
+    }
+  }
+
+  @Hook(value = AFTER, type = TIMERS, methods = "triggerTime")
+  public static long returnClock(long reading) {
+    Task me = Task.active();
+    if (me != null) {
+      me.borrowClock(null);
+    }
+    return reading;
   }
 
   @Hook(value = INSTEAD, type = "java.lang.System")

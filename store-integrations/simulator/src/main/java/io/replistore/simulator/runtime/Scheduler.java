@@ -254,7 +254,8 @@ public final class Scheduler {
     if (state == State.RUNNABLE) {
       ready.add(me);
     } else if (nanos < WAIT_NANOS_MAX) {
-      me.deadline = now + nanos;
+      boolean isTimeout = state != State.DELAYED && state != State.STALLED;
+      me.deadline = now + (isTimeout ? me.clock().toSimulated(nanos) : nanos);
       timers.add(me);
     }
     Task next = next();

@@ -63,6 +63,8 @@ public final class Task implements Comparable<Task> {
 
   long plannedStallNanos;
 
+  private @Nullable MonotonicClock borrowedClock;
+
   Task(Scheduler scheduler, Thread thread, int id, TaskGroup group, long seed) {
     this.scheduler = scheduler;
     this.thread = thread;
@@ -92,6 +94,15 @@ public final class Task implements Comparable<Task> {
   /** Whether it holds a monitor or an exclusive lock. */
   public boolean holdsLock() {
     return locks > 0 || !monitors.isEmpty();
+  }
+
+  /** Makes it read {@code clock} instead of that of its process; null ends that. */
+  public void borrowClock(@Nullable MonotonicClock clock) {
+    borrowedClock = clock;
+  }
+
+  MonotonicClock clock() {
+    return borrowedClock != null ? borrowedClock : group.clock();
   }
 
   static @Nullable Task running() {

@@ -33,6 +33,7 @@ public final class TaskGroup {
   final String name;
   final @Nullable Disk disk;
   private final IdentityHashMap<Object, Object> locals = new IdentityHashMap<>();
+  private MonotonicClock clock = MonotonicClock.EXACT;
   long clockSkewNanos;
   long stallNanosMax;
   boolean isHalted;
@@ -110,6 +111,15 @@ public final class TaskGroup {
       me.isKilled = home.isDead || scheduler.isEnding();
       me.checkAlive();
     }
+  }
+
+  public MonotonicClock clock() {
+    return clock;
+  }
+
+  /** Only before its first thread starts. */
+  public void setClock(MonotonicClock clock) {
+    this.clock = clock;
   }
 
   /** Sets how far its wall clock is ahead. */

@@ -5,6 +5,7 @@ import io.replistore.api.coordination.Fenced;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnResult;
 import io.replistore.simulator.Simulation;
+import io.replistore.simulator.device.World;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,7 +50,8 @@ final class Holders {
     boolean observe() {
       long now = ++clock;
       boolean isHeld = held.isHeld();
-      if (isHeld) {
+      // isHeld() assumes that the holder's clock is not slower than the leader's.
+      if (isHeld && !World.current().hasClockDrift()) {
         record(instants, new Span(held.token().value(), weight, granted, now), "isHeld");
       }
       return isHeld;
