@@ -10,12 +10,10 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.test.context.TestContextManager;
 
 /** Spring caches the context of a test, but the context's threads end with each seed. */
 @Tag("heavy")
-@SpringBootTest(
-    classes = {BillingApplication.class, CachedContextTest.Mailer.class},
-    properties = {"replistore.mode=memory", "spring.main.web-application-type=none"})
 class CachedContextTest {
   static class Mailer implements LongConsumer {
     final List<Long> sent = new CopyOnWriteArrayList<>();
@@ -26,15 +24,23 @@ class CachedContextTest {
     }
   }
 
-  @Autowired private Mailer mailer;
+  @SpringBootTest(
+      classes = {BillingApplication.class, Mailer.class},
+      properties = {"replistore.mode=memory", "spring.main.web-application-type=none"})
+  static class Sample {
+    @Autowired Mailer mailer;
+  }
 
   @Simulated(seeds = 2)
-  void eachSeed_getsANewContextWhoseJobsRun() {
-    int before = mailer.sent.size();
+  void eachSeed_getsANewContextWhoseJobsRun() throws Exception {
+    // What SpringExtension does, which in Spring 7 needs JUnit 6.
+    Sample sample = new Sample();
+    new TestContextManager(Sample.class).prepareTestInstance(sample);
+    Mailer mailer = sample.mailer;
+    assertThat(mailer.sent).hasSizeLessThan(2);
 
-    await().until(() -> mailer.sent.size() >= before + 2);
+    await().until(() -> mailer.sent.size() >= 2);
 
-    assertThat(before).isLessThan(2);
     assertThat(mailer.sent).startsWith(1L, 2L);
   }
 }
