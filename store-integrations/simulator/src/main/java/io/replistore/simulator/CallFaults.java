@@ -19,12 +19,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Injects {@link Fault#LATE_RETURN} or {@link Fault#UNKNOWN_OUTCOME} until it is closed. A fault of
- * a few seconds would miss the calls that a process makes only once, at its start, so this lasts as
- * long as {@code injectFaults}, and prefers rare call sites.
+ * Injects {@link Fault#LATE_RETURN} or {@link Fault#UNKNOWN_OUTCOME} until it is stopped. A fault
+ * of a few seconds would miss the calls that a process makes only once, at its start, so this lasts
+ * as long as {@code injectFaults}, and prefers rare call sites.
  */
 final class CallFaults implements ApiBoundary.Interceptor {
-  private static final double FIRST_CHANCE = 0.6;
+  private static final double FIRST_CHANCE = 0.5;
+  private static final double LATE_STARTUP_CHANCE = 0.9;
   private static final double STEADY_CHANCE = 0.005;
   private static final Duration LATE_MIN = Duration.ofMillis(100);
 
@@ -33,7 +34,9 @@ final class CallFaults implements ApiBoundary.Interceptor {
   private final int number;
   private final Random random;
   private final Predicate<String> isTarget;
-  private final CountDownLatch open = new CountDownLatch(1);
+
+  /** Counted down while the fault is not active. */
+  private CountDownLatch open = new CountDownLatch(0);
 
   /** {@code isTarget} selects processes by name. */
   CallFaults(World world, Fault kind, int number, Random random, Predicate<String> isTarget) {
@@ -45,11 +48,12 @@ final class CallFaults implements ApiBoundary.Interceptor {
   }
 
   void start() {
+    open = new CountDownLatch(1);
     world.api().add(this);
   }
 
   /** Also lets the calls return that are still late. */
-  void close() {
+  void stop() {
     world.api().remove(this);
     open.countDown();
   }
@@ -98,8 +102,13 @@ final class CallFaults implements ApiBoundary.Interceptor {
   }
 
   private boolean hits(Call call) {
-    return (kind == Fault.LATE_RETURN ? call.kind() != ApiCall.CHECK : call.hasWritten())
-        && random.nextDouble() < STEADY_CHANCE + FIRST_CHANCE / call.visits()
+    boolean isLate = kind == Fault.LATE_RETURN;
+    double chance =
+        isLate && call.isStartup()
+            ? LATE_STARTUP_CHANCE
+            : STEADY_CHANCE + FIRST_CHANCE / call.visits();
+    return (isLate ? call.kind() != ApiCall.CHECK : call.hasWritten())
+        && random.nextDouble() < chance
         && isTarget.test(call.process());
   }
 
@@ -124,7 +133,9 @@ final class CallFaults implements ApiBoundary.Interceptor {
 
   /** An interrupt ends the wait, as it does in the store. */
   private void delay(Call call) {
-    long millis = Nemesis.between(random, LATE_MIN, world.holds().ttl().multipliedBy(2)).toMillis();
+    Duration ttl = world.holds().ttl();
+    Duration min = call.isStartup() ? ttl.dividedBy(5) : LATE_MIN;
+    long millis = Nemesis.between(random, min, ttl.multipliedBy(2)).toMillis();
     world.tally().add(Tally.LATE_RETURNS);
     world
         .timeline()

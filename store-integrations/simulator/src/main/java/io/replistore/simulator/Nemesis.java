@@ -63,13 +63,18 @@ final class Nemesis {
     List<Fault> shuffled = new ArrayList<>(allowed);
     shuffled.removeAll(AT_CALLS);
     Collections.shuffle(shuffled, random);
-    kinds = shuffled.subList(0, Math.min(shuffled.size(), 2 + random.nextInt(6)));
+    kinds = new ArrayList<>(shuffled.subList(0, Math.min(shuffled.size(), 2 + random.nextInt(6))));
     holderKinds =
         random.nextInt(4) > 0 ? AT_HOLDERS.stream().filter(allowed::contains).toList() : List.of();
     trap = new SyncTrap(simulation);
     crashesRecovery = allowed.contains(Fault.KILL) && random.nextInt(3) == 0;
     for (Fault kind : AT_CALLS) {
-      if (allowed.contains(kind) && (kinds.isEmpty() || random.nextBoolean())) {
+      if (allowed.contains(kind) && (shuffled.isEmpty() || random.nextInt(3) > 0)) {
+        if (kind == Fault.LATE_RETURN
+            && allowed.contains(Fault.KILL)
+            && !kinds.contains(Fault.KILL)) {
+          kinds.add(Fault.KILL); // Only a restart exposes the calls of the startup code.
+        }
         int number = log.nextNumber();
         Random own = new Random(seeds.nextLong());
         if (log.isSelected(number)) {
@@ -94,7 +99,7 @@ final class Nemesis {
         injectUntil(simulation.elapsed().plus(duration), injector);
       }
     } finally {
-      callFaults.forEach(CallFaults::close);
+      callFaults.forEach(CallFaults::stop);
     }
   }
 
@@ -269,6 +274,7 @@ final class Nemesis {
    * faults, and only after the others have committed something without the target.
    */
   private void destroyData(SimulatedMember target, Runnable destruction) {
+    callFaults.forEach(CallFaults::stop); // They could keep an application from starting in time.
     cluster.heal();
     cluster.awaitHealthy();
     simulation.sleep(between(SHORTEST, Duration.ofSeconds(3)));
@@ -280,6 +286,7 @@ final class Nemesis {
       destruction.run();
       cluster.awaitHealthy();
     }
+    callFaults.forEach(CallFaults::start);
   }
 
   private static boolean votes(SimulatedMember member) {

@@ -3,6 +3,7 @@ package io.replistore.simulator;
 import io.replistore.api.cluster.StoreStatus;
 import io.replistore.api.error.InvalidArgumentException;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.device.Tally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ public final class SimulatedCluster {
   private final ClusterOptions options;
   private final String name;
   private final List<SimulatedMember> members = new ArrayList<>();
+  private boolean hasHadLeader;
 
   private SimulatedCluster(Simulation simulation, ClusterOptions options) {
     this.simulation = simulation;
@@ -54,10 +56,18 @@ public final class SimulatedCluster {
             member,
             "127.0.0.1:" + (7001 + simulation.processCount()),
             config -> own.apply(options.config.apply(config.clusterName(name))),
-            options);
+            options,
+            this::onElected);
     simulation.add(added);
     members.add(added);
     return added;
+  }
+
+  private void onElected() {
+    if (hasHadLeader) {
+      simulation.world().tally().add(Tally.FAILOVERS);
+    }
+    hasHadLeader = true;
   }
 
   private List<String> contacts() {

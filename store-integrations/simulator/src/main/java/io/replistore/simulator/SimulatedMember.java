@@ -23,6 +23,7 @@ public final class SimulatedMember extends SimulatedProcess {
   private final String address;
   private final UnaryOperator<RaftStoreConfig.Builder> config;
   private final ClusterOptions options;
+  private final Runnable onElected;
   private @Nullable ReplicatedStore store;
 
   /** The launched application, once it has started. */
@@ -33,12 +34,14 @@ public final class SimulatedMember extends SimulatedProcess {
       String name,
       String address,
       UnaryOperator<RaftStoreConfig.Builder> config,
-      ClusterOptions options) {
+      ClusterOptions options,
+      Runnable onElected) {
     super(simulation, name, process -> ((SimulatedMember) process).run());
     this.simulation = simulation;
     this.address = address;
     this.config = config;
     this.options = options;
+    this.onElected = onElected;
   }
 
   @Override
@@ -68,6 +71,7 @@ public final class SimulatedMember extends SimulatedProcess {
                 (leader, term) -> {
                   if (leader.equals(Optional.of(MemberId.of(name())))) {
                     simulation.note(name() + " is the Raft leader in term " + term.value());
+                    onElected.run();
                   }
                 });
     store = opened;

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 
 @Simulated(seeds = 5)
@@ -120,6 +121,47 @@ class SimulatedProcessTest {
     process.resume();
     simulation.sleep(A_WHILE);
     assertThat(ticks).hasValue(21);
+  }
+
+  @Test
+  void pause_betweenTwoSteps_stopsTheThreadThere(Simulation simulation) {
+    SimulatedProcess process =
+        simulation.process(
+            "p",
+            self -> {
+              simulation.stallAfter(10, Duration.ofSeconds(20));
+              while (ticks.incrementAndGet() < 100) {}
+            });
+    simulation.sleep(A_WHILE);
+
+    process.pause();
+    simulation.sleep(A_WHILE);
+
+    assertThat(ticks).hasValue(10);
+  }
+
+  @Test
+  void kill_threadHoldsALockOfTheTest_letsItFinishFirst(Simulation simulation) {
+    ReentrantLock lock = new ReentrantLock();
+    SimulatedProcess process =
+        simulation.process(
+            "p",
+            self -> {
+              lock.lock();
+              try {
+                simulation.stallAfter(10, Duration.ofSeconds(20));
+                while (ticks.incrementAndGet() < 100) {}
+              } finally {
+                lock.unlock();
+              }
+              ticks.set(0);
+            });
+    simulation.sleep(A_WHILE);
+
+    process.kill();
+
+    assertThat(lock.isLocked()).isFalse();
+    assertThat(ticks).hasValue(100);
   }
 
   @Test

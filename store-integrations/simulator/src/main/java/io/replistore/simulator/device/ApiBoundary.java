@@ -9,15 +9,23 @@ import java.util.stream.Stream;
 
 /** The places where the application calls the store, and the faults that are active there. */
 public final class ApiBoundary {
+  private static final int STARTUP_VISITS_MAX = 3;
+
   /**
    * A call that the store has returned from.
    *
    * @param name such as {@code Txn.commit}
    * @param hasWritten whether the store could have thrown {@code IndeterminateException} instead
-   * @param visits the most calls that one start of a process has made at this call site. It stays
-   *     low for code that runs only at startup, however often processes restart
+   * @param visits the most calls that one start of any process has made at this call site
+   * @param isStartup whether the site is visited rarely, but again after a restart
    */
-  public record Call(String process, String name, ApiCall kind, boolean hasWritten, int visits) {}
+  public record Call(
+      String process,
+      String name,
+      ApiCall kind,
+      boolean hasWritten,
+      int visits,
+      boolean isStartup) {}
 
   /** Runs on the calling thread, between the store and the application. */
   public interface Interceptor {
@@ -30,11 +38,24 @@ public final class ApiBoundary {
     }
   }
 
+  /** The calls of one process at one site, since {@code start} began. */
   private static final class Visits {
-    final Map<String, Integer> bySite = new HashMap<>();
+    final TaskGroup start;
+    final boolean isRestart;
+    int count;
+
+    Visits(TaskGroup start, boolean isRestart) {
+      this.start = start;
+      this.isRestart = isRestart;
+    }
   }
 
-  private final Map<String, Integer> mostVisits = new HashMap<>();
+  private static final class Site {
+    final Map<String, Visits> byProcess = new HashMap<>();
+    int mostVisits;
+  }
+
+  private final Map<String, Site> sites = new HashMap<>();
   private List<Interceptor> interceptors = List.of();
 
   ApiBoundary() {}
@@ -51,8 +72,15 @@ public final class ApiBoundary {
     return interceptors;
   }
 
-  int visit(TaskGroup process, String site) {
-    int own = process.local(this, Visits.class, Visits::new).bySite.merge(site, 1, Integer::sum);
-    return mostVisits.merge(site, own, Math::max);
+  Call visit(TaskGroup process, String siteName, String name, ApiCall kind, boolean hasWritten) {
+    Site site = sites.computeIfAbsent(siteName, absent -> new Site());
+    Visits own = site.byProcess.get(process.name());
+    if (own == null || !own.start.equals(process)) {
+      own = new Visits(process, own != null);
+      site.byProcess.put(process.name(), own);
+    }
+    site.mostVisits = Math.max(site.mostVisits, ++own.count);
+    boolean isStartup = own.isRestart && site.mostVisits <= STARTUP_VISITS_MAX;
+    return new Call(process.name(), name, kind, hasWritten, site.mostVisits, isStartup);
   }
 }

@@ -70,8 +70,7 @@ public final class ApiHooks {
     ApiCall kind = Objects.requireNonNull(ApiCall.of(name), name);
     boolean hasWritten =
         kind == ApiCall.COMBINED_WRITE || (kind == ApiCall.WRITE && HAS_PROPOSED.get());
-    int visits = World.current().api().visit(me.group(), site);
-    return new Call(me.group().name(), name, kind, hasWritten, visits);
+    return World.current().api().visit(me.group(), site, name, kind, hasWritten);
   }
 
   private static void note(String process, String name, @Nullable Throwable failure) {

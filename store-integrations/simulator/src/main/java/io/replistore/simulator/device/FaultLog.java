@@ -6,13 +6,18 @@ import java.util.function.IntPredicate;
 
 /** Numbers the random faults of a run, so that another run of its seed can leave some out. */
 public final class FaultLog {
+  /** Begins the line of each fault in the timeline. */
+  public static final String MARK = "fault #";
+
   private final Tally tally;
+  private final Timeline timeline;
   private final SortedMap<Integer, String> injected = new TreeMap<>();
   private IntPredicate selection = number -> true;
   private int lastNumber;
   private int lastStream;
 
-  FaultLog(Tally tally) {
+  FaultLog(Tally tally, Timeline timeline) {
+    this.timeline = timeline;
     this.tally = tally;
   }
 
@@ -39,6 +44,7 @@ public final class FaultLog {
   public void add(int number, String kind) {
     if (injected.putIfAbsent(number, kind) == null) {
       tally.addFault(kind);
+      timeline.add(MARK + number + ": " + kind);
     }
   }
 

@@ -22,7 +22,7 @@ public final class World {
   private final Timeline timeline;
   private final Fabric fabric;
   private final Tally tally = new Tally();
-  private final FaultLog faults = new FaultLog(tally);
+  private final FaultLog faults;
   private final Holds holds = new Holds();
   private final ApiBoundary api = new ApiBoundary();
   private final PageCache cache;
@@ -37,6 +37,7 @@ public final class World {
     // The first values of Random barely differ between neighboring seeds.
     random = new Random(new SplittableRandom(seed).nextLong());
     timeline = new Timeline(scheduler::now);
+    faults = new FaultLog(tally, timeline);
     fabric = new Fabric(scheduler, newRandom());
     cache = new PageCache(scheduler, directory);
   }

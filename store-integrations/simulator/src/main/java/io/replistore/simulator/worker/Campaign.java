@@ -2,6 +2,7 @@ package io.replistore.simulator.worker;
 
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.time.Deadline;
+import io.replistore.simulator.device.Tally;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +21,6 @@ public final class Campaign {
   /** A campaign that was asked for continues after a failure, up to this many. */
   private static final int FAILURES_MAX = 20;
 
-  private static final int TIMELINE_LINES_MAX = 30;
   private static final Duration UNLIMITED = Duration.ofDays(10_000);
 
   /** Workers are reused, because loading and rewriting the classes takes seconds. */
@@ -39,9 +39,11 @@ public final class Campaign {
   private final long firstSeed;
   private final long seeds;
   private final Deadline deadline;
+  private final FaultSelection faults;
 
   // Guarded by this.
   private final List<Outcome> failures = new ArrayList<>();
+  private final Tally tally = new Tally();
   private long started;
   private long finished;
   private long skipped;
@@ -66,6 +68,7 @@ public final class Campaign {
     firstSeed = seed.orElse(time.isPresent() ? ThreadLocalRandom.current().nextLong(1L << 40) : 1);
     seeds = count.orElse(time.isPresent() ? Long.MAX_VALUE : isRepeat ? 1L : test.seeds);
     deadline = Deadline.inRealTime(time.orElse(UNLIMITED));
+    faults = FaultSelection.fromSettings(isRepeat);
   }
 
   /** Throws if a seed fails. */
@@ -82,16 +85,20 @@ public final class Campaign {
 
   private void work() {
     for (long seed = nextSeed(); seed >= 0; seed = nextSeed()) {
-      WorkerProcess idle = IDLE.poll();
-      WorkerProcess worker = idle == null ? new WorkerProcess() : idle;
-      Outcome outcome = worker.run(test.id, seed, test.minutesMax);
-      if (outcome.endsWorker()) {
-        worker.close();
-      } else {
-        IDLE.add(worker);
-      }
-      record(outcome);
+      record(runSeed(seed, faults));
     }
+  }
+
+  private Outcome runSeed(long seed, FaultSelection selection) {
+    WorkerProcess idle = IDLE.poll();
+    WorkerProcess worker = idle == null ? new WorkerProcess() : idle;
+    Outcome outcome = worker.run(test.id, seed, test.minutesMax, selection);
+    if (outcome.endsWorker()) {
+      worker.close();
+    } else {
+      IDLE.add(worker);
+    }
+    return outcome;
   }
 
   /** Negative at the end. */
@@ -107,12 +114,13 @@ public final class Campaign {
     finished++;
     simulatedNanos += outcome.simulatedNanos();
     cpuNanos += outcome.cpuNanos();
+    tally.addAll(outcome.tally());
     if (outcome.failure() instanceof TestAbortedException) {
       skipped++;
     } else if (outcome.failure() != null) {
       failures.add(outcome);
       if (isRequested) {
-        System.out.println(summary(outcome).lines().findFirst().orElseThrow());
+        System.out.println(FailureReport.summary(outcome).lines().findFirst().orElseThrow());
       }
     }
     if (isRepeat) {
@@ -125,45 +133,50 @@ public final class Campaign {
   private synchronized void report() {
     System.out.printf(
         Locale.ROOT,
-        "%s.%s: %d of %d seeds passed, from seed %d; %.0f simulated s in %.1f CPU s%n",
+        "%s.%s: %d of %d seeds passed, from seed %d; %.0f simulated s in %.1f CPU s; %s%n",
         test.type.getSimpleName(),
         test.method,
         finished - skipped - failures.size(),
         finished,
         firstSeed,
         simulatedNanos / 1e9,
-        cpuNanos / 1e9);
+        cpuNanos / 1e9,
+        tally);
     failures.sort(Comparator.comparingLong(Outcome::seed));
     if (!failures.isEmpty()) {
-      throw new AssertionError(describe(failures.get(0)), failures.get(0).failure());
+      throw investigate(failures.get(0));
     }
     if (skipped == finished) {
       throw new TestAbortedException("an assumption has failed with every seed");
     }
   }
 
-  private static String summary(Outcome outcome) {
-    Throwable failure = outcome.failure();
-    return String.format(
-        Locale.ROOT,
-        "seed %d failed at %.3f s: %s",
-        outcome.seed(),
-        outcome.simulatedNanos() / 1e9,
-        failure instanceof AssertionError ? String.valueOf(failure.getMessage()).strip() : failure);
+  private AssertionError investigate(Outcome failed) {
+    FailureReport report = new FailureReport(test, failures, faults);
+    // More runs would stop at each breakpoint, or get stuck for a minute again.
+    boolean isDebugged = Settings.get("replistore.simulator.jvm").orElse("").contains("jdwp");
+    if (!isDebugged && !failed.endsWorker()) {
+      Outcome again = runAgain(failed.seed());
+      if (again.trace() != failed.trace() || again.failure() == null) {
+        report.addDivergence(again);
+      } else if (faults.equals(FaultSelection.ALL)) {
+        Shrinker.shrink(failed, selection -> runSeed(failed.seed(), selection))
+            .ifPresent(report::addShrunk);
+      }
+    }
+    return report.toError();
   }
 
-  private String describe(Outcome outcome) {
-    List<String> lines = new ArrayList<>(List.of(summary(outcome)));
-    if (failures.size() > 1) {
-      lines.add("All failed seeds: " + failures.stream().map(Outcome::seed).toList());
+  /**
+   * Shows whether a seed depends on what earlier seeds have left in its JVM: the first seed now
+   * runs after itself, and a later one in a new JVM, as the repeat command runs it.
+   */
+  private Outcome runAgain(long seed) {
+    if (seed == firstSeed) {
+      return runSeed(seed, faults);
     }
-    lines.add("Repeat it, with its output: " + RepeatCommand.of(test, outcome.seed()));
-    List<String> timeline = outcome.timeline();
-    int omitted = Math.max(0, timeline.size() - TIMELINE_LINES_MAX);
-    if (!timeline.isEmpty()) {
-      lines.add("Timeline" + (omitted == 0 ? ":" : ", without the first " + omitted + " events:"));
-      lines.addAll(timeline.subList(omitted, timeline.size()));
+    try (WorkerProcess worker = new WorkerProcess()) {
+      return worker.run(test.id, seed, test.minutesMax, faults);
     }
-    return String.join("\n", lines);
   }
 }

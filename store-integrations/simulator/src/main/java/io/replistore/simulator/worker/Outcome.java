@@ -1,5 +1,6 @@
 package io.replistore.simulator.worker;
 
+import io.replistore.simulator.device.Tally;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.Base64;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param trace a hash of all thread switches, which is the same whenever the seed is repeated
  * @param cpuNanos the CPU time of the worker JVM
+ * @param faults the kinds of the random faults that were injected, by number
  * @param output the end of what the run has printed
  * @param endsWorker whether the worker cannot run another seed
  */
@@ -26,6 +29,8 @@ public record Outcome(
     long cpuNanos,
     @Nullable Throwable failure,
     List<String> timeline,
+    SortedMap<Integer, String> faults,
+    Tally tally,
     String output,
     boolean endsWorker)
     implements Serializable {

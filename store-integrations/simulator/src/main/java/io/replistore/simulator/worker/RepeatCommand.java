@@ -8,14 +8,17 @@ import java.nio.file.Path;
 final class RepeatCommand {
   private RepeatCommand() {}
 
-  static String of(Campaign.Test test, long seed) {
+  static String of(Campaign.Test test, long seed, FaultSelection faults) {
     String type = test.type().getName();
+    boolean hasAll = faults.equals(FaultSelection.ALL);
     if (System.getProperty("org.gradle.test.worker") != null) {
-      return "REPLISTORE_SEED=%s ./gradlew cleanTest test -i --tests '%s.%s'"
-          .formatted(seed, type, test.method());
+      return (hasAll ? "" : "REPLISTORE_FAULTS=" + faults.text() + " ")
+          + "REPLISTORE_SEED=%s ./gradlew cleanTest test -i --tests '%s.%s'"
+              .formatted(seed, type, test.method());
     }
     return "%s test -Dtest='%s#%s' -Dsurefire.failIfNoSpecifiedTests=false -Dreplistore.seed=%s"
-        .formatted(maven(), type.substring(type.lastIndexOf('.') + 1), test.method(), seed);
+            .formatted(maven(), type.substring(type.lastIndexOf('.') + 1), test.method(), seed)
+        + (hasAll ? "" : " -D" + FaultSelection.PROPERTY + "=" + faults.text());
   }
 
   /** Maven runs tests in the directory of their module. */

@@ -67,9 +67,13 @@ public final class Worker {
     NativeLibrary.load(); // This may start a process.
     BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-      String[] request = line.split(" ", 3);
+      String[] request = line.split(" ", 4);
       Outcome outcome =
-          worker.run(Long.parseLong(request[0]), Integer.parseInt(request[1]), request[2]);
+          worker.run(
+              Long.parseLong(request[0]),
+              Integer.parseInt(request[1]),
+              new FaultSelection(request[2]),
+              request[3]);
       responses.println("\n" + OUTCOME + outcome.encode());
       responses.flush();
     }
@@ -83,13 +87,14 @@ public final class Worker {
     }
   }
 
-  private Outcome run(long seed, int minutesMax, String test)
+  private Outcome run(long seed, int minutesMax, FaultSelection faults, String test)
       throws IOException, InterruptedException {
     long cpuBefore = cpuNanos();
     SpringState.reset();
     Path files = Files.createDirectories(directory.resolve("run"));
     Scheduler scheduler = new Scheduler(seed, TimeUnit.MINUTES.toNanos(minutesMax));
     World world = World.begin(seed, scheduler, files);
+    world.faults().select(faults.predicate());
     output.begin(scheduler);
     scheduler.lostFailures().setTimeline(world.timeline()::lines);
     List<Throwable> failures = new ArrayList<>();
@@ -125,6 +130,8 @@ public final class Worker {
         cpuNanos() - cpuBefore,
         failure,
         timeline,
+        world.faults().injected(),
+        world.tally(),
         output.text(),
         stuck != null || isLeaking());
   }

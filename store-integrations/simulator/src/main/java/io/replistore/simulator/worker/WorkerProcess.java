@@ -3,6 +3,7 @@ package io.replistore.simulator.worker;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.replistore.core.storage.DurableFiles;
+import io.replistore.simulator.device.Tally;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** A worker JVM, which runs one seed at a time. It exits when this JVM does. */
@@ -52,9 +54,13 @@ public final class WorkerProcess implements AutoCloseable {
 
   /** Runs the test with the JUnit unique ID {@code test}. */
   public Outcome run(String test, long seed, int minutesMax) {
+    return run(test, seed, minutesMax, FaultSelection.ALL);
+  }
+
+  Outcome run(String test, long seed, int minutesMax, FaultSelection faults) {
     StringBuilder printed = new StringBuilder();
     try {
-      requests.write(seed + " " + minutesMax + " " + test + "\n");
+      requests.write(seed + " " + minutesMax + " " + faults.text() + " " + test + "\n");
       requests.flush();
       for (String line = responses.readLine(); line != null; line = responses.readLine()) {
         if (line.startsWith(Worker.OUTCOME)) {
@@ -69,7 +75,7 @@ public final class WorkerProcess implements AutoCloseable {
       printed.append(e);
     }
     AssertionError crash = new AssertionError("the worker JVM has exited:\n" + printed);
-    return new Outcome(seed, 0, 0, 0, 0, crash, List.of(), "", true);
+    return new Outcome(seed, 0, 0, 0, 0, crash, List.of(), new TreeMap<>(), new Tally(), "", true);
   }
 
   /** A worker writes its coverage when its input ends, and then exits. */

@@ -1,11 +1,16 @@
 package io.replistore.simulator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.HeldLock;
+import io.replistore.api.coordination.SharedQueue;
 import io.replistore.api.error.StoreException;
+import io.replistore.simulator.Fault;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +38,7 @@ final class Examples {
   private static final List<byte[]> LEAKED = new ArrayList<>();
   private static final Random STATIC_RANDOM = new Random();
   private static final AtomicInteger STATIC_COUNTER = new AtomicInteger();
+  private static int earlierSeeds;
 
   static String id(String method) {
     return "[engine:junit-jupiter]/[class:%s]/[method:%s(%s)]"
@@ -89,6 +95,38 @@ final class Examples {
     other.join();
     simulation.note("both have ended");
     assertThat(counter).hasValue(2);
+  }
+
+  /** Only static atomic counters are reset between seeds. */
+  @Simulated
+  void dependsOnEarlierSeeds(Simulation simulation) {
+    simulation.sleep(Duration.ofSeconds(++earlierSeeds));
+    assertThat(simulation.seed()).isEqualTo(1);
+  }
+
+  @Simulated
+  void failsOnceKilled(Simulation simulation) {
+    AtomicInteger starts = new AtomicInteger();
+    SimulatedCluster cluster =
+        simulation.cluster(
+            o -> o.size(1).application(store -> assertThat(starts.incrementAndGet()).isOne()));
+    cluster.injectFaults(Duration.ofSeconds(30), Fault.CLOCK_SKEW);
+    cluster.injectFaults(Duration.ofSeconds(30), Fault.KILL_ALL);
+  }
+
+  /** Each event happens without a random fault. */
+  @Simulated
+  void applicationEvents(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.config(config -> config.sessionTtl(Duration.ofSeconds(3))));
+    SimulatedMember leader = cluster.leader();
+    ReplicatedStore store = leader.store();
+    SharedQueue queue = store.coordination().queue("jobs");
+    queue.add("job");
+    var unused = leader.call(() -> queue.consumer().take(Duration.ofSeconds(5)));
+    simulation.network().isolate(leader);
+    leader.call(() -> catchThrowable(() -> store.kv().put("k", "v")));
+    simulation.sleep(Duration.ofSeconds(4));
   }
 
   @Simulated

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.replistore.api.error.InvalidConfigException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +20,7 @@ class FailureReportTest {
   @AfterEach
   void clear() {
     System.clearProperty("replistore.seed");
+    System.clearProperty("replistore.faults");
     System.clearProperty("replistore.simulator.stuck");
   }
 
@@ -37,6 +42,74 @@ class FailureReportTest {
         .containsPattern("Timeline:\n +0.\\d+ s  both have ended");
     System.setProperty("replistore.seed", seed);
     assertThat(failureOf("lostUpdate")).hasMessage(report);
+  }
+
+  @Test
+  @Tag("heavy")
+  void run_seedDependsOnEarlierOnes_warns() {
+    assertThat(failureOf("dependsOnEarlierSeeds"))
+        .hasMessageContaining("Warning: this seed is not repeatable");
+  }
+
+  @Test
+  @Tag("heavy")
+  void run_oneFaultIsNeeded_dropsTheOthersAndNamesTheCommand() {
+    System.setProperty("replistore.seed", "2");
+    String report = failureOf("failsOnceKilled").getMessage();
+    Matcher shrunk =
+        Pattern.compile("With 1 of its \\d+ faults \\(KILL_ALL #(\\d+)\\), it (failed at \\S+ s)")
+            .matcher(report);
+
+    assertThat(shrunk.find()).as(report).isTrue();
+    assertThat(report)
+        .contains("-Dreplistore.seed=2 -Dreplistore.faults=" + shrunk.group(1) + "\n")
+        .doesNotContain("the clock of", "Warning");
+
+    System.setProperty("replistore.faults", shrunk.group(1));
+    assertThat(failureOf("failsOnceKilled"))
+        .hasMessageStartingWith("seed 2 " + shrunk.group(2))
+        .hasMessageEndingWith(report.substring(report.indexOf("Timeline of that run") + 20));
+  }
+
+  @Test
+  void excerpt_faultLongBeforeTheEnd_showsBoth() {
+    List<String> timeline =
+        IntStream.range(0, 100).mapToObj(i -> i == 10 ? "fault #1: PAUSE" : "event " + i).toList();
+
+    assertThat(FailureReport.excerpt(timeline))
+        .map(String::strip)
+        .startsWith("... 8 more events", "event 8", "event 9", "fault #1: PAUSE")
+        .containsSequence("event 15", "... 64 more events", "event 80")
+        .endsWith("event 99");
+  }
+
+  @Test
+  void new_faultsWithoutASeed_isRejected() {
+    System.setProperty("replistore.faults", "3");
+
+    assertThatThrownBy(() -> failureOf("deadlock"))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContainingAll("replistore.faults", "needs replistore.seed");
+  }
+
+  @Test
+  @Tag("heavy")
+  void run_holderIsPartitioned_showsAndCountsWhatTheApplicationSaw() {
+    try (WorkerProcess worker = new WorkerProcess()) {
+      Outcome outcome = worker.run(Examples.id("applicationEvents"), 1, 2);
+
+      assertThat(outcome.failure()).isNull();
+      assertThat(String.join("\n", outcome.timeline()))
+          .contains(
+              "claims the queue item of revision",
+              "learns that its session is lost: UNCONFIRMED",
+              "learns that it has lost the queue item",
+              "gets IndeterminateException from KeyValueStore.put");
+      assertThat(outcome.tally().toString())
+          .matches(
+              "0 random faults, [1-9] failovers, 1 lost sessions, 1 unknown outcomes,"
+                  + " 0 late returns, 0 acquisitions, 1 queue claims");
+    }
   }
 
   @ParameterizedTest
