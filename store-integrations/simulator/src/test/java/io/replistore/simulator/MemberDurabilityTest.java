@@ -9,6 +9,7 @@ import io.replistore.raft.internal.disk.DamagedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +56,26 @@ class MemberDurabilityTest {
     process.end("loses power", true);
 
     assertThat(kept.resolve("IDENTITY")).hasContent(identity);
+  }
+
+  @Simulated(seeds = 2)
+  void receivedSnapshot_survivesAPowerFailure(Simulation simulation) {
+    simulation.checkInvariants();
+    SimulatedCluster cluster = simulation.cluster(o -> o.config(c -> c.snapshotEntries(10)));
+    SimulatedMember leader = cluster.leader();
+    SimulatedMember follower = cluster.members().stream().filter(m -> m != leader).findAny().get();
+    follower.kill();
+    for (int i = 0; i < 40; i++) {
+      leader.store().kv().put("key", "" + i);
+      simulation.sleep(Duration.ofMillis(200));
+    }
+    follower.restart();
+    assertThat(follower.store().kv().get("key").utf8()).isEqualTo("39");
+
+    follower.end("loses power", true);
+    follower.restart();
+
+    assertThat(follower.store().kv().get("key").utf8()).isEqualTo("39");
   }
 
   private static void killAt(SimulatedProcess process, int sync) {

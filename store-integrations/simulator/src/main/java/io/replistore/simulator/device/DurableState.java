@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  * replaces them on purpose needs no exception.
  */
 final class DurableState {
-  private static final String MISSING = "nothing";
+  private static final int REPORTED_FILES_MAX = 3;
 
-  private final Map<Path, String> contents = new TreeMap<>();
+  private final Map<Path, List<String>> contents = new TreeMap<>();
 
   /** From now on, the member acts on the present content of a small file or of a directory. */
   void add(Path path) throws IOException {
@@ -29,8 +29,8 @@ final class DurableState {
   /** Forgets what has been changed or removed since it was added. */
   void beforePowerFailure() throws IOException {
     for (Path path : List.copyOf(contents.keySet())) {
-      String now = describe(path);
-      if (now.equals(MISSING) || !now.equals(contents.get(path))) {
+      List<String> now = describe(path);
+      if (now.isEmpty() || !now.equals(contents.get(path))) {
         contents.remove(path);
       }
     }
@@ -39,29 +39,40 @@ final class DurableState {
   /** Describes each file that the power failure has changed. */
   List<String> findLosses() throws IOException {
     List<String> losses = new ArrayList<>();
-    for (Map.Entry<Path, String> before : contents.entrySet()) {
-      String now = describe(before.getKey());
+    for (Map.Entry<Path, List<String>> before : contents.entrySet()) {
+      List<String> now = describe(before.getKey());
       if (!now.equals(before.getValue())) {
-        losses.add(before.getKey().getFileName() + " had " + before.getValue() + " and has " + now);
+        losses.add(
+            before.getKey().getFileName()
+                + " had "
+                + difference(before.getValue(), now)
+                + " and has "
+                + difference(now, before.getValue()));
       }
     }
     return losses;
   }
 
-  private static String describe(Path path) throws IOException {
+  private static String difference(List<String> parts, List<String> others) {
+    List<String> own =
+        parts.stream().filter(part -> !others.contains(part)).limit(REPORTED_FILES_MAX).toList();
+    return own.isEmpty() ? "nothing in its place" : String.join(", ", own);
+  }
+
+  /** The text of a file, or the files of a directory; empty if it is missing. */
+  private static List<String> describe(Path path) throws IOException {
     if (Files.isRegularFile(path)) {
-      return '"' + Files.readString(path, ISO_8859_1).strip().replace('\n', ' ') + '"';
+      return List.of('"' + Files.readString(path, ISO_8859_1).strip().replace('\n', ' ') + '"');
     }
     if (!Files.isDirectory(path)) {
-      return MISSING;
+      return List.of();
     }
     try (Stream<Path> files = Files.walk(path)) {
       return files
           .filter(Files::isRegularFile)
           .sorted()
           .map(file -> path.relativize(file) + " (" + file.toFile().length() + " bytes)")
-          .toList()
-          .toString();
+          .toList();
     }
   }
 }

@@ -55,12 +55,19 @@ final class ReceivedSnapshot extends RetryingSnapshotStorage.Writer {
   }
 
   private void check(String name) throws IOException {
-    if (!checked.contains(name) && !isAsItWas(name)) {
+    if (checked.contains(name)) {
+      return;
+    }
+    if (!isAsItWas(name)) {
       throw new IOException(
           "checksum mismatch in received snapshot file "
               + name
               + "; if the leader's copy is corrupt, it transfers leadership and the new leader sends its own");
     }
+    // jraft ignores a failed sync of the file, and never syncs the subdirectory with its name.
+    Path file = Path.of(getPath(), name);
+    DurableFiles.syncFile(file);
+    DurableFiles.syncDirectory(file.resolveSibling("."));
     checked.add(name);
   }
 
