@@ -48,6 +48,11 @@ class SeedOutcomeTest {
   }
 
   @Test
+  void assertionInAScheduledMethod_failsTheSeed() {
+    assertThat(run("assertionInJob", 1).failure()).hasStackTraceContaining("billed twice");
+  }
+
+  @Test
   void invalidProperty_failsTheSeedWithoutRestarts() {
     Outcome outcome = run("invalidProperty", 1);
 
