@@ -1,6 +1,8 @@
 package io.replistore.simulator.worker;
 
 import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.Map;
 
 /**
  * Keeps what Spring does once per JVM from making a seed depend on earlier ones. It uses only
@@ -26,13 +28,25 @@ final class SpringState {
           Class.forName(CACHE_PACKAGE + "DefaultCacheAwareContextLoaderDelegate")
               .getDeclaredField("defaultContextCache");
       cache.setAccessible(true);
-      cache.getType().getMethod("reset").invoke(cache.get(null));
+      clear(cache.get(null));
     } catch (ClassNotFoundException | NoClassDefFoundError e) {
       // The tests cannot load a context.
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
           "cannot be simulated: failed to clear the context cache of this version of spring-test",
           e);
+    }
+  }
+
+  /** The cache's own method closes the contexts in Spring 7, which waits for their dead threads. */
+  private static void clear(Object cache) throws IllegalAccessException {
+    for (Field field : cache.getClass().getDeclaredFields()) {
+      field.setAccessible(true);
+      if (field.get(cache) instanceof Map<?, ?> map) {
+        map.clear();
+      } else if (field.get(cache) instanceof Collection<?> collection) {
+        collection.clear();
+      }
     }
   }
 }
