@@ -36,6 +36,9 @@ final class WorkerCommand {
           "-Xmx1g",
           "-XX:-OmitStackTraceInFastThrow",
           "-Djava.util.concurrent.ForkJoinPool.common.parallelism=0",
+          // Mockito would otherwise wait for another JVM to attach its agent.
+          "-Djdk.attach.allowAttachSelf=true",
+          "-XX:+EnableDynamicAgentLoading",
           "--enable-native-access=ALL-UNNAMED",
           "-XX:+UseSerialGC");
 
