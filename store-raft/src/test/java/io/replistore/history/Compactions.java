@@ -5,8 +5,10 @@ import java.util.List;
 /** What may have been compacted, and when. */
 final class Compactions {
   private final List<Operation> operations;
+  private final boolean isUnrecorded;
 
-  Compactions(History history) {
+  Compactions(History history, Neighbors neighbors) {
+    isUnrecorded = neighbors.compacts();
     operations =
         history.operations().stream()
             .filter(each -> each.request() instanceof Request.Compact)
@@ -20,11 +22,13 @@ final class Compactions {
 
   /** Whether {@code revision} may be the compact revision before {@code time}. */
   boolean mayBe(long revision, long time) {
-    return operations.stream().anyMatch(each -> revisionOf(each) == revision && each.call() < time);
+    return isUnrecorded
+        || operations.stream().anyMatch(each -> revisionOf(each) == revision && each.call() < time);
   }
 
   /** Whether the compact revision may be {@code revision} or more before {@code time}. */
   boolean mayHaveReached(long revision, long time) {
-    return operations.stream().anyMatch(each -> revisionOf(each) >= revision && each.call() < time);
+    return isUnrecorded
+        || operations.stream().anyMatch(each -> revisionOf(each) >= revision && each.call() < time);
   }
 }

@@ -7,9 +7,11 @@ import java.util.Map;
 /** In the end all members hold the same, and it is what follows from the log: K7. */
 final class ConvergenceCheck {
   private final History history;
+  private final Neighbors neighbors;
   private final Report report;
 
-  ConvergenceCheck(History history, Report report) {
+  ConvergenceCheck(History history, Neighbors neighbors, Report report) {
+    this.neighbors = neighbors;
     this.history = history;
     this.report = report;
   }
@@ -36,7 +38,7 @@ final class ConvergenceCheck {
   }
 
   private void checkState(End end, String member, MemberEnd held, State last) {
-    if (!held.entries().equals(last.all())) {
+    if (!neighbors.without(held.entries()).equals(neighbors.without(last.all()))) {
       report.violation(
           Check.K7,
           end.revision(),

@@ -11,12 +11,19 @@ public final class HistoryChecker {
   private static final long SEARCH_STEPS_MAX = 2_000_000;
 
   private final Duration leaseSlack;
+  private final Neighbors neighbors;
 
   /**
    * @param leaseSlack how late a lease may end where nothing was done to the members
    */
   public HistoryChecker(Duration leaseSlack) {
+    this(leaseSlack, Neighbors.NONE);
+  }
+
+  /** For a store that has other clients too. */
+  public HistoryChecker(Duration leaseSlack, Neighbors neighbors) {
     this.leaseSlack = leaseSlack;
+    this.neighbors = neighbors;
   }
 
   /** What holds, and what does not. */
@@ -24,7 +31,7 @@ public final class HistoryChecker {
     Report report = new Report();
     ChangeLog log = ChangeLog.of(history, report);
     LeaseEnds leaseEnds = new LeaseEnds(history, report);
-    Ledger ledger = new Ledger(history, log, leaseEnds, report);
+    Ledger ledger = new Ledger(history, log, leaseEnds, neighbors, report);
     AnswerCheck responses = new AnswerCheck(history, ledger, report);
     PreviousEntries previous = new PreviousEntries();
     Owners owners = new Owners(LockCheck.directories(history.locks()));
@@ -44,17 +51,19 @@ public final class HistoryChecker {
     responses.checkNothingLeft();
     Timeline timeline = new Timeline(history, ledger);
     new RealTimeCheck(history, ledger, report).run(timeline);
-    new RefusalCheck(history, timeline, report).run(log.newest());
+    new RefusalCheck(history, timeline, neighbors, report).run(log.newest());
     new LeaseCheck(history, leaseEnds, timeline, leaseSlack, report).run(last);
     new LinearizabilityCheck(history, ledger, timeline, SEARCH_STEPS_MAX, report).run(REGISTER);
     locks.run(timeline);
     new SuccessionCheck(history, log, owners, timeline, leaseSlack, report).run();
     new ElectionCheck(history.locks(), owners, timeline, report).run();
-    Compactions compactions = new Compactions(history);
+    Compactions compactions = new Compactions(history, neighbors);
+    // Neighbors may still write after the end.
+    long end = neighbors.equals(Neighbors.NONE) ? log.newest() : history.ends().get(0).revision();
     for (WatchRecord watch : history.watches()) {
-      new WatchCheck(watch, log, compactions, previous, report).run(log.newest());
+      new WatchCheck(watch, log, compactions, previous, report).run(end);
     }
-    new ConvergenceCheck(history, report).run(last, log.newest());
+    new ConvergenceCheck(history, neighbors, report).run(last, log.newest());
     checkRun(history, report);
     return report;
   }

@@ -45,7 +45,10 @@ final class LeaseMutations {
     Report report = new Report();
     LeaseEnds ends = new LeaseEnds(h.history(), report);
     Replay.run(
-        log, List.of(new Ledger(h.history(), log, ends, report), new MetadataCheck(ends, report)));
+        log,
+        List.of(
+            new Ledger(h.history(), log, ends, Neighbors.NONE, report),
+            new MetadataCheck(ends, report)));
     return ends.all().entrySet().stream()
         .filter(each -> !revoked.contains(each.getKey()) && !ends.isAmbiguous(each.getKey()))
         .filter(each -> each.getValue().events().size() >= keys)

@@ -22,13 +22,15 @@ final class Ledger implements RevisionVisitor {
   private final History history;
   private final ChangeLog log;
   private final LeaseEnds leaseEnds;
+  private final Neighbors neighbors;
   private final Report report;
   private final Tags tags;
   private final List<Operation> unknownDeletes;
   private final Map<Long, Operation> owners = new HashMap<>();
   private final Map<Long, Long> found = new HashMap<>();
 
-  Ledger(History history, ChangeLog log, LeaseEnds leaseEnds, Report report) {
+  Ledger(History history, ChangeLog log, LeaseEnds leaseEnds, Neighbors neighbors, Report report) {
+    this.neighbors = neighbors;
     this.history = history;
     this.log = log;
     this.leaseEnds = leaseEnds;
@@ -75,7 +77,7 @@ final class Ledger implements RevisionVisitor {
 
   @Override
   public void beforeChange(Change change, State before) {
-    if (change.events().stream().allMatch(each -> isOfLocks(each.key()))) {
+    if (change.events().stream().map(Event::key).allMatch(neighbors.owns().or(Ledger::isOfLocks))) {
       return;
     }
     report.check(Check.K8);

@@ -9,12 +9,14 @@ import java.util.function.Predicate;
 /** Reads of the past and compactions are refused where they must be, and only there: K10, K11. */
 final class RefusalCheck {
   private final History history;
+  private final Neighbors neighbors;
   private final Report report;
   private final List<Operation> compactions;
   private final List<Operation> acknowledged;
   private final long[] newestAcknowledged;
 
-  RefusalCheck(History history, Timeline timeline, Report report) {
+  RefusalCheck(History history, Timeline timeline, Neighbors neighbors, Report report) {
+    this.neighbors = neighbors;
     this.history = history;
     this.report = report;
     this.compactions =
@@ -53,6 +55,10 @@ final class RefusalCheck {
     return compactions.stream().anyMatch(which);
   }
 
+  private boolean mayBeCompacted(Predicate<Operation> which) {
+    return neighbors.compacts() || isCompacted(which);
+  }
+
   private void checkRead(Operation operation, long revision, boolean local) {
     report.check(Check.K10);
     if (operation.isRejectedFor(Reason.FUTURE)) {
@@ -60,7 +66,8 @@ final class RefusalCheck {
         report.violation(Check.K10, revision, "exists, but was called future", operation);
       }
     } else if (operation.isRejectedFor(Reason.COMPACTED)) {
-      if (!isCompacted(each -> revisionOf(each) > revision && each.call() < operation.returned())) {
+      if (!mayBeCompacted(
+          each -> revisionOf(each) > revision && each.call() < operation.returned())) {
         report.violation(Check.K10, revision, "nobody compacted it", operation);
       }
     } else if (operation.isOk()
@@ -90,7 +97,7 @@ final class RefusalCheck {
         && revision <= newestAcknowledgedBefore(operation.call())) {
       report.violation(Check.K11, revision, "exists, but was called future", operation);
     } else if (operation.isRejectedFor(Reason.COMPACTED)
-        && !isCompacted(
+        && !mayBeCompacted(
             each ->
                 each.id() != operation.id()
                     && revisionOf(each) >= revision

@@ -11,7 +11,8 @@ final class Replay {
     State state = new State(log.origin().entries());
     for (long revision = log.origin().revision(); revision <= log.newest(); revision++) {
       Change change = log.at(revision);
-      if (change != null) {
+      // The origin already contains the change of its own revision.
+      if (change != null && revision > log.origin().revision()) {
         visitors.forEach(visitor -> visitor.beforeChange(change, state));
         change.events().forEach(state::apply);
       }

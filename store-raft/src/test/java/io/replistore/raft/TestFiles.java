@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Does to files what nobody should do to those of a member. */
-final class TestFiles {
+public final class TestFiles {
   private TestFiles() {}
 
   /** Deletes {@code root} with all below it, if it is there. */
@@ -19,7 +19,7 @@ final class TestFiles {
   }
 
   /** Copies {@code from} with all below it. */
-  static void copyAll(Path from, Path to) throws IOException {
+  public static void copyAll(Path from, Path to) throws IOException {
     for (Path path : below(from, Comparator.naturalOrder())) {
       Files.copy(path, to.resolve(from.relativize(path).toString()));
     }

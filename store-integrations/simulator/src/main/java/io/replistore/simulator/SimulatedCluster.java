@@ -29,7 +29,7 @@ public final class SimulatedCluster {
   private final List<SimulatedMember> members = new ArrayList<>();
   private boolean hasHadLeader;
 
-  private SimulatedCluster(Simulation simulation, ClusterOptions options) {
+  SimulatedCluster(Simulation simulation, ClusterOptions options) {
     this.simulation = simulation;
     this.options = options;
     this.name = "simulated-" + simulation.processCount();
@@ -49,7 +49,7 @@ public final class SimulatedCluster {
     return cluster;
   }
 
-  private SimulatedMember add(String member, UnaryOperator<RaftStoreConfig.Builder> own) {
+  SimulatedMember add(String member, UnaryOperator<RaftStoreConfig.Builder> own) {
     SimulatedMember added =
         new SimulatedMember(
             simulation,

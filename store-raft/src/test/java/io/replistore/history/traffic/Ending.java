@@ -8,6 +8,7 @@ import io.replistore.api.kv.Op;
 import io.replistore.api.kv.RangeResult;
 import io.replistore.history.History.End;
 import io.replistore.history.History.MemberEnd;
+import io.replistore.history.Neighbors;
 import io.replistore.history.Operation;
 import io.replistore.history.Request;
 import java.time.Duration;
@@ -41,7 +42,12 @@ public final class Ending {
 
   /** Waits, then notes down what the members hold. */
   public void conclude(String phase) {
-    awaitOrResume("no key on a lease", () -> !hasKeysOnLeases());
+    conclude(phase, Neighbors.NONE);
+  }
+
+  /** The same, while other clients may still hold leases. */
+  public void conclude(String phase, Neighbors neighbors) {
+    awaitOrResume("no key on a lease", () -> !hasKeysOnLeases(neighbors));
     long newest = newestRevision();
     Map<String, MemberEnd> ends = new TreeMap<>();
     for (String name : members.names()) {
@@ -87,8 +93,9 @@ public final class Ending {
     return recorder.query("ending", "ending", endpoint, all, timeout);
   }
 
-  private boolean hasKeysOnLeases() {
-    return readAll().keyValues().stream().anyMatch(entry -> !entry.lease().isNone());
+  private boolean hasKeysOnLeases(Neighbors neighbors) {
+    return readAll().keyValues().stream()
+        .anyMatch(entry -> !entry.lease().isNone() && !neighbors.owns().test(entry.key()));
   }
 
   private long newestRevision() {

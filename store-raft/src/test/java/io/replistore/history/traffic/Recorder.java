@@ -1,5 +1,6 @@
 package io.replistore.history.traffic;
 
+import io.replistore.api.Header;
 import io.replistore.api.KeyRange;
 import io.replistore.api.KeyValue;
 import io.replistore.api.Result;
@@ -64,6 +65,7 @@ public final class Recorder {
   private final Collection<Proclamation> proclamations = new ConcurrentLinkedQueue<>();
   private final Collection<String> surprises = new ConcurrentLinkedQueue<>();
 
+  /** Records by this JVM's monotonic clock. */
   public Recorder() {
     this(System::nanoTime);
   }
@@ -74,15 +76,21 @@ public final class Recorder {
     began = clock.getAsLong();
   }
 
+  /** Begins with {@code entries}, the state of a store that is compacted at {@code at}. */
+  public void beginAt(Endpoint endpoint, Header at, List<KeyValue> entries) {
+    origin = new Origin(at.revision().value(), entries);
+    newestRevision.set(origin.revision());
+    begin(endpoint, new Request.Compact(at.revision(), false), new CompactResult(at));
+  }
+
   /**
    * Begins with what a store has that was just restored, and was opened after this was made: it
    * counts as compacted at its revision, and its leases have begun anew.
    */
   public void beginWith(StoreEndpoint restored) {
     RangeResult all = restored.store().kv().range(KeyRange.all());
-    origin = new Origin(all.revision().value(), all.keyValues());
-    newestRevision.set(origin.revision());
-    begin(restored, new Request.Compact(all.revision(), false), new CompactResult(all.header()));
+    beginAt(restored, all.header(), all.keyValues());
+
     all.keyValues().stream()
         .map(KeyValue::lease)
         .filter(lease -> !lease.isNone())

@@ -2,6 +2,7 @@ package io.replistore.history.traffic;
 
 import io.replistore.api.KeyRange;
 import io.replistore.api.Revision;
+import io.replistore.api.error.StoreException;
 import io.replistore.api.watch.WatchOptions;
 import java.time.Duration;
 import java.util.Map;
@@ -43,10 +44,13 @@ public final class WholeWatches {
 
   /** Begins anew where a watch was told that it had come too late. */
   public void refresh() {
-    watches
-        .values()
-        .forEach(
-            watch -> watch.compacted().ifPresent(revision -> open(watch.endpoint(), revision)));
+    for (OpenWatch watch : watches.values()) {
+      try {
+        watch.compacted().ifPresent(revision -> open(watch.endpoint(), revision));
+      } catch (StoreException e) {
+        // The member is gone, and gets a new watch when it is opened again.
+      }
+    }
   }
 
   /** Up to which revision the log has been noted down, by one member at least. */

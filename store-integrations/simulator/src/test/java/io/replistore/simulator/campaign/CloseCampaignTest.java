@@ -9,6 +9,7 @@ import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.raft.shaded.lang.ThreadLocal;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;

@@ -1,7 +1,5 @@
 package io.replistore.simulator.campaign;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.ClusterHealth;
 import io.replistore.api.cluster.Member;
@@ -10,48 +8,73 @@ import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.simulator.Fault;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.ProcessDownException;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Operates a cluster while faults are injected, and retries as an operator's script would. */
 final class ClusterOperator {
-  /** The faults that leave every disk's data intact. */
-  static final Fault[] TRANSIENT_FAULTS =
-      EnumSet.complementOf(
-              EnumSet.of(
-                  Fault.LOST_DISK, Fault.ROLLED_BACK_DISK, Fault.FAILING_SYNC, Fault.SLOW_READS))
-          .toArray(Fault[]::new);
-
   private static final Duration POLL = Duration.ofMillis(300);
 
-  private final Simulation simulation;
-  private final SimulatedCluster cluster;
-  private volatile String lastFailure = "none";
+  final Simulation simulation;
+  final Dice dice;
+  final Deployment deployment;
+  final SimulatedCluster cluster;
+  private final Set<Fault> kinds = EnumSet.allOf(Fault.class);
+  private final Executor injector;
+  private String lastFailure = "none";
 
-  ClusterOperator(Simulation simulation, SimulatedCluster cluster) {
+  /** {@code injector} runs each fault and each heal. */
+  ClusterOperator(Simulation simulation, Deployment deployment, Executor injector) {
     this.simulation = simulation;
-    this.cluster = cluster;
+    this.deployment = deployment;
+    this.injector = injector;
+    dice = new Dice(simulation);
+    cluster = deployment.cluster;
   }
 
-  /** Runs {@code work} beside the faults. It must finish once they have ended. */
-  void duringFaults(Duration duration, Runnable work) {
-    duringFaults(duration, TRANSIENT_FAULTS, work);
+  /** For the rest of the seed. */
+  void exclude(Collection<Fault> excluded) {
+    kinds.removeAll(excluded);
   }
 
-  void duringFaults(Duration duration, Fault[] kinds, Runnable work) {
-    FutureTask<?> running = start(work);
-    cluster.injectFaults(duration, kinds);
-    finish(running);
+  /** Injects faults of any kind. A sole founder that lost its disk would bootstrap again. */
+  void injectFaults(Duration duration) {
+    inject(duration, deployment.founderCount() > 1);
+  }
+
+  private void inject(Duration duration, boolean destroysData) {
+    Set<Fault> allowed = EnumSet.copyOf(kinds);
+    if (!destroysData) {
+      allowed.removeAll(List.of(Fault.LOST_DISK, Fault.ROLLED_BACK_DISK));
+    }
+    Internals.injectFaults(cluster, duration, injector, allowed.toArray(Fault[]::new));
+  }
+
+  /** Runs {@code work} beside faults that destroy no data. It must finish once they have ended. */
+  void duringFaults(Duration duration, Runnable... work) {
+    List<FutureTask<?>> running = Stream.of(work).<FutureTask<?>>map(this::start).toList();
+    inject(duration, false);
+    running.forEach(this::finish);
+    cluster.awaitHealthy();
   }
 
   /** Runs {@code work}, which must finish within the recovery time. */
@@ -78,7 +101,7 @@ final class ClusterOperator {
 
   private void finish(FutureTask<?> task) {
     try {
-      task.get(SimulatedCluster.RECOVERY_TIME.toMillis(), MILLISECONDS);
+      task.get(SimulatedCluster.RECOVERY_TIME.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new AssertionError("the operation does not finish; last failure: " + lastFailure, e);
     } catch (InterruptedException | ExecutionException e) {
@@ -92,68 +115,115 @@ final class ClusterOperator {
   }
 
   void retry(List<SimulatedMember> members, Consumer<ReplicatedStore> request) {
-    await(
-        members,
-        store -> {
-          request.accept(store);
-          return true;
-        });
-  }
-
-  /** Polls {@code members} in random order. */
-  void await(List<SimulatedMember> members, Predicate<ReplicatedStore> condition) {
-    while (!attempt(pick(members), condition)) {
+    while (!attempt(dice.pick(members), request)) {
       simulation.sleep(POLL);
     }
   }
 
-  /** False also after a failure that faults explain. Any other failure is thrown. */
-  boolean attempt(SimulatedMember member, Predicate<ReplicatedStore> request) {
+  /** Repeats {@code request} on {@code members}, in random order, until it has a result. */
+  <T> T await(List<SimulatedMember> members, Function<ReplicatedStore, Optional<T>> request) {
+    while (true) {
+      Optional<T> result = query(dice.pick(members), request).flatMap(found -> found);
+      if (result.isPresent()) {
+        return result.get();
+      }
+      simulation.sleep(POLL);
+    }
+  }
+
+  /** Repeats {@code request} on any member until it succeeds, within the recovery time. */
+  <T> T get(Function<ReplicatedStore, T> request) {
+    AtomicReference<T> result = new AtomicReference<>();
+    inTime(() -> retry(store -> result.set(request.apply(store))));
+    return result.get();
+  }
+
+  /** False after a failure that faults explain. Any other failure is thrown. */
+  boolean attempt(SimulatedMember member, Consumer<ReplicatedStore> request) {
+    return query(
+            member,
+            store -> {
+              request.accept(store);
+              return true;
+            })
+        .isPresent();
+  }
+
+  /** Empty after a failure that faults explain. Any other failure is thrown. */
+  <T> Optional<T> query(SimulatedMember member, Function<ReplicatedStore, T> request) {
     try {
-      return !member.isPaused() && member.call(() -> request.test(member.store()));
+      return member.isPaused()
+          ? Optional.empty()
+          : Optional.of(member.call(() -> request.apply(member.store())));
     } catch (UnavailableException
         | IndeterminateException
         | StorageException
         | StoreClosedException
         | ProcessDownException e) {
       lastFailure = member + ": " + e;
-      return false;
+      return Optional.empty();
     }
   }
 
   /** Waits until the members are exactly the processes, all are healthy, and so many vote. */
-  void awaitVoters(int voters) {
+  void awaitVoters(int count) {
     List<String> names = cluster.members().stream().map(SimulatedMember::name).sorted().toList();
-    await(
-        cluster.members(),
-        store -> {
-          List<Member> members = store.cluster().membership().list();
-          lastFailure = "expected " + voters + " voters among " + names + ", but found " + members;
-          if (members.stream().filter(Member::voter).count() != voters
-              || !members.stream().map(member -> member.id().toString()).toList().equals(names)) {
-            return false;
-          }
-          ClusterHealth health = store.cluster().health();
-          lastFailure = health.toString();
-          return health.isHealthy();
-        });
+    var unused =
+        await(
+            cluster.members(),
+            store -> {
+              List<Member> members = store.cluster().membership().list();
+              lastFailure =
+                  "expected " + count + " voters among " + names + ", but found " + members;
+              if (members.stream().filter(Member::voter).count() != count
+                  || !members.stream()
+                      .map(member -> member.id().name())
+                      .sorted()
+                      .toList()
+                      .equals(names)) {
+                return Optional.empty();
+              }
+              ClusterHealth health = store.cluster().health();
+              lastFailure = health.toString();
+              return Optional.of(health).filter(ClusterHealth::isHealthy);
+            });
   }
 
-  /** The checks at the end of a seed. */
-  void verify(WriteLedger ledger, int voters) {
-    cluster.awaitHealthy();
-    inTime(
-        () -> {
-          cluster.members().forEach(member -> retry(List.of(member), ledger::verify));
-          awaitVoters(voters);
-        });
+  /** The processes that vote now. */
+  List<SimulatedMember> voters() {
+    return get(store -> store.cluster().membership().list()).stream()
+        .filter(Member::voter)
+        .map(member -> cluster.member(member.id().name()))
+        .toList();
   }
 
-  <T> T pick(List<T> choices) {
-    return choices.get(simulation.random().nextInt(choices.size()));
+  List<SimulatedMember> othersThan(Collection<SimulatedMember> excluded) {
+    return cluster.members().stream().filter(member -> !excluded.contains(member)).toList();
   }
 
-  void sleepUpTo(Duration max) {
-    simulation.sleep(Duration.ofNanos(simulation.random().nextLong(max.toNanos())));
+  /** Returns when all of {@code members} are down, although a heal may restart them meanwhile. */
+  void shutDown(List<SimulatedMember> members) {
+    if (dice.oneIn(2)) {
+      members.forEach(SimulatedMember::stop);
+    }
+    while (members.stream().anyMatch(SimulatedMember::isUp)) {
+      members.forEach(SimulatedMember::kill);
+    }
+  }
+
+  /** An operation takes milliseconds, so the other faults rarely begin in the middle of one. */
+  void perhapsCrashSoon(Supplier<SimulatedMember> victims) {
+    if (dice.oneIn(3)) {
+      var unused = start(() -> crashSoon(victims.get()));
+    }
+  }
+
+  private void crashSoon(SimulatedMember victim) {
+    dice.sleepUpTo(dice.oneOf(15, 300));
+    victim.kill();
+    dice.sleepUpTo(2_000);
+    if (cluster.members().contains(victim)) {
+      victim.restart();
+    }
   }
 }

@@ -107,7 +107,7 @@ final class ElectionWorkload extends RecipeWorkload {
     eventually("a leader writes", () -> writes > before);
     stop();
     for (SimulatedMember member : cluster.members()) {
-      Election election = member.store().coordination().election(NAME);
+      Election election = storeOf(member).coordination().election(NAME);
       eventually(
           "the observer of " + member + " reports the leader",
           () -> ownOf(member, observers).leader.equals(election.leader()));

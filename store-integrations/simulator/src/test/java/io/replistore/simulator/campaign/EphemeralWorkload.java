@@ -7,8 +7,10 @@ import io.replistore.api.coordination.EphemeralKey;
 import io.replistore.api.error.KeyExistsException;
 import io.replistore.api.registry.Registration.State;
 import io.replistore.api.registry.RegistrationOptions;
+import io.replistore.core.command.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -21,6 +23,9 @@ import java.util.Map;
 final class EphemeralWorkload extends RecipeWorkload {
   private static final String NAMESPACE = "/ephemeral/";
   private static final String CONTENDED = "contended";
+
+  /** Distinguishes its leases from those of other workloads. */
+  private static final Duration OWN_TTL = TTL.plusMillis(123);
 
   private final Map<ReplicatedStore, List<EphemeralKey>> keysByStore = new IdentityHashMap<>();
   private int numbers;
@@ -40,7 +45,7 @@ final class EphemeralWorkload extends RecipeWorkload {
 
   private void create(ReplicatedStore part, List<EphemeralKey> keys) {
     String name = oneIn(2) ? CONTENDED : "own-" + numbers++;
-    RegistrationOptions options = new RegistrationOptions(TTL, oneIn(2), oneIn(2));
+    RegistrationOptions options = new RegistrationOptions(OWN_TTL, oneIn(2), oneIn(2));
     try {
       keys.add(part.coordination().ephemeralKey(name, "v" + numbers++, o -> options));
     } catch (KeyExistsException e) {
@@ -68,14 +73,14 @@ final class EphemeralWorkload extends RecipeWorkload {
     stop();
     List<EphemeralKey> keys =
         cluster.members().stream().flatMap(m -> ownOf(m, keysByStore).stream()).toList();
-    ReplicatedStore part = cluster.leader().store().namespace(NAMESPACE);
+    ReplicatedStore part = storeOf(cluster.leader()).namespace(NAMESPACE);
     eventually("the store has exactly the open keys", () -> matches(part, keys));
     for (EphemeralKey key : keys) {
       boolean mayEnd = key.key().utf8().equals(CONTENDED) && key.state() == State.REPLACED;
       check(mayEnd || isOpen(key), key.key() + " is " + key.state());
       key.close();
     }
-    eventually("no lease is left", () -> part.leases().list().leases().isEmpty());
+    eventually("no lease is left", () -> leasesWithTtl(cluster, OWN_TTL).isEmpty());
     check(matches(part, keys), "a key has outlived its lease");
   }
 

@@ -48,11 +48,11 @@ final class KeyTtlWorkload extends RecipeWorkload {
   @Override
   void verify(SimulatedCluster cluster) {
     stop();
-    ReplicatedStore store = cluster.leader().store();
+    ReplicatedStore store = storeOf(cluster.leader());
     eventually(
         "all keys expire", () -> store.kv().range(KeyRange.prefix("/expiring/")).count() == 0);
     List<KeyValue> lasting = store.kv().range(KeyRange.prefix("/lasting/")).keyValues();
-    assertThat(store.leases().list().leases())
+    assertThat(leasesWithTtl(cluster, NEVER))
         .containsExactlyInAnyOrderElementsOf(lasting.stream().map(KeyValue::lease).toList());
   }
 }

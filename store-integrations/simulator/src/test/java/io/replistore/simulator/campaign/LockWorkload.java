@@ -127,7 +127,7 @@ final class LockWorkload extends RecipeWorkload {
     int before = writes;
     eventually("a holder writes", () -> writes > before);
     stop();
-    ReplicatedStore store = cluster.leader().store();
+    ReplicatedStore store = storeOf(cluster.leader());
     eventually(
         "no key of a holder or waiter is left",
         () ->

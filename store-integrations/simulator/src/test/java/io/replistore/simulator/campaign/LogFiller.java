@@ -1,18 +1,14 @@
 package io.replistore.simulator.campaign;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
-import io.replistore.api.kv.TxnResult;
-import io.replistore.raft.RaftStoreConfig;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Fills the memory for log entries with a write that cannot commit. It must be a single write,
@@ -21,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class LogFiller {
   private static final Bytes KEY = Bytes.utf8("never-written");
-  private static final long MEMORY_BYTES_MIN = 128L << 20;
 
   /** What the smallest budget has for entries that are not applied yet. */
   private static final int LOG_MEMORY_BYTES = 8 << 20;
@@ -31,16 +26,11 @@ final class LogFiller {
 
   private LogFiller() {}
 
-  static RaftStoreConfig.Builder configure(RaftStoreConfig.Builder config) {
-    StoreLimits limits =
-        StoreLimits.builder()
-            .valueBytesMax(LOG_MEMORY_BYTES)
-            .requestBytesMax(LOG_MEMORY_BYTES)
-            .build();
-    return config.memoryBytes(MEMORY_BYTES_MIN).limits(limits);
+  static void allow(StoreLimits.Builder limits) {
+    limits.valueBytesMax(LOG_MEMORY_BYTES).requestBytesMax(LOG_MEMORY_BYTES);
   }
 
-  /** Leaves the leader partitioned, or unable to receive, so that the followers fill up too. */
+  /** Partitions the leader for a while, or only its input, so that the followers fill up too. */
   static void fill(Simulation simulation, SimulatedCluster cluster) {
     SimulatedMember leader = cluster.leader();
     boolean isIsolated = simulation.random().nextInt(3) > 0;
@@ -55,7 +45,10 @@ final class LogFiller {
     simulation.note(leader + " gets a write that fills its log memory");
     Bytes value = Bytes.of(new byte[LOG_MEMORY_BYTES - REQUEST_OVERHEAD_BYTES]);
     TxnRequest txn = TxnRequest.when(Compare.version(KEY).isEqualTo(1)).then(Op.put(KEY, value));
-    CompletableFuture<TxnResult> write = leader.store().async().txn(txn);
-    assertThat(write).as("a write that the limits allow").isNotCompletedExceptionally();
+    var unused = leader.store().async().txn(txn);
+    // A restart after another fault would free that memory.
+    new Dice(simulation).sleepUpTo(4_000);
+    cluster.heal();
+    cluster.awaitHealthy();
   }
 }

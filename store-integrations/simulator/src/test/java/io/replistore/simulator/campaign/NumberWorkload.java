@@ -7,6 +7,7 @@ import io.replistore.api.coordination.CounterValue;
 import io.replistore.api.coordination.Sequence;
 import io.replistore.api.coordination.SequenceBlock;
 import io.replistore.api.coordination.SharedCounter;
+import io.replistore.core.command.Outcome;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.Simulation;
 import java.util.HashSet;
@@ -84,7 +85,7 @@ final class NumberWorkload extends RecipeWorkload {
     int counted = acknowledged;
     eventually("both make progress", () -> ids.size() > issued && acknowledged > counted);
     stop();
-    assertThat(cluster.leader().store().coordination().counter("count").get().value())
+    assertThat(storeOf(cluster.leader()).coordination().counter("count").get().value())
         .isBetween((long) acknowledged, (long) acknowledged + unknown);
   }
 }

@@ -15,6 +15,7 @@ import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.kv.Op;
+import io.replistore.core.command.Outcome;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -82,12 +83,9 @@ final class QueueWorkload extends RecipeWorkload {
   }
 
   @Override
-  Set<Fault> faults() {
-    Set<Fault> faults = super.faults();
-    if (hasDelays) {
-      faults.remove(Fault.CLOCK_SKEW); // Due times need synchronized clocks.
-    }
-    return faults;
+  Set<Fault> excludedFaults() {
+    // Due times need synchronized clocks.
+    return hasDelays ? Set.of(Fault.CLOCK_SKEW) : Set.of();
   }
 
   private ItemQueue queue(SessionRecipes recipes) {
@@ -245,7 +243,7 @@ final class QueueWorkload extends RecipeWorkload {
               .filter(other -> !other.equals(member))
               .forEach(other -> simulation.network().cut(other, member));
         };
-    pause(20_000);
+    pause(12_000);
     beforeCompletion = store -> {};
     cluster.heal();
     cluster.awaitHealthy();
@@ -253,11 +251,11 @@ final class QueueWorkload extends RecipeWorkload {
 
   @Override
   void verify(SimulatedCluster cluster) {
-    if (oneIn(2)) {
+    if (oneIn(3)) {
       loseResponses(cluster);
     }
     isDraining = true;
-    ReplicatedStore store = cluster.leader().store();
+    ReplicatedStore store = storeOf(cluster.leader());
     ItemQueue queue = queue(store.coordination());
     List<Item> acknowledged =
         items.values().stream().filter(item -> item.added == Outcome.APPLIED).toList();

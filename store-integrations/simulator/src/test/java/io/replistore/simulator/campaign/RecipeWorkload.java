@@ -3,19 +3,22 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.coordination.Coordination;
 import io.replistore.api.coordination.Session;
-import io.replistore.api.coordination.SessionOptions;
 import io.replistore.api.coordination.SessionRecipes;
-import io.replistore.api.error.CompactedException;
 import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.LeaseNotFoundException;
+import io.replistore.api.error.MemberRemovedException;
 import io.replistore.api.error.StorageException;
 import io.replistore.api.error.StoreClosedException;
 import io.replistore.api.error.UnavailableException;
+import io.replistore.api.lease.LeaseId;
+import io.replistore.api.lease.Leases;
 import io.replistore.simulator.Fault;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * one thread at a time and never switches inside them, whereas a lock could die with its process.
  */
 abstract class RecipeWorkload {
-  private static final Duration FAULTS = Duration.ofSeconds(8);
+
   private static final Duration POLL = Duration.ofMillis(250);
 
   /** Short, so that many faults outlast it. */
@@ -51,12 +55,43 @@ abstract class RecipeWorkload {
   final Random random;
   private final boolean usesDefaultSession;
   private final List<Thread> threads = new ArrayList<>();
+  private final String namespace;
+
+  /** What the workload uses of each process's store. */
+  private final Map<ReplicatedStore, ReplicatedStore> parts = new IdentityHashMap<>();
+
   private boolean isStopping;
 
   RecipeWorkload(Simulation simulation) {
     this.simulation = simulation;
     random = simulation.random();
     usesDefaultSession = oneIn(4);
+    namespace = oneIn(3) ? "/" + getClass().getSimpleName() + "/" : "";
+  }
+
+  /** The workloads of one seed. All their keys begin with a slash. */
+  static List<RecipeWorkload> draw(Simulation simulation, Plan plan) {
+    Dice dice = new Dice(simulation);
+    List<Function<Simulation, RecipeWorkload>> all =
+        List.of(
+            QueueWorkload::new,
+            LockWorkload::new,
+            ElectionWorkload::new,
+            EphemeralWorkload::new,
+            KeyTtlWorkload::new,
+            NumberWorkload::new,
+            TopicWorkload::new,
+            ViewWorkload::new,
+            BarrierWorkload::new);
+    List<RecipeWorkload> drawn = new ArrayList<>();
+    dice.some(all, dice.oneOf(1, 1, 2)).forEach(kind -> drawn.add(kind.apply(simulation)));
+    if (plan.tuning().hasTinyQuota() || dice.oneIn(10)) {
+      drawn.add(new BulkWorkload(simulation));
+    }
+    simulation.note(
+        "recipes: "
+            + drawn.stream().map(one -> one.getClass().getSimpleName() + one.namespace).toList());
+    return drawn;
   }
 
   /** Runs at each start of a process, and starts its threads with {@link #repeat}. */
@@ -65,37 +100,27 @@ abstract class RecipeWorkload {
   /** Runs after the faults, while the threads still run. Calls {@link #stop}. */
   abstract void verify(SimulatedCluster cluster);
 
-  Set<Fault> faults() {
-    return Fault.defaults();
+  Set<Fault> excludedFaults() {
+    return Set.of();
   }
 
-  final void run() {
-    boolean sendsSnapshots = oneIn(2);
-    boolean compacts = oneIn(2);
-    Duration sessionTtl = oneIn(2) ? TTL : SessionOptions.DEFAULT.ttl();
-    SimulatedCluster cluster =
-        simulation.cluster(
-            o ->
-                o.config(config -> sendsSnapshots ? config.snapshotEntries(30) : config)
-                    .config(config -> config.sessionTtl(sessionTtl))
-                    .application(
-                        store -> {
-                          start(store);
-                          if (compacts) {
-                            repeat(8_000, () -> compact(store));
-                          }
-                        }));
-    cluster.injectFaults(FAULTS, faults().toArray(Fault[]::new));
-    simulation.note("the faults have ended");
-    verify(cluster);
+  /** Starts the workload in the calling process, as soon as the store allows it. */
+  final void attach(ReplicatedStore store) {
+    ReplicatedStore part = namespace.isEmpty() ? store : store.namespace(namespace);
+    parts.put(store, part);
+    new Thread(
+            () -> {
+              while (attempt(() -> start(part)) != Outcome.APPLIED) {
+                pause(1_000);
+              }
+            })
+        .start();
   }
 
-  private static void compact(ReplicatedStore store) {
-    try {
-      store.kv().compact(store.kv().get("?").revision());
-    } catch (CompactedException e) {
-      // Another member was faster.
-    }
+  /** The store that {@link #start} has got in the current process of {@code member}. */
+  final ReplicatedStore storeOf(SimulatedMember member) {
+    eventually(member + " has started", () -> parts.containsKey(member.store()));
+    return parts.get(member.store());
   }
 
   /** Starts a thread that runs {@code step} after random pauses, until {@link #stop}. */
@@ -116,7 +141,7 @@ abstract class RecipeWorkload {
     try {
       step.run();
       return Outcome.APPLIED;
-    } catch (UnavailableException | StoreClosedException e) {
+    } catch (UnavailableException | StoreClosedException | MemberRemovedException e) {
       return Outcome.REJECTED;
     } catch (IndeterminateException | StorageException e) {
       return Outcome.UNKNOWN;
@@ -162,8 +187,23 @@ abstract class RecipeWorkload {
 
   /** What the current process of {@code member} has put into {@code byStore}. */
   final <T> T ownOf(SimulatedMember member, Map<ReplicatedStore, T> byStore) {
-    eventually(member + " has started", () -> byStore.containsKey(member.store()));
-    return Objects.requireNonNull(byStore.get(member.store()));
+    eventually(member + " has started", () -> byStore.containsKey(storeOf(member)));
+    return Objects.requireNonNull(byStore.get(storeOf(member)));
+  }
+
+  static List<LeaseId> leasesWithTtl(SimulatedCluster cluster, Duration ttl) {
+    Leases leases = cluster.leader().store().leases();
+    List<LeaseId> found = new ArrayList<>();
+    for (LeaseId id : leases.list().leases()) {
+      try {
+        if (leases.timeToLive(id).granted().equals(ttl)) {
+          found.add(id);
+        }
+      } catch (LeaseNotFoundException e) {
+        // It has ended meanwhile.
+      }
+    }
+    return found;
   }
 
   final void eventually(String goal, BooleanSupplier isReached) {

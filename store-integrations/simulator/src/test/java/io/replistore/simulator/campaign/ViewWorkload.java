@@ -126,7 +126,7 @@ final class ViewWorkload extends RecipeWorkload {
   @Override
   void verify(SimulatedCluster cluster) {
     stop();
-    ReplicatedStore store = cluster.leader().store();
+    ReplicatedStore store = storeOf(cluster.leader());
     setShare(ownOf(cluster.leader(), views).config, TOTAL);
     List<ServiceInstance> running =
         cluster.members().stream()

@@ -9,83 +9,131 @@ import io.replistore.api.Revision;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.simulator.Simulation;
-import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
- * A light load on each member, and a record of its acknowledged writes and of each term's leader.
- * The record is outside the processes, so it survives them. Every write creates a numbered key.
+ * A light load on each member for the whole seed, and a record of its acknowledged writes and of
+ * each term's leader. The record is outside the processes, so it survives them.
+ *
+ * <p>No response may have an older revision than a write that was acknowledged before its request,
+ * even across a recovery. That finds stale reads, and two clusters that serve side by side.
  */
 final class WriteLedger {
   private static final String PREFIX = "/ledger/";
-  private static final int PAUSE_MILLIS_MAX = 1_200;
+  private static final int BURST = 20;
+
+  /** More than the writes of a seed, and less than a recovery adds to the revision. */
+  private static final long RECOVERY_JUMP_MIN = 50_000;
 
   private final Simulation simulation;
-  private final AtomicInteger attempts = new AtomicInteger();
-  private final Map<Integer, Revision> acknowledged = new ConcurrentSkipListMap<>();
-  private final Map<Long, MemberId> leaders = new ConcurrentHashMap<>();
+  private final Dice dice;
+
+  /** Under a sparse load, a request that is sent again often has nothing new in it. */
+  private final int pauseMillisMax;
+
+  private final Map<Integer, Revision> acknowledged = new TreeMap<>();
+  private final Map<Long, MemberId> leaders = new HashMap<>();
+  private Revision newest = Revision.ZERO;
+  private int attempts;
+  private boolean isIdle;
+  private boolean mayRollBack;
 
   WriteLedger(Simulation simulation) {
     this.simulation = simulation;
+    dice = new Dice(simulation);
+    pauseMillisMax = dice.oneOf(1_500, 5_000);
   }
 
-  /** The application of a member. Never returns. */
+  /** Runs in the process of a member until {@link #stop}. */
   void run(ReplicatedStore store) {
     var unused =
         store
             .cluster()
             .addListener((leader, term) -> leader.ifPresent(id -> onLeader(id, term.value())));
-    while (true) {
+    while (!isIdle) {
       try {
-        var written = write(store);
+        switch (dice.below(12)) {
+          case 0 -> burst(store);
+          case 1, 2, 3 -> read(store);
+          default -> write(store);
+        }
       } catch (StoreException e) {
         // Not acknowledged, so it may or may not take effect.
       }
-      simulation.sleep(Duration.ofMillis(simulation.random().nextInt(PAUSE_MILLIS_MAX)));
+      dice.sleepUpTo(pauseMillisMax);
     }
+  }
+
+  void stop() {
+    simulation.note("the load ends");
+    isIdle = true;
+  }
+
+  /** Terms and revisions begin again after a rollback or a new bootstrap. */
+  void allowRollback() {
+    mayRollBack = true;
   }
 
   private void onLeader(MemberId leader, long term) {
     MemberId first = leaders.computeIfAbsent(term, absent -> leader);
-    if (!first.equals(leader)) {
+    if (!mayRollBack && !first.equals(leader)) {
       simulation.fail("term " + term + " has two leaders: " + first + " and " + leader);
     }
   }
 
+  /** Fills pipelines, and leaves a partitioned leader with a long tail that is never committed. */
+  private static void burst(ReplicatedStore store) {
+    for (int i = 0; i < BURST; i++) {
+      var unused = store.async().kv().delete("/never-written");
+    }
+  }
+
   Revision write(ReplicatedStore store) {
-    int number = attempts.getAndIncrement();
+    int number = attempts++;
+    Revision before = newest;
     Revision revision = store.kv().put(PREFIX + number, valueOf(number)).revision();
+    requireAtLeast(store, revision, before.next());
     acknowledged.put(number, revision);
+    newest = Collections.max(List.of(newest, revision));
     return revision;
+  }
+
+  void read(ReplicatedStore store) {
+    Revision before = newest;
+    requireAtLeast(store, store.kv().get("?").revision(), before);
+  }
+
+  void writeAndRead(ReplicatedStore store) {
+    write(store);
+    read(store);
+  }
+
+  private void requireAtLeast(ReplicatedStore store, Revision revision, Revision min) {
+    if (!mayRollBack && revision.isBefore(min)) {
+      simulation.fail(
+          store.cluster().self()
+              + " responds with revision "
+              + revision
+              + " instead of at least "
+              + min
+              + ": a stale read, a lost write or a second cluster");
+    }
   }
 
   /** Some values are too large to be stored in the index. */
   private static String valueOf(int number) {
-    return (number + " ").repeat(number % 8 == 0 ? 600 : 1);
-  }
-
-  /** The number of the next write. */
-  int attempts() {
-    return attempts.get();
-  }
-
-  /** The revision of each write that was acknowledged so far, by number. */
-  Map<Integer, Revision> acknowledged() {
-    return new ConcurrentSkipListMap<>(acknowledged);
-  }
-
-  /** Excuses a write that a disaster has destroyed. */
-  void forget(int number) {
-    acknowledged.remove(number);
+    return (number + " ").repeat(number % 16 == 0 ? 400 : 1);
   }
 
   /** The revision of each write in the store, by number. Asserts that each was applied once. */
-  static Map<Integer, Revision> read(ReplicatedStore store) {
-    Map<Integer, Revision> stored = new ConcurrentSkipListMap<>();
+  private static Map<Integer, Revision> stored(ReplicatedStore store) {
+    Map<Integer, Revision> stored = new TreeMap<>();
     for (KeyValue entry : store.kv().range(KeyRange.prefix(PREFIX)).keyValues()) {
       int number = Integer.parseInt(entry.keyUtf8().substring(PREFIX.length()));
       assertThat(entry.valueUtf8()).isEqualTo(valueOf(number));
@@ -97,11 +145,37 @@ final class WriteLedger {
 
   /** Writes once more, and asserts that every acknowledged write is stored at its revision. */
   void verify(ReplicatedStore store) {
-    var unused = write(store);
-    Map<Integer, Revision> expected = acknowledged();
-    Map<Integer, Revision> stored = read(store);
-    List<Map.Entry<Integer, Revision>> lost =
-        expected.entrySet().stream().filter(write -> !stored.entrySet().contains(write)).toList();
+    write(store);
+    Map<Integer, Revision> lost = new TreeMap<>(acknowledged);
+    lost.entrySet().removeAll(stored(store).entrySet());
     assertThat(lost).as("acknowledged writes that %s lacks", store.cluster().self()).isEmpty();
+  }
+
+  /** A disaster has destroyed data, but a copy up to {@code safe} is left. */
+  Loss beginLoss(Revision safe) {
+    return new Loss(safe, Revision.of(newest.value() + RECOVERY_JUMP_MIN));
+  }
+
+  /** The writes that a recovery may lose. */
+  final class Loss {
+    private final Revision safe;
+    private final Revision endOfOldCluster;
+
+    private Loss(Revision safe, Revision endOfOldCluster) {
+      this.safe = safe;
+      this.endOfOldCluster = endOfOldCluster;
+    }
+
+    /** Asserts that the recovered cluster has a prefix of the old one's writes. */
+    void verify(ReplicatedStore store) {
+      Revision last =
+          stored(store).values().stream()
+              .filter(revision -> revision.isBefore(endOfOldCluster))
+              .reduce(safe, BinaryOperator.maxBy(Comparator.naturalOrder()));
+      acknowledged
+          .values()
+          .removeIf(revision -> revision.isAfter(last) && revision.isBefore(endOfOldCluster));
+      WriteLedger.this.verify(store);
+    }
   }
 }

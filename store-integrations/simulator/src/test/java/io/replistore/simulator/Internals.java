@@ -1,0 +1,34 @@
+package io.replistore.simulator;
+
+import io.replistore.raft.RaftStoreConfig;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+
+/** Gives the campaigns in other packages more control than the public API does. */
+public final class Internals {
+  private Internals() {}
+
+  /** A cluster without members. */
+  public static SimulatedCluster emptyCluster(
+      Simulation simulation, ClusterOptions.Application application) {
+    return new SimulatedCluster(simulation, ClusterOptions.DEFAULT.application(application));
+  }
+
+  /** Adds a member that is down. {@code config} runs in its process, at each start. */
+  public static SimulatedMember add(
+      SimulatedCluster cluster, String name, UnaryOperator<RaftStoreConfig.Builder> config) {
+    return cluster.add(name, config);
+  }
+
+  /** As {@link SimulatedCluster#injectFaults}; {@code injector} runs each fault and each heal. */
+  public static void injectFaults(
+      SimulatedCluster cluster, Duration duration, Executor injector, Fault... kinds) {
+    cluster.injectFaults(duration, injector, kinds);
+  }
+
+  /** Allows {@code process} to report damage. */
+  public static void onDamaged(Simulation simulation, SimulatedProcess process) {
+    simulation.world().onDataDestroyed();
+  }
+}

@@ -1,0 +1,139 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.Bytes;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.Backup;
+import io.replistore.core.codec.LatestCodec;
+import io.replistore.core.storage.DurableFiles;
+import io.replistore.core.storage.OrderedStorage;
+import io.replistore.core.storage.StorageBatch;
+import io.replistore.core.storage.Table;
+import io.replistore.core.storage.rocksdb.RocksDbOptions;
+import io.replistore.core.storage.rocksdb.RocksDbStorage;
+import io.replistore.raft.RaftRecovery;
+import io.replistore.raft.TestFiles;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What bad disks and careless people do to the files of a member that is down. */
+record DataFiles(Simulation simulation, SimulatedMember member) {
+  /** The files that a member reads. RocksDB's text logs differ from run to run. */
+  private static final String READ =
+      "IDENTITY|meta/.*|(log|state|snapshot)/(.*/)?(CURRENT|MANIFEST-.*|.*\\.sst|.*\\.log|.*meta)";
+
+  /** Deletes or truncates one file, or flips a bit in it. */
+  void damageAny() {
+    Dice dice = new Dice(simulation);
+    List<String> names = names().stream().filter(name -> name.matches(READ)).toList();
+    if (names.isEmpty()) {
+      return;
+    }
+    String name = dice.pick(names);
+    // A shorter write-ahead log is a rollback, which no member can detect by itself.
+    int kind = name.endsWith(".log") ? 0 : dice.below(4);
+    if (kind == 3) {
+      delete(name);
+      return;
+    }
+    onDamage(name, kind == 2 ? "is truncated" : "has a flipped bit");
+    try (RandomAccessFile file = new RandomAccessFile(pathOf(name).toFile(), "rw")) {
+      long position = (long) (simulation.random().nextDouble() * file.length());
+      if (kind == 2) {
+        file.setLength(position);
+      } else {
+        file.seek(position);
+        int flipped = file.read() ^ (1 << dice.below(Byte.SIZE));
+        file.seek(position);
+        file.write(flipped);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void delete(String name) {
+    onDamage(name, "is deleted");
+    try {
+      DurableFiles.deleteTree(pathOf(name));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Changes the last byte of a short value, and leaves all checksums intact. */
+  void alterValue(String key) {
+    onDamage("the value of " + key, "changes silently");
+    try (OrderedStorage state = RocksDbStorage.open(pathOf("state"), RocksDbOptions.DEFAULT);
+        StorageBatch batch = state.newBatch()) {
+      byte[] stored = LatestCodec.key(Bytes.utf8(key));
+      byte[] entry = state.get(Table.INDEX, stored);
+      entry[entry.length - 1]++;
+      batch.put(Table.INDEX, stored, entry);
+      state.commit(batch);
+      state.flush();
+    }
+  }
+
+  /** As an operator does to allow more than three repairs within an hour. */
+  void resetRepairCount() {
+    var unused = pathOf("REPAIRS").toFile().delete();
+  }
+
+  /** Whether {@code key} is in the member's data, or in data that it has set aside. */
+  boolean hasCopyOf(String key) {
+    Path backup = member.disk().directory().resolve("inspected.backup");
+    return names().stream()
+        .filter(name -> name.matches("((kept/[^/]+|damaged|before-recovery)/)?IDENTITY"))
+        .map(name -> pathOf(name).getParent())
+        .anyMatch(
+            directory -> {
+              try {
+                var unused = RaftRecovery.backup(directory, backup, options -> options);
+                return Backup.open(backup).get(key).isPresent();
+              } catch (InvalidConfigException empty) {
+                return false;
+              }
+            });
+  }
+
+  void copyTo(Path target) {
+    try {
+      TestFiles.copyAll(member.dataDirectory(), target);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void onDamage(String what, String event) {
+    simulation.note(what + " of " + member + " " + event);
+    Internals.onDamaged(simulation, member);
+  }
+
+  private Path pathOf(String name) {
+    return member.dataDirectory().resolve(name);
+  }
+
+  private List<String> names() {
+    Path root = member.dataDirectory();
+    if (!Files.exists(root)) {
+      return List.of();
+    }
+    try (Stream<Path> paths = Files.walk(root)) {
+      return paths
+          .filter(path -> Files.isRegularFile(path) && path.toFile().length() > 0)
+          .map(path -> root.relativize(path).toString().replace('\\', '/'))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

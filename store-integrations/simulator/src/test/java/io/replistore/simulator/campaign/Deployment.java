@@ -1,0 +1,156 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.core.BackupFolder;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.ClusterOptions;
+import io.replistore.simulator.Internals;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes and their configuration, as an operator maintains them. A process reads its
+ * configuration when it starts, and options are never removed.
+ */
+final class Deployment {
+  static final String CLUSTER_NAME = "mixed";
+
+  final Plan plan;
+  final SimulatedCluster cluster;
+  final BackupFolder backups;
+  private final Simulation simulation;
+
+  /** Includes retired members, which stay in the lists of the others. */
+  private final Map<String, String> addresses = new HashMap<>();
+
+  private final Map<SimulatedMember, Consumer<RaftStoreConfig>> commands = new HashMap<>();
+  private List<String> founders = List.of();
+  private @Nullable String recoveryPoint;
+  private boolean isBootstrapped;
+  private int usedAddresses;
+
+  Deployment(Simulation simulation, Plan plan, ClusterOptions.Application application) {
+    this.simulation = simulation;
+    this.plan = plan;
+    backups = new BackupFolder(simulation.process("backups", process -> {}).disk().directory());
+    cluster = Internals.emptyCluster(simulation, application);
+  }
+
+  /** Adds a process that is down. It joins the cluster unless it becomes a founder. */
+  SimulatedMember add() {
+    String name = nameOf(addresses.size());
+    addresses.put(name, newAddress());
+    return Internals.add(cluster, name, config -> prepare(name, configure(name, config)));
+  }
+
+  private static String nameOf(int number) {
+    return String.valueOf((char) ('a' + number % 26)).repeat(1 + number / 26);
+  }
+
+  String newAddress() {
+    usedAddresses++;
+    return plan.isLoopback()
+        ? "127.0.0.1:" + (7000 + usedAddresses)
+        : "10.0.0." + usedAddresses + ":7400";
+  }
+
+  String addressOf(SimulatedMember member) {
+    return addresses.get(member.name());
+  }
+
+  /** Takes effect at the next start of {@code member}. */
+  void move(SimulatedMember member) {
+    addresses.put(member.name(), newAddress());
+    simulation.note(member + " moves to " + addressOf(member));
+  }
+
+  void setFounders(List<SimulatedMember> members) {
+    founders = members.stream().map(SimulatedMember::name).toList();
+  }
+
+  int founderCount() {
+    return founders.size();
+  }
+
+  /** While false, {@code neverFounds} is not set. */
+  void setBootstrapped(boolean isDone) {
+    isBootstrapped = isDone;
+  }
+
+  void forceNewCluster(String point) {
+    simulation.note("operator: sets forceNewCluster=" + point);
+    recoveryPoint = point;
+  }
+
+  /**
+   * Whether empty members never bootstrap a second cluster while {@code survivor} is unreachable.
+   * With {@code peers} alone, a majority of them does.
+   */
+  boolean waitsFor(SimulatedMember survivor) {
+    return founders.contains(survivor.name())
+        ? plan.discovers() || plan.neverFounds()
+        : plan.neverFounds() && !plan.restores();
+  }
+
+  /**
+   * Runs {@code command} in the process before its store is opened, until it has completed once.
+   */
+  void beforeOpen(SimulatedMember member, Consumer<RaftStoreConfig> command) {
+    commands.put(member, command);
+  }
+
+  private RaftStoreConfig.Builder prepare(String name, RaftStoreConfig.Builder config) {
+    for (SimulatedMember member : List.copyOf(commands.keySet())) {
+      if (member.name().equals(name)) {
+        commands.get(member).accept(config.build());
+        commands.remove(member);
+      }
+    }
+    return config;
+  }
+
+  private RaftStoreConfig.Builder configure(String name, RaftStoreConfig.Builder config) {
+    return configure(name, addresses.get(name), config);
+  }
+
+  /** The configuration of member {@code name} if it ran at {@code address}. */
+  RaftStoreConfig.Builder configure(String name, String address, RaftStoreConfig.Builder config) {
+    config.clusterName(CLUSTER_NAME).self(name, address).allowPlaintextOutsideLoopback();
+    plan.tuning().applyTo(config);
+    Function<String, String> entry =
+        one -> one + "=" + (one.equals(name) ? address : addresses.get(one));
+    if (plan.discovers()) {
+      config.founders(founders.toArray(String[]::new)).discover(this::discover);
+    } else if (founders.contains(name)) {
+      config.peers(founders.stream().map(entry).toArray(String[]::new));
+    } else {
+      config.join(names().filter(other -> !other.equals(name)).map(entry).toArray(String[]::new));
+    }
+    plan.patience()
+        .ifPresent(
+            patience ->
+                config.voters(plan.voters()).patience(patience).zone("zone-" + name.charAt(0) % 3));
+    if (founders.contains(name) && plan.neverFounds() && isBootstrapped) {
+      config.neverFounds();
+    }
+    if (founders.contains(name) && plan.restores()) {
+      config.restoreFrom(backups);
+    }
+    return recoveryPoint == null ? config : config.forceNewCluster(recoveryPoint);
+  }
+
+  private Stream<String> names() {
+    return cluster.members().stream().map(SimulatedMember::name);
+  }
+
+  private List<String> discover() {
+    return names().map(addresses::get).toList();
+  }
+}

@@ -1,0 +1,303 @@
+package io.replistore.simulator.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.Revision;
+import io.replistore.api.cluster.LocalHealth;
+import io.replistore.api.cluster.MemberId;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.core.BackupArchive;
+import io.replistore.raft.RaftRecovery;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A majority loses its data, and an operator follows the disaster recovery guide while faults
+ * continue. {@link WriteLedger} checks that two clusters never serve side by side, and that every
+ * write of which a copy was left survives.
+ */
+final class Disasters {
+  private static final Duration FAULTS = Duration.ofSeconds(4);
+  private static final Pattern ADVICE = Pattern.compile("forceNewCluster=(\\w+:\\w+:(\\d+))");
+
+  private final ClusterOperator operator;
+  private final MemberChanges changes;
+  private final WriteLedger ledger;
+  private final Simulation simulation;
+  private final Deployment deployment;
+  private final SimulatedCluster cluster;
+  private final Dice dice;
+
+  Disasters(ClusterOperator operator, MemberChanges changes, WriteLedger ledger) {
+    this.operator = operator;
+    this.changes = changes;
+    this.ledger = ledger;
+    simulation = operator.simulation;
+    deployment = operator.deployment;
+    cluster = operator.cluster;
+    dice = operator.dice;
+  }
+
+  /** Does nothing if the cluster has neither backups nor a member that could survive. */
+  void any() {
+    List<SimulatedMember> voters = operator.voters();
+    boolean canSurvive = voters.size() >= 3 && deployment.founderCount() >= 3;
+    if (deployment.plan.backsUp() && (!canSurvive || !dice.oneIn(3))) {
+      loseEverything();
+    } else if (canSurvive) {
+      loseMajority(voters);
+    }
+  }
+
+  /** Returns the revision of a write that all members have on their disks. */
+  private Revision replicateEverywhere() {
+    Revision written = operator.get(ledger::write);
+    operator.inTime(
+        () -> cluster.members().forEach(member -> operator.retry(List.of(member), ledger::read)));
+    simulation.sleep(Duration.ofMillis(200));
+    return written;
+  }
+
+  private void loseMajority(List<SimulatedMember> voters) {
+    Revision safe = replicateEverywhere();
+    SimulatedMember survivor = dice.pick(voters);
+    boolean isDamage = dice.oneIn(3);
+    boolean usesCommand = isDamage || dice.oneIn(3);
+    // The command fails if a learner has more data, so then they are lost too.
+    List<SimulatedMember> lost =
+        operator.othersThan(List.of(survivor)).stream()
+            .filter(member -> usesCommand || voters.contains(member))
+            .toList();
+    if (dice.oneIn(2)) {
+      simulation.network().isolate(survivor);
+    }
+    dice.sleepUpTo(1_500);
+    operator.shutDown(lost);
+    simulation.network().heal();
+    WriteLedger.Loss loss = ledger.beginLoss(safe);
+    for (SimulatedMember member : lost) {
+      if (isDamage) {
+        new DataFiles(simulation, member)
+            .delete(dice.pick(List.of("IDENTITY", "meta/vote", "log/CURRENT")));
+      } else {
+        member.disk().lose();
+      }
+    }
+    Runnable recovery =
+        () -> {
+          lost.forEach(SimulatedMember::restart);
+          dice.sleepUpTo(3_000);
+          SimulatedMember chosen =
+              usesCommand ? recoverByCommand(survivor, lost) : recoverByOption(lost);
+          // The guide has the other voters with data start empty.
+          List<SimulatedMember> outdated =
+              isDamage ? lost : chosen.equals(survivor) ? List.of() : List.of(survivor);
+          operator.shutDown(outdated);
+          outdated.forEach(member -> member.disk().lose());
+          outdated.forEach(SimulatedMember::restart);
+          changes.expectVoters(voters.size() + (voters.contains(chosen) ? 0 : 1));
+        };
+    if (deployment.waitsFor(survivor)) {
+      operator.duringFaults(FAULTS, recovery);
+    } else {
+      operator.inTime(recovery);
+      cluster.awaitHealthy();
+    }
+    verify(loss);
+  }
+
+  /** Chooses the member that reports the highest index, and restarts it until it serves. */
+  private SimulatedMember recoverByOption(List<SimulatedMember> lost) {
+    while (true) {
+      MatchResult advice =
+          operator.othersThan(lost).stream()
+              .map(
+                  member ->
+                      operator.await(
+                          List.of(member),
+                          store ->
+                              ADVICE
+                                  .matcher(store.cluster().localHealth().reason())
+                                  .results()
+                                  .findFirst()))
+              .max(Comparator.comparingLong(found -> Long.parseLong(found.group(2))))
+              .orElseThrow();
+      deployment.forceNewCluster(advice.group(1));
+      SimulatedMember chosen = cluster.member(advice.group(1).replaceAll(":.*", ""));
+      operator.shutDown(List.of(chosen));
+      chosen.restart();
+      operator.perhapsCrashSoon(() -> chosen);
+      boolean isRecovered =
+          operator.await(
+              List.of(chosen),
+              store -> {
+                LocalHealth health = store.cluster().localHealth();
+                return health.ready() || ADVICE.matcher(health.reason()).find()
+                    ? Optional.of(health.ready())
+                    : Optional.<Boolean>empty();
+              });
+      if (isRecovered) {
+        return chosen;
+      }
+    }
+  }
+
+  /** As {@code replistore recover}. */
+  private SimulatedMember recoverByCommand(SimulatedMember survivor, List<SimulatedMember> lost) {
+    simulation.note("operator: recovers from " + survivor);
+    Set<MemberId> assumedLost =
+        lost.stream().map(member -> MemberId.of(member.name())).collect(Collectors.toSet());
+    List<Optional<String>> clusterIds = new ArrayList<>();
+
+    operator.shutDown(List.of(survivor));
+    deployment.beforeOpen(
+        survivor,
+        config -> {
+          // After a crash, only the directory shows whether the command has completed.
+          clusterIds.add(RaftRecovery.inspect(config.dataDirectory()).founding());
+          if (clusterIds.get(0).equals(clusterIds.get(clusterIds.size() - 1))) {
+            var unused = RaftRecovery.foundAnew(config, config.dataDirectory(), assumedLost);
+          }
+        });
+    operator.perhapsCrashSoon(() -> survivor);
+    while (!operator.attempt(survivor, ledger::read)) {
+      survivor.restart();
+      dice.sleepUpTo(1_000);
+    }
+    return survivor;
+  }
+
+  private void loseEverything() {
+    Revision archived = awaitBackup();
+    dice.sleepUpTo(1_000);
+    operator.shutDown(cluster.members());
+    WriteLedger.Loss loss = ledger.beginLoss(archived);
+    redeploy();
+    if (!deployment.plan.restores()) {
+      restoreByCommand();
+    }
+    operator.duringFaults(
+        FAULTS,
+        () -> {
+          cluster.members().forEach(SimulatedMember::restart);
+          operator.perhapsCrashSoon(() -> dice.pick(cluster.members()));
+        });
+    verify(loss);
+  }
+
+  /** Backups must resume after all faults. Returns a revision that they contain. */
+  private Revision awaitBackup() {
+    Revision written = operator.get(ledger::write);
+    simulation.note("operator: waits for a backup of revision " + written);
+    operator.inTime(
+        () -> {
+          while (archive().clusters().stream().allMatch(one -> one.revision().isBefore(written))) {
+            simulation.sleep(Duration.ofMillis(500));
+          }
+        });
+    return written;
+  }
+
+  private BackupArchive archive() {
+    return new BackupArchive(deployment.backups, Deployment.CLUSTER_NAME);
+  }
+
+  /** Leaves as many members as at the bootstrap, as initial members with empty disks. */
+  private void redeploy() {
+    List<SimulatedMember> kept = cluster.members().subList(0, deployment.plan.voters());
+    operator.othersThan(kept).forEach(cluster::retire);
+    kept.forEach(member -> member.disk().lose());
+    deployment.setFounders(kept);
+    changes.expectVoters(kept.size());
+  }
+
+  private void restoreByCommand() {
+    Path file =
+        simulation
+            .process("storage-" + simulation.elapsed().toMillis(), process -> {})
+            .disk()
+            .directory()
+            .resolve("assembled");
+    simulation.note("operator: restores revision " + archive().assemble(file).revision());
+    for (SimulatedMember member : cluster.members()) {
+      AtomicInteger attempts = new AtomicInteger();
+      deployment.beforeOpen(
+          member,
+          config -> {
+            boolean isRepetition = attempts.getAndIncrement() > 0;
+            try {
+              var unused = RaftRecovery.restore(config, file);
+            } catch (InvalidConfigException e) {
+              assertThat(isRepetition)
+                  .as("only a crash hides that a restore is complete: %s", e)
+                  .isTrue();
+            }
+          });
+    }
+  }
+
+  private void verify(WriteLedger.Loss loss) {
+    operator.inTime(
+        () -> {
+          operator.retry(loss::verify);
+          changes.awaitSettled();
+        });
+    cluster.awaitHealthy();
+  }
+
+  /**
+   * The voters lose writes that only a stopped learner keeps, and continue without them. When the
+   * learner returns, nothing may remove its copy. The seed must end after this.
+   */
+  void leaveLastCopyOnLearner() {
+    if (operator.voters().size() == cluster.members().size()) {
+      operator.inTime(changes::addLearner);
+      operator.inTime(changes::awaitSettled);
+    }
+    boolean rollsBack = dice.oneIn(2);
+    if (rollsBack) {
+      operator.shutDown(cluster.members());
+      cluster.members().forEach(member -> member.disk().takeSnapshot());
+      cluster.awaitHealthy();
+      operator.inTime(changes::awaitSettled);
+    }
+    List<SimulatedMember> voters = operator.voters();
+    SimulatedMember learner = dice.pick(operator.othersThan(voters));
+    var written = operator.get(store -> store.kv().put("/last-copy", ""));
+    var replicated = replicateEverywhere();
+    operator.othersThan(voters).forEach(cluster::retire);
+    operator.shutDown(voters);
+    if (rollsBack) {
+      voters.forEach(voter -> voter.disk().rollBack());
+    } else {
+      deployment.setBootstrapped(false);
+      redeploy();
+    }
+    cluster.awaitHealthy();
+    for (int left = dice.oneOf(0, 2, 30); left > 0; left--) {
+      written = operator.get(store -> store.kv().put("/other", ""));
+    }
+    boolean isOnlyCopy = !operator.get(store -> store.kv().get("/last-copy").exists());
+    learner.restart();
+    operator.perhapsCrashSoon(() -> learner);
+    operator.duringFaults(FAULTS);
+    learner.restart();
+    simulation.sleep(Duration.ofSeconds(8));
+    learner.kill();
+    assertThat(!isOnlyCopy || new DataFiles(simulation, learner).hasCopyOf("/last-copy"))
+        .as("%s has kept the last copy of an acknowledged write", learner)
+        .isTrue();
+  }
+}

@@ -1,0 +1,107 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedNetwork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** A minority of the voters stays broken, and the others must serve without it. */
+enum LastingFault {
+  ISOLATED,
+  CANNOT_SEND,
+  CANNOT_RECEIVE,
+  PAUSED,
+  KILLED,
+  SLOW_DISK,
+  HUNG_DISK,
+  FULL_DISK,
+  SLOW_READS,
+  STALLS,
+  LOSS,
+  DELAY;
+
+  /** Consecutive writes and reads on each healthy member. */
+  private static final int ROUNDS = 4;
+
+  static void runAny(ClusterOperator operator, WriteLedger ledger) {
+    Dice dice = operator.dice;
+    SimulatedCluster cluster = operator.cluster;
+    List<SimulatedMember> voters = operator.voters();
+    List<SimulatedMember> broken = new ArrayList<>(dice.some(voters, (voters.size() - 1) / 2));
+    SimulatedMember leader = cluster.leader();
+    if (!broken.contains(leader) && !dice.oneIn(3)) {
+      broken.set(0, leader);
+    }
+    List<SimulatedMember> healthy = operator.othersThan(broken);
+    List<SimulatedMember> hung = new ArrayList<>();
+    for (SimulatedMember member : broken) {
+      LastingFault fault = dice.pick(List.of(values()));
+      operator.simulation.note(member + " stays " + fault);
+      fault.inject(operator.simulation.network(), member, healthy);
+      if (fault == HUNG_DISK) {
+        hung.add(member);
+      }
+    }
+    awaitService(operator, healthy, ledger);
+    if (dice.oneIn(2)) {
+      List<SimulatedMember> restarted = dice.some(healthy, dice.oneOf(1, healthy.size()));
+      operator.shutDown(restarted);
+      restarted.forEach(SimulatedMember::restart);
+      awaitService(operator, healthy, ledger);
+    }
+    // A sync that hangs for hours ends only with its process.
+    hung.forEach(SimulatedMember::kill);
+    cluster.heal();
+    cluster.awaitHealthy();
+  }
+
+  private static void awaitService(
+      ClusterOperator operator, List<SimulatedMember> healthy, WriteLedger ledger) {
+    operator.inTime(
+        () -> {
+          int served = 0;
+          while (served < ROUNDS) {
+            operator.dice.sleepUpTo(1_500);
+            boolean isServed =
+                healthy.stream().allMatch(member -> operator.attempt(member, ledger::writeAndRead));
+            served = isServed ? served + 1 : 0;
+          }
+        });
+  }
+
+  private void inject(
+      SimulatedNetwork network, SimulatedMember broken, List<SimulatedMember> others) {
+    Duration slow = Duration.ofSeconds(3);
+    switch (this) {
+      case ISOLATED -> network.isolate(broken);
+      case CANNOT_SEND -> others.forEach(other -> network.cut(broken, other));
+      case CANNOT_RECEIVE -> others.forEach(other -> network.cut(other, broken));
+      case PAUSED -> broken.pause();
+      case KILLED -> broken.kill();
+      case SLOW_DISK -> broken.disk().slowDown(slow);
+      case HUNG_DISK -> broken.disk().slowDown(Duration.ofHours(10));
+      case FULL_DISK -> broken.disk().fill();
+      case SLOW_READS -> broken.disk().slowDownReads(slow);
+      case STALLS -> broken.stallThreads(slow);
+      case LOSS -> inBothDirections(broken, others, (from, to) -> network.drop(from, to, 0.3));
+      case DELAY ->
+          inBothDirections(
+              broken,
+              others,
+              (from, to) -> network.delay(from, to, Duration.ofMillis(200), Duration.ofSeconds(2)));
+    }
+  }
+
+  private static void inBothDirections(
+      SimulatedMember broken,
+      List<SimulatedMember> others,
+      BiConsumer<SimulatedMember, SimulatedMember> fault) {
+    for (SimulatedMember other : others) {
+      fault.accept(broken, other);
+      fault.accept(other, broken);
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.replistore.simulator.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.IndeterminateException;
+import io.replistore.api.error.InvalidConfigException;
+import io.replistore.api.error.UnavailableException;
+import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Incidents with the data of one member, which the cluster must survive by itself. */
+final class Mishaps {
+  private static final Duration FAULTS = Duration.ofSeconds(6);
+
+  private final ClusterOperator operator;
+  private final MemberChanges changes;
+  private final Simulation simulation;
+  private final SimulatedCluster cluster;
+  private final Dice dice;
+
+  Mishaps(ClusterOperator operator, MemberChanges changes) {
+    this.operator = operator;
+    this.changes = changes;
+    simulation = operator.simulation;
+    cluster = operator.cluster;
+    dice = operator.dice;
+  }
+
+  /** Whether the others can replace the data of any member. */
+  boolean areSurvivable() {
+    return operator.deployment.founderCount() >= 3 && operator.voters().size() >= 3;
+  }
+
+  private SimulatedMember victim() {
+    SimulatedMember victim = dice.oneIn(2) ? cluster.leader() : dice.pick(cluster.members());
+    new DataFiles(simulation, victim).resetRepairCount();
+    return victim;
+  }
+
+  /** Damages or empties a disk up to three times, so that some of them hit a repair in progress. */
+  void damage() {
+    SimulatedMember victim = victim();
+    Runnable damage =
+        () ->
+            whileDown(
+                victim,
+                dice.oneIn(4) ? victim.disk()::lose : new DataFiles(simulation, victim)::damageAny);
+    if (operator.deployment.plan.hasAutopilot()) {
+      // Later, the autopilot may have removed a third voter that a fault kept unreachable.
+      damage.run();
+      operator.duringFaults(FAULTS, changes::harmless);
+    } else {
+      operator.duringFaults(
+          FAULTS,
+          changes::harmless,
+          () -> {
+            for (int left = 1 + dice.below(3); left > 0; left--) {
+              dice.sleepUpTo(3_000);
+              damage.run();
+            }
+          });
+    }
+  }
+
+  /** A volume returns to a snapshot from before the member's disk was replaced. */
+  void rollBackToReplacedIncarnation() {
+    SimulatedMember victim = victim();
+    whileDown(
+        victim,
+        () -> {
+          victim.disk().takeSnapshot();
+          victim.disk().lose();
+        });
+    cluster.awaitHealthy();
+    operator.inTime(changes::awaitSettled);
+    whileDown(victim, victim.disk()::rollBack);
+    operator.duringFaults(FAULTS);
+  }
+
+  /** A cleaner deletes the directory of a running member. */
+  void deleteWhileRunning() {
+    SimulatedMember victim = victim();
+    new DataFiles(simulation, victim).delete("");
+    operator.inTime(() -> operator.await(List.of(victim), store -> store.status().failure()));
+    whileDown(victim, () -> {});
+    operator.duringFaults(FAULTS);
+  }
+
+  /** Only the corruption check can find this. Until then the member serves the wrong value. */
+  void alterValueSilently() {
+    SimulatedMember victim = victim();
+    var unused = operator.get(store -> store.kv().put("/price", "1000"));
+    operator.inTime(() -> operator.retry(List.of(victim), store -> store.kv().get("/price")));
+    victim.stop();
+    new DataFiles(simulation, victim).alterValue("/price");
+    victim.restart();
+    operator.perhapsCrashSoon(() -> victim);
+    operator.inTime(
+        () ->
+            operator.await(
+                List.of(victim),
+                store ->
+                    store
+                        .kv()
+                        .get("/price")
+                        .find()
+                        .filter(price -> price.valueUtf8().equals("1000"))));
+    cluster.awaitHealthy();
+  }
+
+  /** A copy of a volume starts at another address. It must never serve, even after a crash. */
+  void cloneVolume() {
+    SimulatedMember original = dice.pick(cluster.members());
+    Deployment deployment = operator.deployment;
+    String address = deployment.newAddress();
+    AtomicInteger rejections = new AtomicInteger();
+    AtomicBoolean isCopied = new AtomicBoolean();
+    SimulatedProcess clone =
+        simulation.process(
+            "clone-" + address.replace(':', '-'),
+            process -> {
+              if (isCopied.get()) {
+                RaftStoreConfig.Builder config =
+                    RaftStoreConfig.builder()
+                        .dataDirectory(process.disk().directory().resolve("data"));
+                runClone(deployment.configure(original.name(), address, config).build());
+                rejections.incrementAndGet();
+              }
+            });
+    // A member flushes its table a second after the last change.
+    simulation.sleep(Duration.ofSeconds(2));
+    clone.kill();
+    whileDown(
+        original,
+        () -> new DataFiles(simulation, original).copyTo(clone.disk().directory().resolve("data")));
+    cluster.awaitHealthy();
+    isCopied.set(true);
+    startUntilRejected(clone, rejections);
+    // Now the copy is rejected even if it cannot reach its original.
+    operator.duringFaults(Duration.ofSeconds(3), () -> startUntilRejected(clone, rejections));
+  }
+
+  private void startUntilRejected(SimulatedProcess clone, AtomicInteger rejections) {
+    int before = rejections.get();
+    clone.restart();
+    operator.inTime(
+        () -> {
+          while (rejections.get() == before) {
+            dice.sleepUpTo(200);
+          }
+        });
+    clone.kill();
+  }
+
+  private void runClone(RaftStoreConfig config) {
+    try (ReplicatedStore store = RaftStore.open(config)) {
+      while (true) {
+        try {
+          var unused = store.kv().put("/clone", "");
+          simulation.fail("a clone of " + config.self() + " has acknowledged a write");
+        } catch (UnavailableException | IndeterminateException e) {
+          dice.sleepUpTo(200);
+        }
+      }
+    } catch (InvalidConfigException e) {
+      assertThat(e).hasMessageContaining("copy");
+    }
+  }
+
+  private void whileDown(SimulatedMember victim, Runnable action) {
+    operator.shutDown(List.of(victim));
+    action.run();
+    victim.restart();
+  }
+}

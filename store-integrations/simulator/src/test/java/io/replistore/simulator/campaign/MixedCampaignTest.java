@@ -1,0 +1,199 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.ReplicatedStore;
+import io.replistore.api.backup.BackupSchedule;
+import io.replistore.simulator.Fault;
+import io.replistore.simulator.Simulated;
+import io.replistore.simulator.SimulatedCluster;
+import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.Simulation;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * The campaign that mixes everything. A seed draws a deployment, its options, some workloads and
+ * some incidents, and runs them together under faults and under all checkers.
+ */
+class MixedCampaignTest {
+  private static final Duration FAULTS = Duration.ofSeconds(8);
+  private static final BackupSchedule SCHEDULE =
+      BackupSchedule.DEFAULT
+          .every(Duration.ofSeconds(8))
+          .changesEvery(Duration.ofSeconds(2))
+          .keepLast(2);
+
+  private final CompletableFuture<Boolean> loadBegins = new CompletableFuture<>();
+  private Simulation simulation;
+  private Dice dice;
+  private Plan plan;
+  private Deployment deployment;
+  private SimulatedCluster cluster;
+  private WriteLedger ledger;
+  private HistoryLoad history;
+  private List<RecipeWorkload> recipes;
+  private ClusterOperator operator;
+  private MemberChanges changes;
+  private Mishaps mishaps;
+  private Disasters disasters;
+  private boolean isLoadOver;
+
+  @Simulated(seeds = 4, minutesMax = 30)
+  void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started)
+      throws InterruptedException {
+    prepare(started);
+    bootstrap();
+    // The full load cannot excuse lost or wrong data, so such incidents come before or after it.
+    boolean beginsBadly = dice.oneIn(6);
+    boolean endsBadly = dice.oneIn(6);
+    if (beginsBadly && endsBadly) {
+      // After a wrong clock, an operator must choose the backup and the revision of a second
+      // recovery.
+      operator.exclude(List.of(Fault.CLOCK_SKEW));
+    }
+    if (beginsBadly) {
+      disasters.any();
+    } else if (dice.oneIn(12)
+        && plan.tuning().corruptionCheckMillis() > 0
+        && mishaps.areSurvivable()) {
+      mishaps.alterValueSilently();
+    }
+    runUnderLoad();
+    if (endsBadly) {
+      disasters.any();
+    }
+    finish();
+  }
+
+  private void prepare(Simulation started) {
+    simulation = started;
+    simulation.checkInvariants();
+    dice = new Dice(simulation);
+    plan = Plan.draw(dice);
+    simulation.note(plan.toString());
+    deployment = new Deployment(simulation, plan, this::application);
+    cluster = deployment.cluster;
+    ledger = new WriteLedger(simulation);
+    history = new HistoryLoad(simulation, cluster);
+    operator = new ClusterOperator(simulation, deployment, history::inBurst);
+    changes = new MemberChanges(operator);
+    mishaps = new Mishaps(operator, changes);
+    disasters = new Disasters(operator, changes, ledger);
+    recipes = RecipeWorkload.draw(simulation, plan);
+    recipes.forEach(recipe -> operator.exclude(recipe.excludedFaults()));
+  }
+
+  private void application(ReplicatedStore store) {
+    SimulatedMember member =
+        cluster.members().stream()
+            .filter(one -> one.name().equals(store.cluster().self().name()))
+            .findAny()
+            .orElse(null);
+    if (plan.backsUp()) {
+      var unused = store.maintenance().scheduleBackups(deployment.backups, any -> SCHEDULE);
+    }
+    new Thread(() -> ledger.run(store), "ledger").start();
+    if (loadBegins.join() && !isLoadOver && member != null) {
+      history.attach(member, store);
+      recipes.forEach(recipe -> recipe.attach(store));
+    }
+  }
+
+  private void bootstrap() {
+    deployment.setFounders(Stream.generate(deployment::add).limit(plan.voters()).toList());
+    Runnable start =
+        () -> {
+          for (SimulatedMember member : cluster.members()) {
+            member.restart();
+            dice.sleepUpTo(dice.oneOf(1, 1, 1, 500));
+          }
+        };
+    if (dice.oneIn(6)) {
+      operator.duringFaults(Duration.ofSeconds(3), start);
+    } else {
+      start.run();
+    }
+    cluster.awaitHealthy();
+    deployment.setBootstrapped(true);
+    operator.inTime(
+        () -> {
+          for (int i = 0; i < plan.learners(); i++) {
+            changes.addLearner();
+          }
+        });
+    settle();
+  }
+
+  private void runUnderLoad() throws InterruptedException {
+    operator.inTime(() -> operator.retry(history::begin));
+    loadBegins.complete(true);
+    history.startClients();
+    for (int i = 0; i < plan.episodes(); i++) {
+      history.disturb(
+          () -> {
+            incident();
+            settle();
+          });
+    }
+    simulation.note("the incidents have ended");
+    history.disturb(() -> recipes.forEach(recipe -> recipe.verify(cluster)));
+    history.verify(plan.tuning().compactsAutomatically());
+    isLoadOver = true;
+  }
+
+  private void incident() {
+    if (plan.tuning().fillsLogMemory()) {
+      LogFiller.fill(simulation, cluster);
+    }
+    boolean isRedundant = mishaps.areSurvivable();
+    int choice = dice.below(20);
+    if (choice < 4) {
+      Duration end = simulation.elapsed().plus(FAULTS.dividedBy(2));
+      operator.duringFaults(
+          FAULTS,
+          () -> {
+            while (simulation.elapsed().compareTo(end) < 0) {
+              changes.any();
+              dice.sleepUpTo(2_000);
+            }
+          });
+    } else if (choice < 6) {
+      operator.duringFaults(FAULTS, changes::move);
+    } else if (choice < 7) {
+      mishaps.cloneVolume();
+    } else if (choice < 10 && isRedundant) {
+      mishaps.damage();
+    } else if (choice < 11 && isRedundant) {
+      dice.<Runnable>pick(
+              List.of(mishaps::rollBackToReplacedIncarnation, mishaps::deleteWhileRunning))
+          .run();
+    } else if (choice < 14 && isRedundant) {
+      LastingFault.runAny(operator, ledger);
+    } else if (choice < 14 && changes.canGrowByPeers()) {
+      changes.growByPeers();
+    } else {
+      operator.injectFaults(FAULTS);
+    }
+  }
+
+  private void settle() {
+    operator.inTime(changes::awaitSettled);
+    cluster.awaitHealthy();
+  }
+
+  private void finish() {
+    ledger.stop();
+    if (dice.oneIn(4)) {
+      // The next write often repairs a member that is stuck, and so would hide that.
+      operator.injectFaults(Duration.ofSeconds(4));
+    }
+    operator.inTime(
+        () -> cluster.members().forEach(member -> operator.retry(List.of(member), ledger::verify)));
+    settle();
+    if (dice.oneIn(16)) {
+      ledger.allowRollback();
+      disasters.leaveLastCopyOnLearner();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.replistore.simulator.campaign;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How the cluster of one seed is deployed.
+ *
+ * @param voters the number of initial members
+ * @param episodes the number of incidents under the full load
+ * @param patience that of the autopilot; empty for manual membership changes
+ * @param discovers whether members find each other by discovery instead of {@code peers}
+ * @param neverFounds whether that option is set after the bootstrap
+ * @param restores whether {@code restoreFrom} is set; it needs {@code backsUp}
+ * @param isLoopback whether all members are on one machine, which shortens a bootstrap
+ */
+record Plan(
+    int voters,
+    int learners,
+    int episodes,
+    Optional<Duration> patience,
+    boolean discovers,
+    boolean neverFounds,
+    boolean backsUp,
+    boolean restores,
+    boolean isLoopback,
+    Tuning tuning) {
+  /** About three simulated minutes. */
+  private static final int EPISODES_OF_LONG_RUN = 14;
+
+  static Plan draw(Dice dice) {
+    // Five members and long runs are rare, because they cost much more CPU time.
+    int voters = dice.oneOf(1, 1, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5);
+    int episodes = dice.oneIn(100) ? EPISODES_OF_LONG_RUN : dice.oneOf(1, 1, 1, 2);
+    boolean backsUp = dice.oneIn(4);
+    return new Plan(
+        voters,
+        dice.oneIn(voters == 1 ? 2 : 5) ? 1 : 0,
+        episodes,
+        dice.either(Optional.empty(), Optional.of(Duration.ofSeconds(dice.oneOf(2, 2, 6)))),
+        dice.oneIn(3),
+        dice.oneIn(3),
+        backsUp,
+        backsUp && dice.oneIn(2),
+        dice.oneIn(4),
+        Tuning.draw(dice, episodes));
+  }
+
+  boolean hasAutopilot() {
+    return patience.isPresent();
+  }
+}

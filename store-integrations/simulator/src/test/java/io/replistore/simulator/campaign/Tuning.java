@@ -1,0 +1,95 @@
+package io.replistore.simulator.campaign;
+
+import io.replistore.api.StoreLimits;
+import io.replistore.api.maintenance.AutoCompaction;
+import io.replistore.raft.RaftStoreConfig;
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/**
+ * The options of one seed that change no guarantee. Each is at its default or at an extreme.
+ *
+ * @param fillsLogMemory whether the limits allow {@link LogFiller}
+ */
+record Tuning(
+    int electionMillis,
+    boolean leaderLeaseReads,
+    int snapshotEntries,
+    int snapshotLogBytes,
+    int corruptionCheckMillis,
+    int sessionTtlSeconds,
+    OptionalInt cacheBytes,
+    boolean hasLeastMemory,
+    boolean fillsLogMemory,
+    AutoCompaction compaction,
+    StoreLimits limits) {
+  private static final long LEAST_MEMORY_BYTES = 128L << 20;
+
+  /** The live data of an episode fits, and a few seconds of history. */
+  private static final int QUOTA_BYTES_PER_EPISODE = 60_000;
+
+  static Tuning draw(Dice dice, int episodes) {
+    boolean fillsLogMemory = dice.oneIn(60);
+    AutoCompaction scheduled = AutoCompaction.keepFor(Duration.ofSeconds(3));
+    boolean hasTinyQuota = !fillsLogMemory && dice.oneIn(4);
+    StoreLimits.Builder limits = drawLimits(dice);
+    if (hasTinyQuota) {
+      limits.quotaBytes((3L + episodes) * QUOTA_BYTES_PER_EPISODE);
+    }
+    if (fillsLogMemory) {
+      LogFiller.allow(limits);
+    }
+    return new Tuning(
+        dice.oneOf(150, 400, 400, 400, 400, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000),
+        dice.oneIn(3),
+        // Frequent snapshots would free a full log memory before a health check times out.
+        fillsLogMemory
+            ? 100_000
+            : dice.oneOf(4, 25, 25, 60, 60, 60, 100_000, 100_000, 100_000, 100_000),
+        !fillsLogMemory && dice.oneIn(10) ? 30_000 : 256 << 20,
+        dice.oneOf(0, 500, 3_000, 3_000, 3_600_000, 3_600_000, 3_600_000, 3_600_000),
+        dice.oneOf(3, 3, 15),
+        dice.either(OptionalInt.empty(), OptionalInt.of(dice.oneOf(0, 4_000))),
+        fillsLogMemory || dice.oneIn(3),
+        fillsLogMemory,
+        dice.oneIn(5) ? new AutoCompaction.NearQuota(scheduled) : AutoCompaction.nearQuota(),
+        limits.build());
+  }
+
+  private static StoreLimits.Builder drawLimits(Dice dice) {
+    StoreLimits usual = StoreLimits.DEFAULT;
+    return usual.toBuilder()
+        .pageEntriesMax(dice.either(usual.pageEntriesMax(), 3))
+        .pageBytesMax(dice.either(usual.pageBytesMax(), 2_000))
+        .watcherBacklogEventsMax(dice.either(usual.watcherBacklogEventsMax(), 1))
+        .leasesPerExpiryMax(dice.either(usual.leasesPerExpiryMax(), 1))
+        .pendingRequestsMax(dice.oneIn(6) ? 8 : usual.pendingRequestsMax())
+        .waitingReadsMax(dice.oneIn(6) ? 6 : usual.waitingReadsMax());
+  }
+
+  boolean hasTinyQuota() {
+    return limits.quotaBytes() < StoreLimits.DEFAULT.quotaBytes();
+  }
+
+  boolean compactsAutomatically() {
+    return hasTinyQuota() || !compaction.equals(AutoCompaction.nearQuota());
+  }
+
+  void applyTo(RaftStoreConfig.Builder config) {
+    config
+        .electionTimeout(Duration.ofMillis(electionMillis))
+        .snapshotEntries(snapshotEntries)
+        .snapshotLogBytes(snapshotLogBytes)
+        .corruptionCheckInterval(Duration.ofMillis(corruptionCheckMillis))
+        .sessionTtl(Duration.ofSeconds(sessionTtlSeconds))
+        .autoCompaction(compaction)
+        .limits(limits);
+    cacheBytes.ifPresent(config::cacheBytes);
+    if (leaderLeaseReads) {
+      config.leaderLeaseReads();
+    }
+    if (hasLeastMemory) {
+      config.memoryBytes(LEAST_MEMORY_BYTES);
+    }
+  }
+}
