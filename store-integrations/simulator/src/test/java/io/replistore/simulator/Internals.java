@@ -28,7 +28,7 @@ public final class Internals {
   }
 
   /** Allows {@code process} to report damage. */
-  public static void onDamaged(Simulation simulation, SimulatedProcess process) {
-    simulation.world().onDataDestroyed();
+  public static void onDamaged(SimulatedProcess process) {
+    process.disk().drive().markDamaged();
   }
 }

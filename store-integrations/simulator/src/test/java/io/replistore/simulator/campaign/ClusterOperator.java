@@ -120,6 +120,10 @@ final class ClusterOperator {
     }
   }
 
+  void onEach(Consumer<ReplicatedStore> request) {
+    cluster.members().forEach(member -> retry(List.of(member), request));
+  }
+
   /** Repeats {@code request} on {@code members}, in random order, until it has a result. */
   <T> T await(List<SimulatedMember> members, Function<ReplicatedStore, Optional<T>> request) {
     while (true) {

@@ -114,7 +114,7 @@ record DataFiles(Simulation simulation, SimulatedMember member) {
 
   private void onDamage(String what, String event) {
     simulation.note(what + " of " + member + " " + event);
-    Internals.onDamaged(simulation, member);
+    Internals.onDamaged(member);
   }
 
   private Path pathOf(String name) {

@@ -64,8 +64,7 @@ final class Disasters {
   /** Returns the revision of a write that all members have on their disks. */
   private Revision replicateEverywhere() {
     Revision written = operator.get(ledger::write);
-    operator.inTime(
-        () -> cluster.members().forEach(member -> operator.retry(List.of(member), ledger::read)));
+    operator.inTime(() -> operator.onEach(ledger::read));
     simulation.sleep(Duration.ofMillis(200));
     return written;
   }

@@ -1,6 +1,5 @@
 package io.replistore.simulator.campaign;
 
-
 import io.replistore.api.Bytes;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.kv.Compare;

@@ -8,6 +8,7 @@ import io.replistore.api.error.InvalidConfigException;
 import io.replistore.api.error.UnavailableException;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedProcess;
@@ -144,6 +145,7 @@ final class Mishaps {
         () -> new DataFiles(simulation, original).copyTo(clone.disk().directory().resolve("data")));
     cluster.awaitHealthy();
     isCopied.set(true);
+    Internals.onDamaged(clone);
     startUntilRejected(clone, rejections);
     // Now the copy is rejected even if it cannot reach its original.
     operator.duringFaults(Duration.ofSeconds(3), () -> startUntilRejected(clone, rejections));

@@ -127,6 +127,7 @@ class MixedCampaignTest {
 
   private void runUnderLoad() throws InterruptedException {
     operator.inTime(() -> operator.retry(history::begin));
+    operator.inTime(() -> operator.onEach(ledger::read));
     loadBegins.complete(true);
     history.startClients();
     for (int i = 0; i < plan.episodes(); i++) {
@@ -188,8 +189,7 @@ class MixedCampaignTest {
       // The next write often repairs a member that is stuck, and so would hide that.
       operator.injectFaults(Duration.ofSeconds(4));
     }
-    operator.inTime(
-        () -> cluster.members().forEach(member -> operator.retry(List.of(member), ledger::verify)));
+    operator.inTime(() -> operator.onEach(ledger::verify));
     settle();
     if (dice.oneIn(16)) {
       ledger.allowRollback();
