@@ -11,10 +11,11 @@ import java.util.function.Predicate;
  *
  * @param owns whether a key belongs to unrecorded clients
  * @param compacts whether revisions may be compacted without a recorded request
+ * @param repairs whether members may repair themselves, which ends their watches as compacted
  */
-public record Neighbors(Predicate<Bytes> owns, boolean compacts) {
+public record Neighbors(Predicate<Bytes> owns, boolean compacts, boolean repairs) {
   /** The recorded clients are alone. */
-  public static final Neighbors NONE = new Neighbors(key -> false, false);
+  public static final Neighbors NONE = new Neighbors(key -> false, false, false);
 
   List<KeyValue> without(List<KeyValue> entries) {
     return entries.stream().filter(entry -> !owns.test(entry.key())).toList();

@@ -57,7 +57,7 @@ final class WatchCheck {
         checkProgress(progress.revision().value());
       } else {
         ended = true;
-        if (signal instanceof WatchSignal.Compacted compacted) {
+        if (signal instanceof WatchSignal.Compacted compacted && !compactions.mayBeRepair()) {
           checkCompacted(compacted.compactRevision().value(), delivery.time());
         }
       }

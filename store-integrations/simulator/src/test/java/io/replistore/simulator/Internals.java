@@ -27,6 +27,16 @@ public final class Internals {
     cluster.injectFaults(duration, injector, kinds);
   }
 
+  /** Lets the monotonic clocks of processes that start from now on run at different rates. */
+  public static void driftClocks(Simulation simulation) {
+    simulation.world().driftClocks();
+  }
+
+  /** Whether a fault has destroyed data of {@code process}. */
+  public static boolean isDamaged(SimulatedProcess process) {
+    return process.disk().drive().isDamaged();
+  }
+
   /** Allows {@code process} to report damage. */
   public static void onDamaged(SimulatedProcess process) {
     process.disk().drive().markDamaged();

@@ -99,7 +99,7 @@ public final class Drive implements TaskGroup.Disk {
     return losses;
   }
 
-  boolean isDamaged() {
+  public boolean isDamaged() {
     return isDamaged;
   }
 

@@ -33,6 +33,9 @@ final class FileNode {
   /** Whether a rename has brought it here from another directory. */
   boolean isMovedIn;
 
+  /** The machine that has last created, renamed or deleted it. */
+  @Nullable Drive changedBy;
+
   /** The node at {@code realPath}, if this is the root. */
   FileNode find(Path realPath) {
     FileNode node = this;
@@ -64,6 +67,11 @@ final class FileNode {
   /** Whether it is {@code ancestor} or below it. */
   boolean isIn(FileNode ancestor) {
     return equals(ancestor) || (place != null && place.directory.isIn(ancestor));
+  }
+
+  boolean mayBeChangedByOtherThan(@Nullable Drive drive) {
+    return (changedBy != null && !changedBy.equals(drive))
+        || (place != null && place.directory.mayBeChangedByOtherThan(drive));
   }
 
   boolean isChildOf(FileNode directory) {

@@ -42,7 +42,9 @@ final class PageCache implements FileEvents {
   /** Holds deleted files until their deletion is durable. */
   private final FileNode trash;
 
+  /** Oldest first. Unsynced deletions of snapshots make it long. */
   private final List<DirectoryChange> changes = new ArrayList<>();
+
   private final List<Writes> writes = new ArrayList<>();
 
   /** Not a map, because all identity hashes are equal. */
@@ -156,6 +158,7 @@ final class PageCache implements FileEvents {
     Drive drive = driveFor(to.path());
     beforeChange(node, drive);
     if (drive != null && (from == null || driveFor(from.path()) != null)) {
+      node.changedBy = drive;
       changes.add(new DirectoryChange(drive, scheduler.now(), node, from, to, removed));
     }
   }
@@ -163,7 +166,9 @@ final class PageCache implements FileEvents {
   /** What another machine builds on has left the cache of the machine that wrote it. */
   private void beforeChange(FileNode node, @Nullable Drive drive) throws IOException {
     writeBack();
-    settle(change -> !change.drive().equals(drive) && node.isIn(change.node()));
+    if (node.mayBeChangedByOtherThan(drive)) {
+      settle(change -> !change.drive().equals(drive) && node.isIn(change.node()));
+    }
     writes.removeIf(w -> !w.drive.equals(drive) && w.content.equals(node.content()));
   }
 
@@ -242,7 +247,9 @@ final class PageCache implements FileEvents {
     if (node == null) {
       flush(caller()); // It was opened without an event, so it can be any file.
     } else {
-      settle(change -> change.isIn(node));
+      if (Files.isDirectory(node.path())) {
+        settle(change -> change.isIn(node));
+      }
       writes.removeIf(w -> w.content.equals(node.content()));
     }
   }
@@ -290,7 +297,11 @@ final class PageCache implements FileEvents {
 
   private void writeBack() throws IOException {
     long expired = scheduler.now() - WRITE_BACK_NANOS;
-    settle(change -> change.nanos() <= expired);
+    int count = 0;
+    for (; count < changes.size() && changes.get(count).nanos() <= expired; count++) {
+      changes.get(count).release(trash);
+    }
+    changes.subList(0, count).clear();
     writes.removeIf(w -> w.sinceNanos <= expired);
   }
 

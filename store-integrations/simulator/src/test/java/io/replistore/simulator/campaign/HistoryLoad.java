@@ -21,10 +21,12 @@ import io.replistore.history.traffic.Traffic;
 import io.replistore.history.traffic.TrafficOptions;
 import io.replistore.history.traffic.WholeWatches;
 import io.replistore.history.traffic.Workload;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +58,7 @@ final class HistoryLoad implements Members {
   private final WholeWatches wholeWatches;
   private final Traffic traffic;
   private final Map<String, Endpoint> endpoints = new TreeMap<>();
-  private int incarnations;
+  private final List<SimulatedMember> processes = new ArrayList<>();
   private boolean isOver;
 
   HistoryLoad(Simulation simulation, SimulatedCluster cluster) {
@@ -86,9 +88,10 @@ final class HistoryLoad implements Members {
 
   /** Runs in the process of {@code member}, which watches all keys from then on. */
   void attach(SimulatedMember member, ReplicatedStore store) {
+    processes.add(member);
     Endpoint endpoint =
         new MemberEndpoint(
-            member, new StoreEndpoint(new Incarnation(member.name(), ++incarnations), store));
+            member, new StoreEndpoint(new Incarnation(member.name(), processes.size()), store));
     Optional.ofNullable(endpoints.put(member.name(), endpoint)).ifPresent(recorder::lost);
     wholeWatches.opened(endpoint);
   }
@@ -145,7 +148,11 @@ final class HistoryLoad implements Members {
     endpoints.entrySet().stream()
         .filter(entry -> !names().contains(entry.getKey()))
         .forEach(retired -> recorder.lost(retired.getValue()));
-    Neighbors neighbors = new Neighbors(key -> key.startsWith(UNRECORDED), isCompacted);
+    Neighbors neighbors =
+        new Neighbors(
+            key -> key.startsWith(UNRECORDED),
+            isCompacted,
+            processes.stream().anyMatch(Internals::isDamaged));
     new Ending(this, recorder, wholeWatches, SimulatedCluster.RECOVERY_TIME)
         .conclude("healed", neighbors);
     Report report = new HistoryChecker(LEASE_SLACK, neighbors).check(recorder.history());

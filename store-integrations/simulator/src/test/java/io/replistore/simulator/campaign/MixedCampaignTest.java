@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.simulator.Fault;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
@@ -71,6 +72,10 @@ class MixedCampaignTest {
     simulation.checkInvariants();
     dice = new Dice(simulation);
     plan = Plan.draw(dice);
+    if (dice.oneIn(3)) {
+      simulation.note("the clocks drift");
+      Internals.driftClocks(simulation);
+    }
     simulation.note(plan.toString());
     deployment = new Deployment(simulation, plan, this::application);
     cluster = deployment.cluster;
@@ -161,7 +166,7 @@ class MixedCampaignTest {
           });
     } else if (choice < 6) {
       operator.duringFaults(FAULTS, changes::move);
-    } else if (choice < 7) {
+    } else if (choice < 7 && cluster.members().size() > 1) {
       mishaps.cloneVolume();
     } else if (choice < 10 && isRedundant) {
       mishaps.damage();
