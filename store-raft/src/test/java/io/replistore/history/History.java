@@ -2,6 +2,8 @@ package io.replistore.history;
 
 import io.replistore.api.Bytes;
 import io.replistore.api.KeyValue;
+import io.replistore.api.Revision;
+import io.replistore.api.kv.Op;
 import io.replistore.api.maintenance.StoreHash;
 import java.util.List;
 import java.util.Map;
@@ -100,5 +102,23 @@ public record History(
   /** The same run with other users of locks. */
   public History withLocks(LockHistory changed) {
     return new History(origin, operations, watches, disturbances, ends, surprises, changed);
+  }
+
+  /** Without the reads and watches that a lagging member has served from before the origin. */
+  public History sinceOrigin() {
+    return withOperations(operations.stream().filter(each -> !readsBeforeOrigin(each)).toList())
+        .withWatches(
+            watches.stream().filter(each -> each.firstAllowed() >= origin.revision()).toList());
+  }
+
+  private boolean readsBeforeOrigin(Operation operation) {
+    Op op =
+        operation.request() instanceof Request.Stream stream
+            ? stream.range()
+            : operation.request() instanceof Request.Kv kv ? kv.op() : null;
+    return operation.isOk()
+        && op instanceof Op.Range range
+        && range.options().read().atRevision().map(Revision::value).orElse(operation.revision())
+            < origin.revision();
   }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,11 +20,16 @@ import java.util.stream.Stream;
 final class DurableState {
   private static final int REPORTED_FILES_MAX = 3;
 
+  /** The working copies of a recovery or a restore, which a crash may lose. */
+  private static final Pattern TEMPORARY = Pattern.compile("recovery\\.tmp|\\.copy\\d");
+
   private final Map<Path, List<String>> contents = new TreeMap<>();
 
   /** From now on, the member acts on the present content of a small file or of a directory. */
   void add(Path path) throws IOException {
-    contents.put(path, describe(path));
+    if (!TEMPORARY.matcher(path.toString()).find()) {
+      contents.put(path, describe(path));
+    }
   }
 
   /** Forgets what has been changed or removed since it was added. */

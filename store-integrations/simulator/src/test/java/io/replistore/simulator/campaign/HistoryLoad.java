@@ -155,7 +155,8 @@ final class HistoryLoad implements Members {
             processes.stream().anyMatch(Internals::isDamaged));
     new Ending(this, recorder, wholeWatches, SimulatedCluster.RECOVERY_TIME)
         .conclude("healed", neighbors);
-    Report report = new HistoryChecker(LEASE_SLACK, neighbors).check(recorder.history());
+    Report report =
+        new HistoryChecker(LEASE_SLACK, neighbors).check(recorder.history().sinceOrigin());
     report.requireNoViolation();
     assertThat(report.checks(Check.K3)).as("operations with a revision").isGreaterThan(10);
   }
