@@ -21,7 +21,7 @@ final class DurableState {
   private static final int REPORTED_FILES_MAX = 3;
 
   /** The working copies of a recovery or a restore, which a crash may lose. */
-  private static final Pattern TEMPORARY = Pattern.compile("recovery\\.tmp|\\.copy\\d");
+  private static final Pattern TEMPORARY = Pattern.compile("recovery\\.tmp|staging|\\.copy\\d");
 
   private final Map<Path, List<String>> contents = new TreeMap<>();
 

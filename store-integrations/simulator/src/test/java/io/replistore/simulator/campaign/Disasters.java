@@ -8,6 +8,7 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupArchive;
 import io.replistore.raft.RaftRecovery;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
@@ -83,6 +84,8 @@ final class Disasters {
       simulation.network().isolate(survivor);
     }
     dice.sleepUpTo(1_500);
+    // A learner reports its data as obsolete.
+    cluster.members().forEach(Internals::onDamaged);
     operator.shutDown(lost);
     simulation.network().heal();
     WriteLedger.Loss loss = ledger.beginLoss(safe);
@@ -277,6 +280,7 @@ final class Disasters {
     var written = operator.get(store -> store.kv().put("/last-copy", ""));
     var replicated = replicateEverywhere();
     operator.othersThan(voters).forEach(cluster::retire);
+    Internals.onDamaged(learner);
     operator.shutDown(voters);
     if (rollsBack) {
       voters.forEach(voter -> voter.disk().rollBack());

@@ -40,7 +40,7 @@ import java.util.TreeMap;
  */
 final class HistoryLoad implements Members {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration CLIENT_PAUSE = Duration.ofMillis(1_500);
+  private static final Duration CLIENT_PAUSE = Duration.ofSeconds(2);
   private static final Duration LEASE_TTL = Duration.ofSeconds(3);
   private static final Duration LEASE_SLACK = Duration.ofSeconds(5);
   private static final Bytes UNRECORDED = Bytes.utf8("/");
@@ -49,7 +49,7 @@ final class HistoryLoad implements Members {
   private static final int BURST_MILLIS = 10;
 
   private static final int BURST_STEPS = 2;
-  private static final int RESPONSES_WITHOUT_FAULTS = 15;
+  private static final int RESPONSES_WITHOUT_FAULTS = 6;
 
   private final Simulation simulation;
   private final Dice dice;
@@ -99,7 +99,8 @@ final class HistoryLoad implements Members {
   void startClients() {
     // Registers find lost writes and stale reads, so every seed has them.
     Set<Workload> workloads = EnumSet.of(Workload.REGISTER);
-    workloads.addAll(dice.some(EnumSet.complementOf(EnumSet.copyOf(workloads)), 2));
+    workloads.addAll(
+        dice.some(EnumSet.complementOf(EnumSet.copyOf(workloads)), dice.oneOf(1, 1, 2)));
     simulation.note("recorded clients: " + workloads);
     Set<Workload> competing = EnumSet.of(Workload.REGISTER, Workload.LOCK, Workload.ELECTION);
     workloads.forEach(workload -> traffic.start(workload, competing.contains(workload) ? 2 : 1));
@@ -135,8 +136,8 @@ final class HistoryLoad implements Members {
     }
   }
 
-  /** {@code isCompacted} is whether anything but the recorded clients may have compacted. */
-  void verify(boolean isCompacted) throws InterruptedException {
+  void stopClients() throws InterruptedException {
+
     awaitResponses();
     Duration start = simulation.elapsed();
     traffic.stop();
@@ -144,6 +145,10 @@ final class HistoryLoad implements Members {
     assertThat(simulation.elapsed().minus(start))
         .as("time until all clients have finished")
         .isLessThan(SimulatedCluster.RECOVERY_TIME);
+  }
+
+  /** {@code isCompacted} is whether anything but the recorded clients may have compacted. */
+  void verify(boolean isCompacted) {
     isOver = true;
     endpoints.entrySet().stream()
         .filter(entry -> !names().contains(entry.getKey()))

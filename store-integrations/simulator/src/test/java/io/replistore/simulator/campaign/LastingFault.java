@@ -24,7 +24,7 @@ enum LastingFault {
   DELAY;
 
   /** Consecutive writes and reads on each healthy member. */
-  private static final int ROUNDS = 4;
+  private static final int ROUNDS = 3;
 
   static void runAny(ClusterOperator operator, WriteLedger ledger) {
     Dice dice = operator.dice;

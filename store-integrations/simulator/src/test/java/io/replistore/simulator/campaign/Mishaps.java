@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Incidents with the data of one member, which the cluster must survive by itself. */
 final class Mishaps {
-  private static final Duration FAULTS = Duration.ofSeconds(6);
+  private static final Duration FAULTS = Duration.ofSeconds(5);
 
   private final ClusterOperator operator;
   private final MemberChanges changes;

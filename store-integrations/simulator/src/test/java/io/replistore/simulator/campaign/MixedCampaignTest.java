@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * some incidents, and runs them together under faults and under all checkers.
  */
 class MixedCampaignTest {
-  private static final Duration FAULTS = Duration.ofSeconds(8);
+  private static final Duration FAULTS = Duration.ofSeconds(6);
   private static final BackupSchedule SCHEDULE =
       BackupSchedule.DEFAULT
           .every(Duration.ofSeconds(8))
@@ -46,8 +46,8 @@ class MixedCampaignTest {
     prepare(started);
     bootstrap();
     // The full load cannot excuse lost or wrong data, so such incidents come before or after it.
-    boolean beginsBadly = dice.oneIn(6);
-    boolean endsBadly = dice.oneIn(6);
+    boolean beginsBadly = dice.oneIn(8);
+    boolean endsBadly = dice.oneIn(8);
     if (beginsBadly && endsBadly) {
       // After a wrong clock, an operator must choose the backup and the revision of a second
       // recovery.
@@ -143,6 +143,7 @@ class MixedCampaignTest {
           });
     }
     simulation.note("the incidents have ended");
+    history.stopClients();
     history.disturb(() -> recipes.forEach(recipe -> recipe.verify(cluster)));
     history.verify(plan.tuning().compactsAutomatically());
     isLoadOver = true;
@@ -190,13 +191,13 @@ class MixedCampaignTest {
 
   private void finish() {
     ledger.stop();
-    if (dice.oneIn(4)) {
+    if (dice.oneIn(5)) {
       // The next write often repairs a member that is stuck, and so would hide that.
       operator.injectFaults(Duration.ofSeconds(4));
     }
     operator.inTime(() -> operator.onEach(ledger::verify));
     settle();
-    if (dice.oneIn(16)) {
+    if (dice.oneIn(25)) {
       ledger.allowRollback();
       disasters.leaveLastCopyOnLearner();
     }

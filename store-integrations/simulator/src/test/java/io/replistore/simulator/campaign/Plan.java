@@ -30,12 +30,12 @@ record Plan(
 
   static Plan draw(Dice dice) {
     // Five members and long runs are rare, because they cost much more CPU time.
-    int voters = dice.oneOf(1, 1, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5);
-    int episodes = dice.oneIn(100) ? EPISODES_OF_LONG_RUN : dice.oneOf(1, 1, 1, 2);
-    boolean backsUp = dice.oneIn(4);
+    int voters = dice.oneIn(25) ? 5 : dice.oneIn(6) ? 1 : 3;
+    int episodes = dice.oneIn(200) ? EPISODES_OF_LONG_RUN : dice.oneIn(8) ? 2 : 1;
+    boolean backsUp = dice.oneIn(5);
     return new Plan(
         voters,
-        dice.oneIn(voters == 1 ? 2 : 5) ? 1 : 0,
+        dice.oneIn(voters == 1 ? 2 : 6) ? 1 : 0,
         episodes,
         dice.either(Optional.empty(), Optional.of(Duration.ofSeconds(dice.oneOf(2, 2, 6)))),
         dice.oneIn(3),

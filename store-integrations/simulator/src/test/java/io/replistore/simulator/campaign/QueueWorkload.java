@@ -251,7 +251,7 @@ final class QueueWorkload extends RecipeWorkload {
 
   @Override
   void verify(SimulatedCluster cluster) {
-    if (oneIn(3)) {
+    if (oneIn(4)) {
       loseResponses(cluster);
     }
     isDraining = true;

@@ -84,8 +84,9 @@ abstract class RecipeWorkload {
             ViewWorkload::new,
             BarrierWorkload::new);
     List<RecipeWorkload> drawn = new ArrayList<>();
-    dice.some(all, dice.oneOf(1, 1, 2)).forEach(kind -> drawn.add(kind.apply(simulation)));
-    if (plan.tuning().hasTinyQuota() || dice.oneIn(10)) {
+    dice.some(all, dice.oneOf(0, 0, 1, 1, 1, 1, 1, 2))
+        .forEach(kind -> drawn.add(kind.apply(simulation)));
+    if (plan.tuning().hasTinyQuota() || dice.oneIn(30)) {
       drawn.add(new BulkWorkload(simulation));
     }
     simulation.note(

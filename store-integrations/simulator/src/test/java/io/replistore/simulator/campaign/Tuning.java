@@ -31,24 +31,24 @@ record Tuning(
   static Tuning draw(Dice dice, int episodes) {
     boolean fillsLogMemory = dice.oneIn(60);
     AutoCompaction scheduled = AutoCompaction.keepFor(Duration.ofSeconds(3));
-    boolean hasTinyQuota = !fillsLogMemory && dice.oneIn(4);
+    boolean hasTinyQuota = !fillsLogMemory && dice.oneIn(6);
     StoreLimits.Builder limits = drawLimits(dice);
     if (hasTinyQuota) {
-      limits.quotaBytes((3L + episodes) * QUOTA_BYTES_PER_EPISODE);
+      limits.quotaBytes((1L + episodes) * QUOTA_BYTES_PER_EPISODE);
     }
     if (fillsLogMemory) {
       LogFiller.allow(limits);
     }
     return new Tuning(
-        dice.oneOf(150, 400, 400, 400, 400, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000),
+        dice.oneIn(30) ? 150 : dice.oneOf(400, 1_000, 1_000),
         dice.oneIn(3),
         // Frequent snapshots would free a full log memory before a health check times out.
         fillsLogMemory
             ? 100_000
-            : dice.oneOf(4, 25, 25, 60, 60, 60, 100_000, 100_000, 100_000, 100_000),
-        !fillsLogMemory && dice.oneIn(10) ? 30_000 : 256 << 20,
-        dice.oneOf(0, 500, 3_000, 3_000, 3_600_000, 3_600_000, 3_600_000, 3_600_000),
-        dice.oneOf(3, 3, 15),
+            : dice.oneIn(30) ? 4 : dice.oneOf(25, 60, 60, 100_000, 100_000, 100_000),
+        !fillsLogMemory && dice.oneIn(20) ? 50_000 : 256 << 20,
+        dice.oneIn(3) ? dice.oneOf(0, 500, 3_000, 3_000, 3_000) : 3_600_000,
+        dice.oneOf(3, 3, 3, 3, 15),
         dice.either(OptionalInt.empty(), OptionalInt.of(dice.oneOf(0, 4_000))),
         fillsLogMemory || dice.oneIn(3),
         fillsLogMemory,

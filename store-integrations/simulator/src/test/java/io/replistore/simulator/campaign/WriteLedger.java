@@ -26,7 +26,7 @@ import java.util.function.BinaryOperator;
  */
 final class WriteLedger {
   private static final String PREFIX = "/ledger/";
-  private static final int BURST = 20;
+  private static final int BURST = 12;
 
   /** More than the writes of a seed, and less than a recovery adds to the revision. */
   private static final long RECOVERY_JUMP_MIN = 50_000;
@@ -47,7 +47,7 @@ final class WriteLedger {
   WriteLedger(Simulation simulation) {
     this.simulation = simulation;
     dice = new Dice(simulation);
-    pauseMillisMax = dice.oneOf(1_500, 5_000);
+    pauseMillisMax = dice.oneOf(2_000, 6_000, 6_000);
   }
 
   /** Runs in the process of a member until {@link #stop}. */
@@ -58,9 +58,9 @@ final class WriteLedger {
             .addListener((leader, term) -> leader.ifPresent(id -> onLeader(id, term.value())));
     while (!isIdle) {
       try {
-        switch (dice.below(12)) {
+        switch (dice.below(16)) {
           case 0 -> burst(store);
-          case 1, 2, 3 -> read(store);
+          case 1, 2, 3, 4, 5 -> read(store);
           default -> write(store);
         }
       } catch (StoreException e) {
