@@ -179,13 +179,14 @@ final class MemberAssembly implements AutoCloseable {
       if (base.damage() != null) {
         state.fail(base.damage());
       }
-      start(connections, environment.listens());
       closer.add(clones::close);
       clones.start(
           failure -> {
             state.fail(failure);
             connections.onClone();
-          });
+          },
+          () -> start(connections, environment.listens()));
+
       closer.add(LeaderAges.start(context, state.ages())::close);
     } catch (RuntimeException | Error e) {
       closer.run();

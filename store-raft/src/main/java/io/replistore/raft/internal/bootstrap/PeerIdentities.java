@@ -10,6 +10,7 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -201,6 +202,11 @@ public final class PeerIdentities {
         : PeerState.OLDER_RELEASE;
   }
 
+  /** The instances whose last exchange with this member succeeded, in order. */
+  public List<MemberId> responding() {
+    return responses.keySet().stream().filter(id -> header(id).isPresent()).sorted().toList();
+  }
+
   /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
   public void onLeading() {
     leadingSinceNanos = ticker.nanos();
@@ -293,6 +299,10 @@ public final class PeerIdentities {
 
   /** Whether a member responds, but no longer with the directory that the table has for it. */
   boolean hasLostItsData(MemberId id) {
+    if (members.table().isEmpty()) {
+      // A crash just after the bootstrap has left the table only in the log.
+      return guard.own().isCertain() && guard.hasEntries() && state(id).isWithoutData();
+    }
     return members
         .table()
         .get(id)

@@ -46,6 +46,7 @@ public final class CloneCheck implements AutoCloseable {
   private final Consumer<String> record;
   private volatile Consumer<StoreException> stop = failure -> {};
   private volatile boolean closed;
+  private final CompletableFuture<Void> firstVerdict = new CompletableFuture<>();
 
   /**
    * Isolates the member if it has moved, so this must precede opening its port.
@@ -63,10 +64,22 @@ public final class CloneCheck implements AutoCloseable {
     members.isolation().set(members.otherAddress().isPresent() && !members.isAlone());
   }
 
-  /** Starts probing, once this member can send requests; {@code onClone} stops the member. */
-  public void start(Consumer<StoreException> onClone) {
+  /**
+   * Starts probing and the member, once it can send requests. Isolation does not keep a sole voter
+   * from committing, so that one first waits for the verdict.
+   *
+   * @param onClone stops the member
+   */
+  public void start(Consumer<StoreException> onClone, Runnable startMember) {
     stop = onClone;
-    if (members.isolation().isOn()) {
+    if (!members.isolation().isOn()) {
+      startMember.run();
+    } else if (members.isOnlyVoter()) {
+      round();
+      firstVerdict.join();
+      startMember.run();
+    } else {
+      startMember.run();
       round();
     }
   }
@@ -97,7 +110,13 @@ public final class CloneCheck implements AutoCloseable {
     }
     Retries.begin(
         () -> first(duplicates).thenCombine(first(stayed), this::verdict),
-        (rejection, error) -> end(rejection));
+        (rejection, error) -> {
+          try {
+            end(rejection);
+          } finally {
+            firstVerdict.complete(null);
+          }
+        });
   }
 
   /** The first result in list order. */

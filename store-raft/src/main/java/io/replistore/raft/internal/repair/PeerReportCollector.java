@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Collects a {@link PeerReports}. Needs neither a Raft node nor the member table. */
 public final class PeerReportCollector {
@@ -31,14 +32,23 @@ public final class PeerReportCollector {
     this.others = others;
   }
 
-  /** The voters in the member table, or the configured members if there is none. */
-  public List<MemberId> voters() {
-    return members.voters();
+  /**
+   * The other voters. Without its table, a member knows only those in its configuration, which may
+   * be none or gone. The leader still polls it, so it also asks every instance that has called.
+   */
+  private List<MemberId> peers() {
+    Stream<MemberId> callers =
+        members.table().isEmpty() ? others.responding().stream() : Stream.empty();
+    return Stream.concat(members.voters().stream(), callers)
+        .filter(id -> !id.equals(members.self()))
+        .distinct()
+        .toList();
   }
 
   /** Asks all other voters. Never fails. */
   public CompletableFuture<PeerReports> collectReports() {
-    List<MemberId> requested = voters().stream().filter(id -> !id.equals(members.self())).toList();
+    List<MemberId> requested = peers();
+
     List<CompletableFuture<Optional<ClusterHealth>>> views =
         requested.stream().map(this::leadersView).toList();
     return CompletableFuture.allOf(views.toArray(CompletableFuture<?>[]::new))
@@ -54,7 +64,7 @@ public final class PeerReportCollector {
   private boolean isLearner() {
     return members.table().isEmpty()
         ? context.config().neverVotes()
-        : !voters().contains(members.self());
+        : !members.voters().contains(members.self());
   }
 
   private CompletableFuture<Optional<ClusterHealth>> leadersView(MemberId id) {

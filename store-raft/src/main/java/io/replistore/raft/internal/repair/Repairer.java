@@ -69,7 +69,7 @@ public final class Repairer implements AutoCloseable {
 
   /** The member that is repaired. */
   public interface Member {
-    /** See {@link PeerReportCollector#voters}. */
+    /** The voters in the member table, or the configured members if there is none. */
     List<MemberId> voters();
 
     CompletableFuture<PeerReports> collectReports();
@@ -164,9 +164,11 @@ public final class Repairer implements AutoCloseable {
   }
 
   private boolean mayRepair() {
+    // A member that joins by discovery knows no voter without its table, and never bootstraps.
+    List<MemberId> voters = member.voters();
     return isEnabled
         && !history.isAtLimit()
-        && RepairPolicy.isPossible(config.self(), member.voters());
+        && (voters.isEmpty() || RepairPolicy.isPossible(config.self(), voters));
   }
 
   /**
