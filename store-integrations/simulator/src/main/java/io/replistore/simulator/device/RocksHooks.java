@@ -7,7 +7,9 @@ import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.SystemHooks;
 import java.util.List;
 import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -18,6 +20,8 @@ import org.rocksdb.WriteOptions;
 public final class RocksHooks {
   private static final String DB = "org.rocksdb.RocksDB";
   private static final String CHECKPOINT = "org.rocksdb.Checkpoint";
+
+  private static final int LEVEL_0_FILES_MAX = 4;
 
   private RocksHooks() {}
 
@@ -107,6 +111,20 @@ public final class RocksHooks {
   public static void afterSync() throws RocksDBException {
     if (SystemHooks.disk() instanceof Drive drive) {
       drive.awaitBackgroundWork();
+    }
+  }
+
+  /** Replaces automatic compaction. Without any, each snapshot would have more files to check. */
+  @Hook(value = AFTER, type = DB, methods = "flush")
+  public static void flushed(RocksDB db, FlushOptions options, List<ColumnFamilyHandle> families)
+      throws RocksDBException {
+    if (SystemHooks.disk() instanceof Drive) {
+      for (ColumnFamilyHandle family : families) {
+        if (Long.parseLong(db.getProperty(family, "rocksdb.num-files-at-level0"))
+            >= LEVEL_0_FILES_MAX) {
+          db.compactRange(family);
+        }
+      }
     }
   }
 

@@ -3,12 +3,14 @@ package io.replistore.simulator.device;
 import static io.replistore.simulator.runtime.Hook.Kind.AFTER;
 import static io.replistore.simulator.runtime.Hook.Kind.BEFORE;
 
+import io.replistore.core.util.ThreadFailures;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.transport.Network;
 import io.replistore.raft.shaded.lang.NonRejectingPool;
 import io.replistore.simulator.runtime.Hook;
 import io.replistore.simulator.runtime.PoolHooks;
 import io.replistore.simulator.runtime.Task;
+import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /** The hooks in Replistore itself, which needs no code for being simulated. */
@@ -28,6 +30,24 @@ public final class StoreHooks {
       methods = {"isDebugEnabled", "isInfoEnabled", "isWarnEnabled"})
   public static boolean isLogged(boolean isEnabled) {
     return false;
+  }
+
+  /** A killed member never leaves this static list, which would keep its whole run on the heap. */
+  @Hook(value = BEFORE, type = "io.replistore.raft.internal.jraft.SharedExecutor")
+  public static void add(Object executor, ThreadFailures member) {
+    if (Task.current() != null) {
+      World.current().atEnd(() -> forget(executor, member));
+    }
+  }
+
+  private static void forget(Object executor, ThreadFailures member) {
+    try {
+      Method remove = executor.getClass().getDeclaredMethod("remove", ThreadFailures.class);
+      remove.setAccessible(true);
+      remove.invoke(executor, member);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("store-simulator and store-raft must have the same version", e);
+    }
   }
 
   /** jraft's pools are static, and each process needs its own. */

@@ -4,7 +4,9 @@ import io.replistore.simulator.runtime.FileHooks;
 import io.replistore.simulator.runtime.MonotonicClock;
 import io.replistore.simulator.runtime.Scheduler;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -21,6 +23,7 @@ public final class World {
   private final Random random;
   private final Timeline timeline;
   private final Fabric fabric;
+  private final List<Runnable> cleanups = new ArrayList<>();
   private final Tally tally = new Tally();
   private final FaultLog faults;
   private final Holds holds = new Holds();
@@ -128,8 +131,13 @@ public final class World {
     return checksInvariants;
   }
 
+  void atEnd(Runnable cleanup) {
+    cleanups.add(cleanup);
+  }
+
   /** Releases native resources, once all threads have ended. */
   public void end() {
+    cleanups.forEach(Runnable::run);
     drives.values().forEach(Drive::crash);
   }
 }

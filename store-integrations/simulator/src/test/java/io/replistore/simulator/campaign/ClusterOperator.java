@@ -74,7 +74,6 @@ final class ClusterOperator {
     List<FutureTask<?>> running = Stream.of(work).<FutureTask<?>>map(this::start).toList();
     inject(duration, false);
     running.forEach(this::finish);
-    cluster.awaitHealthy();
   }
 
   /** Runs {@code work}, which must finish within the recovery time. */

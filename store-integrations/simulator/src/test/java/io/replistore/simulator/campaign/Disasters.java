@@ -242,6 +242,9 @@ final class Disasters {
             try {
               var unused = RaftRecovery.restore(config, file);
             } catch (InvalidConfigException e) {
+              if (!e.getMessage().contains("must be empty")) {
+                throw e;
+              }
               assertThat(isRepetition)
                   .as("only a crash hides that a restore is complete: %s", e)
                   .isTrue();
@@ -279,6 +282,8 @@ final class Disasters {
     SimulatedMember learner = dice.pick(operator.othersThan(voters));
     var written = operator.get(store -> store.kv().put("/last-copy", ""));
     var replicated = replicateEverywhere();
+    // After a crash it would not know that the end of its log was committed.
+    learner.stop();
     operator.othersThan(voters).forEach(cluster::retire);
     Internals.onDamaged(learner);
     operator.shutDown(voters);

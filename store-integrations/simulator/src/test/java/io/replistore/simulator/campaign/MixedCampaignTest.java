@@ -121,13 +121,10 @@ class MixedCampaignTest {
     }
     cluster.awaitHealthy();
     deployment.setBootstrapped(true);
-    operator.inTime(
-        () -> {
-          for (int i = 0; i < plan.learners(); i++) {
-            changes.addLearner();
-          }
-        });
-    settle();
+    if (plan.hasLearner()) {
+      operator.inTime(changes::addLearner);
+      settle();
+    }
   }
 
   private void runUnderLoad() throws InterruptedException {
@@ -185,8 +182,8 @@ class MixedCampaignTest {
   }
 
   private void settle() {
-    operator.inTime(changes::awaitSettled);
     cluster.awaitHealthy();
+    operator.inTime(changes::awaitSettled);
   }
 
   private void finish() {
@@ -196,7 +193,7 @@ class MixedCampaignTest {
       operator.injectFaults(Duration.ofSeconds(4));
     }
     operator.inTime(() -> operator.onEach(ledger::verify));
-    settle();
+    operator.inTime(changes::awaitSettled);
     if (dice.oneIn(25)) {
       ledger.allowRollback();
       disasters.leaveLastCopyOnLearner();

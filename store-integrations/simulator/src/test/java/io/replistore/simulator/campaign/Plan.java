@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record Plan(
     int voters,
-    int learners,
+    boolean hasLearner,
     int episodes,
     Optional<Duration> patience,
     boolean discovers,
@@ -35,7 +35,7 @@ record Plan(
     boolean backsUp = dice.oneIn(5);
     return new Plan(
         voters,
-        dice.oneIn(voters == 1 ? 2 : 6) ? 1 : 0,
+        dice.oneIn(voters == 1 ? 2 : 6),
         episodes,
         dice.either(Optional.empty(), Optional.of(Duration.ofSeconds(dice.oneOf(2, 2, 6)))),
         dice.oneIn(3),
