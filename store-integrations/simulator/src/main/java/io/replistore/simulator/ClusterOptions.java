@@ -25,7 +25,7 @@ public final class ClusterOptions {
   }
 
   /**
-   * Starts an application that opens its own store, such as one of Spring Boot.
+   * Starts an application that opens its own store, such as a Spring Boot application.
    *
    * @since 0.4.0
    */

@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a process that has exited because of a fault from one that exits after every start. Both
- * look healthy just after a restart, so the process has to outlive its previous run.
+ * Distinguishes a process that has exited because of a fault from one that exits after every start.
+ * Both look healthy just after a restart, so the process has to outlive its previous run.
  */
 final class CrashLoopCheck {
   private static final int EXITS_MAX = 3;

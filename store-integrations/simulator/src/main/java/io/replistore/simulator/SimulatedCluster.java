@@ -189,9 +189,11 @@ public final class SimulatedCluster {
 
   /**
    * Waits until every member is ready, serves a linearizable read, and has the same data as the
-   * others. Members that are down are restarted.
+   * others. Members that are down are restarted. A member that has exited soon after its start must
+   * then stay up for longer than that.
    *
-   * @throws AssertionError if that takes longer than {@link #RECOVERY_TIME}, or if the data differs
+   * @throws AssertionError if the members do not serve within {@link #RECOVERY_TIME}, if their data
+   *     differs, or if one of them is in a crash loop
    */
   public void awaitHealthy() {
     new HealthCheck(simulation, this::members).await(this::supervise);

@@ -119,7 +119,7 @@ public final class SimulatedMember extends SimulatedProcess {
     Duration deadline = simulation.elapsed().plus(LAUNCH_WAIT);
     while (isLaunching()) {
       if (simulation.elapsed().compareTo(deadline) > 0) {
-        end("is killed, because it should stop and is still starting", false);
+        end("is killed, because it is still starting and cannot be stopped", false);
         return;
       }
       simulation.sleep(POLL);

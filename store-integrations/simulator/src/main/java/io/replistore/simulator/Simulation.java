@@ -83,8 +83,9 @@ public final class Simulation {
 
   /**
    * From now on, fails the seed if a member acknowledges an entry that it has not synced, starts in
-   * an older term than that of its log, stops without a failed write, or reports damage. The last
-   * two are allowed once a disk was lost or rolled back. Each process may run only one member.
+   * an older term than that of its log, loses its vote, identity or snapshot in a power failure,
+   * stops without a failed write, or reports damage. The last two are allowed once its own disk was
+   * lost or rolled back. Each process may run only one member.
    */
   public void checkInvariants() {
     world.checkInvariants();

@@ -21,7 +21,7 @@ final class Shrinker {
   /** Real time, after which no further run starts. */
   private static final Duration TIME_MAX = Duration.ofMinutes(1);
 
-  /** Frames of these packages do not tell two failures apart. */
+  /** Frames of these packages do not distinguish two failures. */
   private static final List<String> PLUMBING =
       List.of("java.", "jdk.", "org.junit.", "org.assertj.", "org.opentest4j.", "org.awaitility.");
 

@@ -308,7 +308,7 @@ public final class CorruptionCheck implements DataCheck, AutoCloseable {
                   + ")"));
     } else if (!verdict.members().isEmpty()) {
       log.warn(
-          "members differ from the majority and are stopped store={} member={} others={} revision={} hashes={}",
+          "members differ from the majority; they stop serving until they are repaired store={} member={} others={} revision={} hashes={}",
           members.cluster(),
           members.self(),
           verdict.members(),

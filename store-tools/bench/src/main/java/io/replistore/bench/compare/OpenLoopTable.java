@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Runs the {@link OpenLoop} on etcd and Replistore, at half of the maximum throughput of each. */
+/** Runs the {@link OpenLoop} on etcd and Replistore, at half of the closed-loop rate of each. */
 final class OpenLoopTable {
   static final String NAME = "OPEN_LOOP";
 
@@ -33,7 +33,7 @@ final class OpenLoopTable {
   /**
    * Returns the table in Markdown.
    *
-   * @param settleMillis the length of a turn at maximum throughput
+   * @param settleMillis the length of a closed-loop turn
    * @param millis the minimum length of a run
    */
   static String measure(long settleMillis, long millis) throws IOException, InterruptedException {
@@ -75,7 +75,7 @@ final class OpenLoopTable {
   static String row(int rate, Target whose, Target target, OpenLoop.Result result) {
     return String.format(
         Locale.ROOT,
-        "| %,d (half of %s's maximum) | %s | %,.0f%s | %,.1f | %,.1f | %,.1f | %,.0f | %,d | %.0f |\n",
+        "| %,d (half of %s's closed-loop rate) | %s | %,.0f%s | %,.1f | %,.1f | %,.1f | %,.0f | %,d | %.0f |\n",
         rate,
         name(whose),
         name(target),
