@@ -9,9 +9,10 @@ import java.util.function.UnaryOperator;
 public final class Internals {
   private Internals() {}
 
-  /** A cluster without members. */
+  /** A cluster without members. Each may report damage only if it {@link #isDamaged}. */
   public static SimulatedCluster emptyCluster(
       Simulation simulation, ClusterOptions.Application application) {
+    simulation.world().excuseOnlyDamagedDisks();
     return new SimulatedCluster(simulation, ClusterOptions.DEFAULT.application(application));
   }
 

@@ -1,8 +1,10 @@
 package io.replistore.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
+import io.replistore.api.error.CorruptionException;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
 import io.replistore.raft.internal.disk.DamagedDirectory;
@@ -76,6 +78,24 @@ class MemberDurabilityTest {
     follower.restart();
 
     assertThat(follower.store().kv().get("key").utf8()).isEqualTo("39");
+  }
+
+  /** The loss of one disk can make the data on another obsolete, as on a learner. */
+  @Simulated(seeds = 1)
+  void damageReport_afterAnotherDiskWasLost_isAllowed(Simulation simulation) throws IOException {
+    simulation.checkInvariants();
+    SimulatedProcess process = simulation.process("p", self -> {});
+    var unused = process.call(() -> open(process).kv().put("key", "value"));
+    process.kill();
+    Files.delete(config(process).dataDirectory().resolve("meta/vote"));
+    SimulatedProcess other = simulation.process("other", self -> {});
+    other.kill();
+    other.disk().lose();
+
+    process.restart();
+
+    assertThatThrownBy(() -> process.call(() -> open(process).kv().get("key")))
+        .isInstanceOf(CorruptionException.class);
   }
 
   private static void killAt(SimulatedProcess process, int sync) {

@@ -179,7 +179,7 @@ public final class InvariantHooks {
       methods = "<init>",
       anyArguments = true)
   public static void damageReported(Object report) {
-    if (member() != null && !drive().isDamaged()) {
+    if (member() != null && !World.current().excusesDamage(drive())) {
       fail("reports damage, but no fault has destroyed data: " + report);
     }
   }
@@ -194,7 +194,7 @@ public final class InvariantHooks {
     member.failedRepairer = repairer;
     if (cause instanceof CorruptionException) {
       damageReported(cause);
-    } else if (!drive().isDamaged() && drive().failedWrites() == 0) {
+    } else if (!World.current().excusesDamage(drive()) && drive().failedWrites() == 0) {
       fail("stops, but no write has failed: " + cause);
     }
   }

@@ -31,6 +31,7 @@ public final class World {
   private final PageCache cache;
   private final Map<String, Drive> drives = new LinkedHashMap<>();
   private boolean checksInvariants;
+  private boolean excusesOnlyDamagedDisks;
   private @Nullable ClockDrift drift;
 
   private World(long seed, Scheduler scheduler, Path directory) {
@@ -129,6 +130,18 @@ public final class World {
 
   boolean checksInvariants() {
     return checksInvariants;
+  }
+
+  /** By default, one damaged disk allows all members to report damage. */
+  public void excuseOnlyDamagedDisks() {
+    excusesOnlyDamagedDisks = true;
+  }
+
+  /** Whether the member on {@code drive} has a reason to report damage. */
+  boolean excusesDamage(Drive drive) {
+    return excusesOnlyDamagedDisks
+        ? drive.isDamaged()
+        : drives.values().stream().anyMatch(Drive::isDamaged);
   }
 
   void atEnd(Runnable cleanup) {
