@@ -86,6 +86,7 @@ public final class Drive implements TaskGroup.Disk {
    */
   public void markDamaged() {
     isDamaged = true;
+    durable.clear();
     PageCache.quietly(() -> cache.flush(this));
   }
 

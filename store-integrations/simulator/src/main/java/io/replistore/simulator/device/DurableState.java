@@ -32,6 +32,11 @@ final class DurableState {
     }
   }
 
+  /** After a fault has destroyed files, the member may still be rewriting them. */
+  void clear() {
+    contents.clear();
+  }
+
   /** Forgets what has been changed or removed since it was added. */
   void beforePowerFailure() throws IOException {
     for (Path path : List.copyOf(contents.keySet())) {

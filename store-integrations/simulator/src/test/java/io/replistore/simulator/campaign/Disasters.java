@@ -85,27 +85,35 @@ final class Disasters {
     }
     dice.sleepUpTo(1_500);
     // A learner reports its data as obsolete.
-    cluster.members().forEach(Internals::onDamaged);
+    operator.othersThan(voters).forEach(Internals::onDamaged);
     operator.shutDown(lost);
     simulation.network().heal();
     WriteLedger.Loss loss = ledger.beginLoss(safe);
+    // The guide has the other voters with data start empty. One without IDENTITY rejoins by itself.
+    List<SimulatedMember> outdated = new ArrayList<>();
     for (SimulatedMember member : lost) {
-      if (isDamage) {
-        new DataFiles(simulation, member)
-            .delete(dice.pick(List.of("IDENTITY", "meta/vote", "log/CURRENT")));
-      } else {
+      if (!isDamage) {
         member.disk().lose();
+      } else if (voters.contains(member) && dice.oneIn(3)) {
+        new DataFiles(simulation, member).delete("IDENTITY");
+      } else {
+        new DataFiles(simulation, member).delete(dice.pick(List.of("meta/vote", "log/CURRENT")));
+        if (voters.contains(member)) {
+          outdated.add(member);
+        }
       }
     }
+
     Runnable recovery =
         () -> {
           lost.forEach(SimulatedMember::restart);
           dice.sleepUpTo(3_000);
           SimulatedMember chosen =
               usesCommand ? recoverByCommand(survivor, lost) : recoverByOption(lost);
-          // The guide has the other voters with data start empty.
-          List<SimulatedMember> outdated =
-              isDamage ? lost : chosen.equals(survivor) ? List.of() : List.of(survivor);
+          if (!chosen.equals(survivor)) {
+            outdated.add(survivor);
+          }
+
           operator.shutDown(outdated);
           outdated.forEach(member -> member.disk().lose());
           outdated.forEach(SimulatedMember::restart);

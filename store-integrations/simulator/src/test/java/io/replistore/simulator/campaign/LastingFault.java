@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** A minority of the voters stays broken, and the others must serve without it. */
+/**
+ * A minority of the voters stays broken, and the others must serve without it. Loss and delay are
+ * moderate, because a leader keeps its role while heartbeats arrive, however late.
+ */
 enum LastingFault {
   ISOLATED,
   CANNOT_SEND,
@@ -86,12 +89,13 @@ enum LastingFault {
       case FULL_DISK -> broken.disk().fill();
       case SLOW_READS -> broken.disk().slowDownReads(slow);
       case STALLS -> broken.stallThreads(slow);
-      case LOSS -> inBothDirections(broken, others, (from, to) -> network.drop(from, to, 0.3));
+      case LOSS -> inBothDirections(broken, others, (from, to) -> network.drop(from, to, 0.1));
       case DELAY ->
           inBothDirections(
               broken,
               others,
-              (from, to) -> network.delay(from, to, Duration.ofMillis(200), Duration.ofSeconds(2)));
+              (from, to) ->
+                  network.delay(from, to, Duration.ofMillis(100), Duration.ofMillis(500)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.replistore.simulator.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
@@ -8,16 +9,23 @@ import io.replistore.api.cluster.Alarm;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
+import io.replistore.api.error.InvalidConfigException;
 import io.replistore.core.BackupArchive;
 import io.replistore.core.BackupFolder;
+import io.replistore.raft.Discovery;
+import io.replistore.raft.RaftStore;
+import io.replistore.raft.RaftStoreConfig;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
+import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Scripted forms of the failures that the membership, backup and repair campaigns have found. */
+/** Scripted forms of the failures that the campaigns have found. */
 @Simulated(seeds = 1)
 class OperationsRegressionTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -129,4 +137,96 @@ class OperationsRegressionTest {
     simulation.sleep(Duration.ofSeconds(1));
     assertThat(b.store().status().alarms()).isEmpty();
   }
+
+  @Test
+  void repair_stateOfAFounderWhosePeersAreAllReplaced_asksTheLeader(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember a = cluster.member("a");
+    Map.of("b", "d", "c", "e").entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
+        .forEach(
+            pair -> {
+              cluster.retire(cluster.member(pair.getKey()));
+              SimulatedMember added = cluster.join(pair.getValue(), config -> config);
+              simulation.sleep(Duration.ofSeconds(3));
+              a.store()
+                  .cluster()
+                  .membership()
+                  .replace(
+                      MemberId.of(pair.getKey()),
+                      MemberId.of(added.name()),
+                      added.address(),
+                      TIMEOUT);
+              cluster.awaitHealthy();
+            });
+
+    assertRepairsItself(simulation, cluster, a);
+  }
+
+  @Test
+  void repair_stateOfAMemberThatJoinedByDiscovery_asksTheLeader(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    Discovery discovery =
+        Discovery.of(
+            cluster.members().stream().map(SimulatedMember::address).toArray(String[]::new));
+    SimulatedMember d = cluster.join("d", config -> config.join().discover(discovery));
+    cluster.leader().store().cluster().membership().addLearner(MemberId.of("d"), d.address());
+    cluster.awaitHealthy();
+
+    assertRepairsItself(simulation, cluster, d);
+  }
+
+  private static void assertRepairsItself(
+      Simulation simulation, SimulatedCluster cluster, SimulatedMember member) {
+    member.store().kv().put("k", "v");
+    member.stop();
+    new DataFiles(simulation, member).delete("state/db/CURRENT");
+
+    cluster.awaitHealthy();
+
+    assertThat(member.store().kv().get("k").utf8()).isEqualTo("v");
+  }
+
+  @Test
+  void clone_ofASoleVoterWithALearner_doesNotOpen(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.size(1).config(c -> c.clusterName("cloned")));
+    SimulatedMember a = cluster.member("a");
+    a.store()
+        .cluster()
+        .membership()
+        .addLearner(MemberId.of("b"), cluster.join("b", config -> config).address());
+    a.stop();
+    SimulatedProcess clone = simulation.process("clone", process -> {});
+    Path copy = clone.disk().directory().resolve("data");
+    new DataFiles(simulation, a).copyTo(copy);
+    cluster.awaitHealthy();
+    simulation.network().delay(clone, a, Duration.ofMillis(200), Duration.ofMillis(200));
+    RaftStoreConfig config =
+        RaftStoreConfig.builder()
+            .clusterName("cloned")
+            .self("a", "127.0.0.1:7999")
+            .dataDirectory(copy)
+            .build();
+
+    assertThatThrownBy(() -> clone.call(() -> RaftStore.open(config)))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining("is a copy");
+  }
+
+  @Test
+  void quorumLoss_survivorCrashedJustAfterTheBootstrap_advisesARecovery(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.config(c -> c.electionTimeout(Duration.ofMillis(100))));
+    cluster.members().forEach(SimulatedMember::kill);
+    cluster.member("b").disk().lose();
+    cluster.member("c").disk().lose();
+
+    cluster.members().forEach(SimulatedMember::restart);
+    simulation.sleep(Duration.ofSeconds(5));
+
+    assertThat(cluster.member("a").store().cluster().localHealth().reason())
+        .contains("forceNewCluster=a:");
+  }
+  // MORE
 }

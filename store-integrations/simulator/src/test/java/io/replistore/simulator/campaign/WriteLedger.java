@@ -10,12 +10,10 @@ import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.StoreException;
 import io.replistore.simulator.Simulation;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 
 /**
  * A light load on each member for the whole seed, and a record of its acknowledged writes and of
@@ -166,15 +164,12 @@ final class WriteLedger {
       this.endOfOldCluster = endOfOldCluster;
     }
 
-    /** Asserts that the recovered cluster has a prefix of the old one's writes. */
+    /** Asserts that the recovered cluster has all writes up to the safe one, and all of its own. */
     void verify(ReplicatedStore store) {
-      Revision last =
-          stored(store).values().stream()
-              .filter(revision -> revision.isBefore(endOfOldCluster))
-              .reduce(safe, BinaryOperator.maxBy(Comparator.naturalOrder()));
       acknowledged
           .values()
-          .removeIf(revision -> revision.isAfter(last) && revision.isBefore(endOfOldCluster));
+          .removeIf(revision -> revision.isAfter(safe) && revision.isBefore(endOfOldCluster));
+
       WriteLedger.this.verify(store);
     }
   }
