@@ -1,5 +1,7 @@
 package io.replistore.raft.internal;
 
+import io.replistore.core.members.MemberEntry;
+import java.util.stream.Stream;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
@@ -219,7 +221,8 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
 
   @Override
   public List<MemberId> voters() {
-    return members.voters();
+    Stream<MemberId> returning = members.table().members().stream().filter(MemberEntry::returning).map(MemberEntry::id);
+return Stream.concat(members.voters().stream(), returning).distinct().toList();
   }
 
   @Override

@@ -61,7 +61,9 @@ final class ClusterOperator {
     inject(duration, deployment.founderCount() > 1);
   }
 
-  private void inject(Duration duration, boolean destroysData) {
+  void injectOnly(Duration duration, Fault... only) {Internals.injectFaults(cluster, duration, injector, only);}
+
+private void inject(Duration duration, boolean destroysData) {
     Set<Fault> allowed = EnumSet.copyOf(kinds);
     if (!destroysData) {
       allowed.removeAll(List.of(Fault.LOST_DISK, Fault.ROLLED_BACK_DISK));

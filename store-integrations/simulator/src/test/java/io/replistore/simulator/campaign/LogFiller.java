@@ -1,5 +1,9 @@
 package io.replistore.simulator.campaign;
 
+import java.util.concurrent.CompletableFuture;
+import io.replistore.api.error.RequestException;
+import io.replistore.api.kv.TxnResult;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.replistore.api.Bytes;
 import io.replistore.api.StoreLimits;
 import io.replistore.api.kv.Compare;
@@ -44,7 +48,8 @@ final class LogFiller {
     simulation.note(leader + " gets a write that fills its log memory");
     Bytes value = Bytes.of(new byte[LOG_MEMORY_BYTES - REQUEST_OVERHEAD_BYTES]);
     TxnRequest txn = TxnRequest.when(Compare.version(KEY).isEqualTo(1)).then(Op.put(KEY, value));
-    var unused = leader.store().async().txn(txn);
+    CompletableFuture<TxnResult> write = leader.store().async().txn(txn);
+assertThat(write.handle((result, error) -> error).getNow(null) instanceof RequestException).as("the limits reject the write").isFalse();
     // A restart after another fault would free that memory.
     new Dice(simulation).sleepUpTo(4_000);
     cluster.heal();

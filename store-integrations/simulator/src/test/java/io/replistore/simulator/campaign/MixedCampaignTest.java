@@ -1,5 +1,6 @@
 package io.replistore.simulator.campaign;
 
+import org.junit.jupiter.api.Tag;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.simulator.Fault;
@@ -40,10 +41,14 @@ class MixedCampaignTest {
   private Disasters disasters;
   private boolean isLoadOver;
 
-  @Simulated(seeds = 4, minutesMax = 30)
-  void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started)
-      throws InterruptedException {
-    prepare(started);
+  @Simulated(seeds = 2, minutesMax = 30)
+void sampleForTheDefaultBuild(Simulation started) throws InterruptedException {anyDeployment_underAnyIncidents_keepsAllGuarantees(started);}
+
+@Tag("heavy")
+@Simulated(seeds = 30, minutesMax = 30)
+void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started) throws InterruptedException {
+
+prepare(started);
     bootstrap();
     // The full load cannot excuse lost or wrong data, so such incidents come before or after it.
     boolean beginsBadly = dice.oneIn(8);
@@ -176,8 +181,10 @@ class MixedCampaignTest {
       LastingFault.runAny(operator, ledger);
     } else if (choice < 14 && changes.canGrowByPeers()) {
       changes.growByPeers();
-    } else {
-      operator.injectFaults(FAULTS);
+    } else if (choice == 14) {
+// Few kinds, so that appends, votes and snapshots often meet a failing sync.
+operator.injectOnly(FAULTS.multipliedBy(2), Fault.FAILING_SYNC, dice.pick(List.of(Fault.SLOW_READS, Fault.PARTITION, Fault.STALL, Fault.LOSS)));
+} else { operator.injectFaults(FAULTS);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.replistore.simulator.campaign;
 
+import io.replistore.api.cluster.Member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -228,5 +229,27 @@ class OperationsRegressionTest {
     assertThat(cluster.member("a").store().cluster().localHealth().reason())
         .contains("forceNewCluster=a:");
   }
-  // MORE
+  @Test
+void repair_storedTableIsFromDuringAReadmission_countsThatVoter(Simulation simulation) {
+ SimulatedCluster cluster = simulation.cluster();
+ SimulatedMember a = cluster.member("a");
+ SimulatedMember c = cluster.member("c");
+ c.stop();
+ c.disk().lose();
+ c.disk().slowDown(Duration.ofMillis(300));
+ c.restart();
+ while (a.store().cluster().members().stream().allMatch(Member::voter)) { simulation.sleep(Duration.ofMillis(5)); }
+ a.stop();
+ a.disk().takeSnapshot();
+ cluster.heal();
+ cluster.awaitHealthy();
+ simulation.sleep(Duration.ofSeconds(5));
+ a.stop();
+ a.disk().rollBack();
+ new DataFiles(simulation, a).delete("log/CURRENT");
+
+ cluster.awaitHealthy();
+
+ assertThat(a.store().monitoring().repairs()).isEqualTo(1);
+}
 }

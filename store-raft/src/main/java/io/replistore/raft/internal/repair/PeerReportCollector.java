@@ -38,7 +38,7 @@ public final class PeerReportCollector {
    */
   private List<MemberId> peers() {
     Stream<MemberId> callers =
-        members.table().isEmpty() ? others.responding().stream() : Stream.empty();
+        members.table().isEmpty() ? others.intact().stream() : Stream.empty();
     return Stream.concat(members.voters().stream(), callers)
         .filter(id -> !id.equals(members.self()))
         .distinct()
