@@ -1,7 +1,5 @@
 package io.replistore.raft.internal;
 
-import io.replistore.core.members.MemberEntry;
-import java.util.stream.Stream;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.error.CorruptionException;
@@ -11,6 +9,7 @@ import io.replistore.core.engine.StoreEngine;
 import io.replistore.core.engine.compaction.QuotaManager;
 import io.replistore.core.engine.state.LocalState;
 import io.replistore.core.engine.state.StoreThreads;
+import io.replistore.core.members.MemberEntry;
 import io.replistore.core.memory.MemoryBudget;
 import io.replistore.core.storage.OrderedStorage;
 import io.replistore.core.storage.memory.InMemoryStorage;
@@ -28,6 +27,7 @@ import io.replistore.raft.internal.snapshot.SnapshotCounts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -221,8 +221,9 @@ final class MemberStore implements Repairer.Member, AutoCloseable {
 
   @Override
   public List<MemberId> voters() {
-    Stream<MemberId> returning = members.table().members().stream().filter(MemberEntry::returning).map(MemberEntry::id);
-return Stream.concat(members.voters().stream(), returning).distinct().toList();
+    Stream<MemberId> returning =
+        members.table().members().stream().filter(MemberEntry::returning).map(MemberEntry::id);
+    return Stream.concat(members.voters().stream(), returning).distinct().toList();
   }
 
   @Override

@@ -61,7 +61,8 @@ final class BackupClient extends Client {
     if (Files.exists(file)) {
       Backup backup = read();
       assertThat(backup.verify().revision()).as("that of the file").isGreaterThanOrEqualTo(last);
-      last = backup.header().revision();
+      // A power failure may still undo a backup that was not acknowledged.
+      last = made.isOk() ? backup.header().revision() : last;
     } else {
       assertThat(last).as("the backup that was there").isEqualTo(Revision.ZERO);
     }

@@ -108,7 +108,7 @@ final class ElectionClient extends RecipeClient {
           waits.add(new Wait(requested, elected.told()));
           lead(elected, incarnation, requested);
           requested = now();
-          if (chance(0.5)) {
+          if (chance(0.5) && !traffic().isOver()) {
             elected.leadership().resign();
           } else {
             return;

@@ -32,8 +32,7 @@ final class BarrierWorkload extends RecipeWorkload {
   private int acknowledged;
   private int unknown;
   private int smallCalls;
-  
-  
+
   private boolean isReleased;
 
   BarrierWorkload(Simulation simulation) {
@@ -78,10 +77,10 @@ final class BarrierWorkload extends RecipeWorkload {
 
   private void meet(SessionRecipes recipes) {
     DoubleBarrier barrier = recipes.doubleBarrier("meeting", 2);
-    
+
     try {
       if (barrier.enter(WAIT)) {
-        
+
         pause(300);
         leave(barrier);
       }

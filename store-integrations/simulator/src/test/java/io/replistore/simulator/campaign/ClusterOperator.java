@@ -61,9 +61,11 @@ final class ClusterOperator {
     inject(duration, deployment.founderCount() > 1);
   }
 
-  void injectOnly(Duration duration, Fault... only) {Internals.injectFaults(cluster, duration, injector, only);}
+  void injectOnly(Duration duration, Fault... only) {
+    Internals.injectFaults(cluster, duration, injector, only);
+  }
 
-private void inject(Duration duration, boolean destroysData) {
+  private void inject(Duration duration, boolean destroysData) {
     Set<Fault> allowed = EnumSet.copyOf(kinds);
     if (!destroysData) {
       allowed.removeAll(List.of(Fault.LOST_DISK, Fault.ROLLED_BACK_DISK));

@@ -1,17 +1,18 @@
 package io.replistore.simulator.campaign;
 
-import java.util.concurrent.CompletableFuture;
-import io.replistore.api.error.RequestException;
-import io.replistore.api.kv.TxnResult;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.replistore.api.Bytes;
 import io.replistore.api.StoreLimits;
+import io.replistore.api.error.RequestException;
 import io.replistore.api.kv.Compare;
 import io.replistore.api.kv.Op;
 import io.replistore.api.kv.TxnRequest;
+import io.replistore.api.kv.TxnResult;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.Simulation;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Fills the memory for log entries with a write that cannot commit. It must be a single write,
@@ -49,7 +50,9 @@ final class LogFiller {
     Bytes value = Bytes.of(new byte[LOG_MEMORY_BYTES - REQUEST_OVERHEAD_BYTES]);
     TxnRequest txn = TxnRequest.when(Compare.version(KEY).isEqualTo(1)).then(Op.put(KEY, value));
     CompletableFuture<TxnResult> write = leader.store().async().txn(txn);
-assertThat(write.handle((result, error) -> error).getNow(null) instanceof RequestException).as("the limits reject the write").isFalse();
+    assertThat(write.handle((result, error) -> error).getNow(null) instanceof RequestException)
+        .as("the limits reject the write")
+        .isFalse();
     // A restart after another fault would free that memory.
     new Dice(simulation).sleepUpTo(4_000);
     cluster.heal();

@@ -1,6 +1,5 @@
 package io.replistore.simulator.campaign;
 
-import org.junit.jupiter.api.Tag;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.backup.BackupSchedule;
 import io.replistore.simulator.Fault;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The campaign that mixes everything. A seed draws a deployment, its options, some workloads and
@@ -42,13 +42,16 @@ class MixedCampaignTest {
   private boolean isLoadOver;
 
   @Simulated(seeds = 2, minutesMax = 30)
-void sampleForTheDefaultBuild(Simulation started) throws InterruptedException {anyDeployment_underAnyIncidents_keepsAllGuarantees(started);}
+  void sampleForTheDefaultBuild(Simulation started) throws InterruptedException {
+    anyDeployment_underAnyIncidents_keepsAllGuarantees(started);
+  }
 
-@Tag("heavy")
-@Simulated(seeds = 30, minutesMax = 30)
-void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started) throws InterruptedException {
+  @Tag("heavy")
+  @Simulated(seeds = 30, minutesMax = 30)
+  void anyDeployment_underAnyIncidents_keepsAllGuarantees(Simulation started)
+      throws InterruptedException {
 
-prepare(started);
+    prepare(started);
     bootstrap();
     // The full load cannot excuse lost or wrong data, so such incidents come before or after it.
     boolean beginsBadly = dice.oneIn(8);
@@ -60,9 +63,7 @@ prepare(started);
     }
     if (beginsBadly) {
       disasters.any();
-    } else if (dice.oneIn(12)
-        && plan.tuning().corruptionCheckMillis() > 0
-        && mishaps.areSurvivable()) {
+    } else if (dice.oneIn(4) && plan.tuning().checksOften() && mishaps.areSurvivable()) {
       mishaps.alterValueSilently();
     }
     runUnderLoad();
@@ -182,9 +183,13 @@ prepare(started);
     } else if (choice < 14 && changes.canGrowByPeers()) {
       changes.growByPeers();
     } else if (choice == 14) {
-// Few kinds, so that appends, votes and snapshots often meet a failing sync.
-operator.injectOnly(FAULTS.multipliedBy(2), Fault.FAILING_SYNC, dice.pick(List.of(Fault.SLOW_READS, Fault.PARTITION, Fault.STALL, Fault.LOSS)));
-} else { operator.injectFaults(FAULTS);
+      // Few kinds, so that appends, votes and snapshots often meet a failing sync.
+      operator.injectOnly(
+          FAULTS.multipliedBy(2),
+          Fault.FAILING_SYNC,
+          dice.pick(List.of(Fault.SLOW_READS, Fault.PARTITION, Fault.STALL, Fault.LOSS)));
+    } else {
+      operator.injectFaults(FAULTS);
     }
   }
 

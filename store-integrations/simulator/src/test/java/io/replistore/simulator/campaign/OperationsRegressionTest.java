@@ -1,12 +1,12 @@
 package io.replistore.simulator.campaign;
 
-import io.replistore.api.cluster.Member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
+import io.replistore.api.cluster.Member;
 import io.replistore.api.cluster.MemberId;
 import io.replistore.api.coordination.QueueConsumer;
 import io.replistore.api.coordination.SharedQueue;
@@ -229,27 +229,30 @@ class OperationsRegressionTest {
     assertThat(cluster.member("a").store().cluster().localHealth().reason())
         .contains("forceNewCluster=a:");
   }
+
   @Test
-void repair_storedTableIsFromDuringAReadmission_countsThatVoter(Simulation simulation) {
- SimulatedCluster cluster = simulation.cluster();
- SimulatedMember a = cluster.member("a");
- SimulatedMember c = cluster.member("c");
- c.stop();
- c.disk().lose();
- c.disk().slowDown(Duration.ofMillis(300));
- c.restart();
- while (a.store().cluster().members().stream().allMatch(Member::voter)) { simulation.sleep(Duration.ofMillis(5)); }
- a.stop();
- a.disk().takeSnapshot();
- cluster.heal();
- cluster.awaitHealthy();
- simulation.sleep(Duration.ofSeconds(5));
- a.stop();
- a.disk().rollBack();
- new DataFiles(simulation, a).delete("log/CURRENT");
+  void repair_storedTableIsFromDuringAReadmission_countsThatVoter(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember a = cluster.member("a");
+    SimulatedMember c = cluster.member("c");
+    c.stop();
+    c.disk().lose();
+    c.disk().slowDown(Duration.ofMillis(300));
+    c.restart();
+    while (a.store().cluster().members().stream().allMatch(Member::voter)) {
+      simulation.sleep(Duration.ofMillis(5));
+    }
+    a.stop();
+    a.disk().takeSnapshot();
+    cluster.heal();
+    cluster.awaitHealthy();
+    simulation.sleep(Duration.ofSeconds(5));
+    a.stop();
+    a.disk().rollBack();
+    new DataFiles(simulation, a).delete("log/CURRENT");
 
- cluster.awaitHealthy();
+    cluster.awaitHealthy();
 
- assertThat(a.store().monitoring().repairs()).isEqualTo(1);
-}
+    assertThat(a.store().monitoring().repairs()).isEqualTo(1);
+  }
 }

@@ -67,6 +67,10 @@ record Tuning(
         .waitingReadsMax(dice.oneIn(6) ? 6 : usual.waitingReadsMax());
   }
 
+  boolean checksOften() {
+    return corruptionCheckMillis > 0 && corruptionCheckMillis < 10_000;
+  }
+
   boolean hasTinyQuota() {
     return limits.quotaBytes() < StoreLimits.DEFAULT.quotaBytes();
   }

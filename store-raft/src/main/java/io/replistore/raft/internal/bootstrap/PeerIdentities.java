@@ -202,10 +202,14 @@ public final class PeerIdentities {
         : PeerState.OLDER_RELEASE;
   }
 
-  /** The instances that run with this member's cluster's data, in order; they need not be members. */
-public List<MemberId> intact() {return responses.keySet().stream().filter(id -> state(id).isIntact()).sorted().toList();}
+  /**
+   * The instances that run with this member's cluster's data, in order; they need not be members.
+   */
+  public List<MemberId> intact() {
+    return responses.keySet().stream().filter(id -> state(id).isIntact()).sorted().toList();
+  }
 
-/** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
+  /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */
   public void onLeading() {
     leadingSinceNanos = ticker.nanos();
   }

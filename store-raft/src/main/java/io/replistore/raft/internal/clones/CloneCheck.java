@@ -89,7 +89,8 @@ public final class CloneCheck implements AutoCloseable {
     if (old.isEmpty()) {
       members.isolation().set(false); // replaying the log may reveal the new address
     }
-    if (closed || old.isEmpty()) { firstVerdict.complete(null);
+    if (closed || old.isEmpty()) {
+      firstVerdict.complete(null);
       return;
     }
     List<CompletableFuture<Optional<Duplicate>>> duplicates = new ArrayList<>();

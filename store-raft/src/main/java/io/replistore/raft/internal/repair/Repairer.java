@@ -69,7 +69,10 @@ public final class Repairer implements AutoCloseable {
 
   /** The member that is repaired. */
   public interface Member {
-    /** The voters in the member table, also those that are being readmitted; or else the configured members. */
+    /**
+     * The voters in the member table, also those that are being readmitted; or else the configured
+     * members.
+     */
     List<MemberId> voters();
 
     CompletableFuture<PeerReports> collectReports();
@@ -164,14 +167,18 @@ public final class Repairer implements AutoCloseable {
   }
 
   private boolean mayRepair() {
-    return isEnabled && !history.isAtLimit() && mayHaveHealthyMajority();}
+    return isEnabled && !history.isAtLimit() && mayHaveHealthyMajority();
+  }
 
-/**
- * The table may be old or lost. A member that joins by discovery then knows no voter, and the autopilot may have been between two steps. {@link RepairPolicy} decides from current reports.
- */
-private boolean mayHaveHealthyMajority() {
-List<MemberId> voters = member.voters();
-return voters.isEmpty() || RepairPolicy.isPossible(config.self(), voters) || (voters.size() == 2 && config.voters().orElse(0) >= 3);
+  /**
+   * The table may be old or lost. A member that joins by discovery then knows no voter, and the
+   * autopilot may have been between two steps. {@link RepairPolicy} decides from current reports.
+   */
+  private boolean mayHaveHealthyMajority() {
+    List<MemberId> voters = member.voters();
+    return voters.isEmpty()
+        || RepairPolicy.isPossible(config.self(), voters)
+        || (voters.size() == 2 && config.voters().orElse(0) >= 3);
   }
 
   /**
