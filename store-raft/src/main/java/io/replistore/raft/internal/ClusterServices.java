@@ -40,6 +40,7 @@ import io.replistore.raft.internal.membership.health.HealthView;
 import io.replistore.raft.internal.membership.health.MemberReports;
 import io.replistore.raft.internal.membership.health.Readiness;
 import io.replistore.raft.internal.membership.health.ReplicationWatchdog;
+import io.replistore.raft.internal.membership.health.SlowLeaderCheck;
 import io.replistore.raft.internal.propose.RaftProposer;
 import io.replistore.raft.internal.wire.ReportResponse;
 import java.util.List;
@@ -74,6 +75,7 @@ final class ClusterServices {
   private final CorruptionCheck corruptionCheck;
   private final SplitBrainGuard splitBrain;
   private final StallDetector stalls;
+  private final SlowLeaderCheck slowLeader;
 
   /**
    * Creates the components.
@@ -142,6 +144,12 @@ final class ClusterServices {
         new RejoinCoordinator(context, leader, others::incarnation, this::isResponding);
     ReplicationWatchdog watchdog =
         new ReplicationWatchdog(context, reports, replication, others::withoutData);
+    slowLeader =
+        new SlowLeaderCheck(
+            context,
+            reports,
+            replication,
+            () -> Math.max(state.machine().appliedIndex(), node.appliedIndex()));
     autopilotView = new AutopilotView(context, autopilot, reporter);
     readiness =
         new Readiness(
@@ -227,6 +235,7 @@ final class ClusterServices {
     peers.onRound();
     splitBrain.onRound();
     watchdog.check();
+    slowLeader.check();
     addresses.check();
     lookup.check();
     reporter.check();

@@ -177,6 +177,44 @@ class OperationsRegressionTest {
     assertRepairsItself(simulation, cluster, d);
   }
 
+  @Test
+  void replacedDirectory_withoutATableOrContacts_repairsItself(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    Discovery discovery =
+        Discovery.of(
+            cluster.members().stream().map(SimulatedMember::address).toArray(String[]::new));
+    SimulatedMember d = cluster.join("d", config -> config.join().discover(discovery));
+    cluster.leader().store().cluster().membership().addLearner(MemberId.of("d"), d.address());
+    d.store().cluster().awaitReady(TIMEOUT);
+    d.kill(); // Before its table is flushed.
+    d.disk().takeSnapshot();
+    d.disk().lose();
+    cluster.awaitHealthy();
+    d.stop();
+    d.disk().rollBack();
+
+    cluster.awaitHealthy();
+
+    assertThat(d.store().monitoring().repairs()).isEqualTo(1);
+  }
+
+  @Test
+  void leader_readsFromItsDiskAreSlow_handsOver(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster(o -> o.config(c -> c.cacheBytes(0)));
+    SimulatedMember slow = cluster.leader();
+    SimulatedMember other =
+        cluster.members().stream().filter(m -> m != slow).findAny().orElseThrow();
+
+    slow.disk().slowDownReads(Duration.ofSeconds(3));
+    for (int i = 0; i < 40; i++) {
+      var unused = other.store().async().kv().put("key-" + i, "");
+      simulation.sleep(Duration.ofMillis(300));
+    }
+
+    assertThat(cluster.leader()).isNotSameAs(slow);
+    other.store().kv().put("k", "v", o -> o.timeout(Duration.ofMillis(500)));
+  }
+
   private static void assertRepairsItself(
       Simulation simulation, SimulatedCluster cluster, SimulatedMember member) {
     member.store().kv().put("k", "v");

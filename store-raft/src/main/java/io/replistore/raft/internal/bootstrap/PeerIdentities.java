@@ -10,7 +10,6 @@ import io.replistore.core.time.Ticker;
 import io.replistore.raft.internal.context.Members;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -128,6 +127,9 @@ public final class PeerIdentities {
 
     if (!own().isOtherClusterThan(header)) {
       foreign.remove(id);
+      if (header.hasEntries()) {
+        members.onCalledBy(id);
+      }
       return Optional.empty();
     }
     foreign.add(id);
@@ -200,13 +202,6 @@ public final class PeerIdentities {
     return response.hasHeader()
         ? PeerState.of(own(), response.header(), response.report())
         : PeerState.OLDER_RELEASE;
-  }
-
-  /**
-   * The instances that run with this member's cluster's data, in order; they need not be members.
-   */
-  public List<MemberId> intact() {
-    return responses.keySet().stream().filter(id -> state(id).isIntact()).sorted().toList();
   }
 
   /** Called on becoming leader. As a follower, this member queried its peers rarely or never. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class Members {
           id -> table().get(id).map(MemberEntry::address).orElse(""), this::addressesOf);
   private final Isolation isolation = new Isolation();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final Set<MemberId> callers = new ConcurrentSkipListSet<>();
   private volatile boolean isRemoved;
   private final boolean isConfiguredToJoin;
   private volatile boolean joins;
@@ -236,6 +238,22 @@ public final class Members {
         .map(MemberEntry::id)
         .filter(id -> !id.equals(self))
         .toList();
+  }
+
+  /** Called when {@code id}, which has this cluster's data, has contacted this member. */
+  public void onCalledBy(MemberId id) {
+    if (table().isEmpty() && !id.equals(self)) {
+      callers.add(id);
+    }
+  }
+
+  /**
+   * The instances that stand in for the member table while there is none. The configuration may
+   * name only retired members, or with discovery none at all, but a leader polls all of its
+   * members.
+   */
+  public List<MemberId> callers() {
+    return joins && table().isEmpty() ? List.copyOf(callers) : List.of();
   }
 
   public boolean contains(MemberId id) {

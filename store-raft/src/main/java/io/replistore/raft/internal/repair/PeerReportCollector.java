@@ -32,14 +32,8 @@ public final class PeerReportCollector {
     this.others = others;
   }
 
-  /**
-   * The other voters. Without its table, a member knows only those in its configuration, which may
-   * be none or gone. The leader still polls it, so it also asks every instance that has called.
-   */
   private List<MemberId> peers() {
-    Stream<MemberId> callers =
-        members.table().isEmpty() ? others.intact().stream() : Stream.empty();
-    return Stream.concat(members.voters().stream(), callers)
+    return Stream.concat(members.voters().stream(), members.callers().stream())
         .filter(id -> !id.equals(members.self()))
         .distinct()
         .toList();

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,7 +188,7 @@ public final class HealthMonitor {
     MemberId leader = leadership.view().leader();
     return leader != null && !leader.equals(members.self()) && members.contains(leader)
         ? List.of(leader)
-        : members.others();
+        : Stream.concat(members.others().stream(), members.callers().stream()).distinct().toList();
   }
 
   private CompletableFuture<Void> query(List<MemberId> ids) {
