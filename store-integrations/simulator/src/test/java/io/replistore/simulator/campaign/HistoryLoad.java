@@ -15,6 +15,7 @@ import io.replistore.history.Report;
 import io.replistore.history.traffic.Ending;
 import io.replistore.history.traffic.Endpoint;
 import io.replistore.history.traffic.Members;
+import io.replistore.history.traffic.OpenWatch;
 import io.replistore.history.traffic.Recorder;
 import io.replistore.history.traffic.StoreEndpoint;
 import io.replistore.history.traffic.Traffic;
@@ -150,9 +151,12 @@ final class HistoryLoad implements Members {
   /** {@code isCompacted} is whether anything but the recorded clients may have compacted. */
   void verify(boolean isCompacted) {
     isOver = true;
-    endpoints.entrySet().stream()
-        .filter(entry -> !names().contains(entry.getKey()))
-        .forEach(retired -> recorder.lost(retired.getValue()));
+    // A watch may have been opened just as its process ended.
+    List<Endpoint> running = names().stream().map(endpoints::get).toList();
+    recorder.openWatches().stream()
+        .filter(watch -> !running.contains(watch.endpoint()))
+        .forEach(OpenWatch::lost);
+
     Neighbors neighbors =
         new Neighbors(
             key -> key.startsWith(UNRECORDED),

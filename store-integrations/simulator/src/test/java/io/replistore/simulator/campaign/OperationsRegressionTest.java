@@ -3,6 +3,7 @@ package io.replistore.simulator.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.replistore.api.Bytes;
 import io.replistore.api.ReplicatedStore;
 import io.replistore.api.Term;
 import io.replistore.api.cluster.Alarm;
@@ -207,12 +208,37 @@ class OperationsRegressionTest {
 
     slow.disk().slowDownReads(Duration.ofSeconds(3));
     for (int i = 0; i < 40; i++) {
-      var unused = other.store().async().kv().put("key-" + i, "");
+      var unused =
+          other
+              .store()
+              .async()
+              .kv()
+              .put(Bytes.utf8("k"), Bytes.utf8("" + i), o -> o.withPrevious());
       simulation.sleep(Duration.ofMillis(300));
     }
 
     assertThat(cluster.leader()).isNotSameAs(slow);
     other.store().kv().put("k", "v", o -> o.timeout(Duration.ofMillis(500)));
+  }
+
+  @Test
+  void replacedDirectory_nameWasForgottenMeanwhile_repairsItselfAndRejoins(Simulation simulation) {
+    SimulatedCluster cluster =
+        simulation.cluster(o -> o.config(c -> c.voters(3).patience(Duration.ofSeconds(2))));
+    SimulatedMember d = cluster.join("d", config -> config);
+    cluster.awaitHealthy();
+    d.stop();
+    d.disk().takeSnapshot();
+    d.disk().lose();
+    cluster.awaitHealthy();
+    d.stop();
+    simulation.sleep(Duration.ofSeconds(10));
+    assertThat(cluster.leader().store().cluster().members()).hasSize(3);
+    d.disk().rollBack();
+
+    cluster.awaitHealthy();
+
+    assertThat(d.store().monitoring().repairs()).isEqualTo(1);
   }
 
   private static void assertRepairsItself(

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * it has no vote, and a person restored or recovered its cluster     REPAIR
  * no leader responds                                                 WAIT
  * the cluster has no ID yet, so it cannot readmit a member           WAIT
- * it was replaced, and its successor runs or was removed             STOP
+ * it was replaced, and its successor runs                            STOP
  * the leader sees a running member with this name                    WAIT
  * the healthy other voters are no majority of all voters             WAIT
  * another member is receiving its copy                               YIELD
@@ -89,9 +89,7 @@ final class RepairPolicy {
       return new Decision(
           Action.WAIT, "a cluster with members on 0.1.0 cannot readmit a member: upgrade them");
     }
-    if (now.isReplaced() && !names(cluster, member -> true).contains(now.self())) {
-      return new Decision(Action.STOP, "this member was removed from the cluster");
-    }
+
     if (now.isReplaced() && names(cluster, member -> isRunning(member, now)).contains(now.self())) {
       return new Decision(Action.STOP, "a newer incarnation of this member is running");
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param report its status
  * @param isRequesterRemoved whether it knows that the requester's incarnation has left the cluster
- * @param isRequesterReplaced whether, in addition, the requester's name is still a member, with a
- *     newer incarnation; older releases do not report this
+ * @param isRequesterReplaced whether, in addition, the requester's name may return with another
+ *     directory
  * @param state its state; empty if its release reports none, or one that this release lacks
  */
 public record ReportResponse(

@@ -122,9 +122,9 @@ class RepairPolicyTest {
     "ok ok stale, 3, WAIT",
     "ok ok ok, 2, STOP",
     "ok ok empty, 2, STOP",
-    "ok ok, 0, STOP",
+    "ok ok, 9, REPAIR",
   })
-  void decide_replacedIncarnation_stopsIfItsSuccessorRunsOrWasRemoved(
+  void decide_replacedIncarnation_stopsIfItsSuccessorRuns(
       String members, int stoppedSeconds, Action expected) {
     Observation now =
         new Observation(

@@ -90,10 +90,7 @@ public final class MemberReports {
     MemberTable table = members.table();
     boolean isGone =
         table.removed().contains(requester.id()) || table.replaced().contains(requester);
-    boolean isReplaced =
-        isGone
-            && table.get(requester.id()).isPresent()
-            && !table.removed().contains(requester.id());
+    boolean isReplaced = isGone && !table.removed().contains(requester.id());
     return new ReportResponse(own.get(), isGone, isReplaced, Optional.empty());
   }
 
