@@ -213,7 +213,7 @@ class OperationsRegressionTest {
               .store()
               .async()
               .kv()
-              .put(Bytes.utf8("k"), Bytes.utf8("" + i), o -> o.withPrevious());
+              .put(Bytes.utf8("k"), Bytes.utf8("large".repeat(500)), o -> o.withPrevious());
       simulation.sleep(Duration.ofMillis(300));
     }
 

@@ -16,8 +16,14 @@ import org.slf4j.LoggerFactory;
 public final class SlowLeaderCheck {
   private static final Logger log = LoggerFactory.getLogger(SlowLeaderCheck.class);
 
+  /** A shorter lag is normal under load. */
+  private static final long LATE_NANOS = Duration.ofMillis(300).toNanos();
+
   /** Half the default request timeout. */
-  private static final Duration LAG_MAX = Duration.ofMillis(2_500);
+  private static final long DEBT_NANOS_MAX = Duration.ofMillis(2_500).toNanos();
+
+  /** So that one pause of this process is not enough. */
+  private static final long ROUND_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
   private final MemberContext context;
   private final MemberReports reports;
@@ -28,6 +34,13 @@ public final class SlowLeaderCheck {
   private long target;
 
   private long sinceNanos;
+  private long checkedNanos;
+
+  /**
+   * The time spent late, less half of the other time. A leader waits for its own apply before it
+   * proposes more, so it is late again and again instead of ever later.
+   */
+  private long debtNanos;
 
   public SlowLeaderCheck(
       MemberContext context,
@@ -44,15 +57,20 @@ public final class SlowLeaderCheck {
   public void check() {
     long now = context.ticker().nanos();
     long applied = ownAppliedIndex.getAsLong();
+    long elapsed = Math.min(now - checkedNanos, ROUND_NANOS_MAX);
+    checkedNanos = now;
     if (!context.leadership().view().isLeading()) {
       target = 0;
+      debtNanos = 0;
     } else if (applied >= target) {
       // A member with a different history can report any index.
       target = Math.min(appliedByOtherVoter(), reports.ownCommittedIndex());
       sinceNanos = now;
-    } else if (now - sinceNanos >= LAG_MAX.toNanos()) {
-      sinceNanos = now;
-      if (control.transfer()) {
+      debtNanos = Math.max(0, debtNanos - elapsed / 2);
+    } else if (now - sinceNanos >= LATE_NANOS) {
+      debtNanos += elapsed;
+      if (debtNanos >= DEBT_NANOS_MAX && control.transfer()) {
+        debtNanos = 0;
         log.warn(
             "leader applies entries late; transferring leadership store={} member={} applied={} appliedElsewhere={}",
             context.members().cluster(),
