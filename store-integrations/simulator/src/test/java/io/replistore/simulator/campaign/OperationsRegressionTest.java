@@ -17,13 +17,19 @@ import io.replistore.core.BackupFolder;
 import io.replistore.raft.Discovery;
 import io.replistore.raft.RaftStore;
 import io.replistore.raft.RaftStoreConfig;
+import io.replistore.simulator.Internals;
 import io.replistore.simulator.Simulated;
 import io.replistore.simulator.SimulatedCluster;
 import io.replistore.simulator.SimulatedMember;
 import io.replistore.simulator.SimulatedProcess;
 import io.replistore.simulator.Simulation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -239,6 +245,31 @@ class OperationsRegressionTest {
     cluster.awaitHealthy();
 
     assertThat(d.store().monitoring().repairs()).isEqualTo(1);
+  }
+
+  @Test
+  void logManifest_isCutBeforeTheConfigurationFamily_neverLeadsAlone(Simulation simulation)
+      throws IOException {
+    SimulatedCluster cluster = simulation.cluster(o -> o.size(1));
+    SimulatedMember a = cluster.member("a");
+    for (String name : List.of("b", "c")) {
+      a.store()
+          .cluster()
+          .membership()
+          .add(MemberId.of(name), cluster.join(name, config -> config).address(), TIMEOUT);
+    }
+    simulation.sleep(Duration.ofSeconds(2));
+    a.kill();
+    Path log = a.dataDirectory().resolve("log");
+    Path manifest = log.resolve(Files.readString(log.resolve("CURRENT")).strip());
+    byte[] content = Files.readAllBytes(manifest);
+    int family = new String(content, StandardCharsets.ISO_8859_1).indexOf("Configuration");
+    Files.write(manifest, Arrays.copyOf(content, family));
+    Internals.onDamaged(a);
+
+    cluster.awaitHealthy();
+
+    assertThat(a.store().monitoring().repairs()).isEqualTo(1);
   }
 
   private static void assertRepairsItself(

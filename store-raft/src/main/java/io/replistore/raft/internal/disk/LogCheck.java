@@ -1,6 +1,9 @@
 package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.DataLostException;
+import io.replistore.core.storage.rocksdb.NativePaths;
+import io.replistore.core.storage.rocksdb.RecordFiles;
+import io.replistore.core.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.jraft.MemberDisk;
 import io.replistore.raft.shaded.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
@@ -14,6 +17,9 @@ import io.replistore.raft.shaded.alipay.sofa.jraft.storage.SnapshotStorage;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /**
  * Checks, before a Raft node starts, whether its directory still contains everything that the
@@ -101,6 +107,23 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     }
     if (!directory.hasMeta()) {
       throw new DataLostException("the vote file is missing");
+    }
+    checkFamilies(directory.logDirectory());
+  }
+
+  /**
+   * RocksDB accepts a truncated manifest, and jraft would create the column family of the
+   * configuration entries again, empty. The member would then use an old configuration, in which it
+   * may be a quorum by itself.
+   */
+  private static void checkFamilies(Path log) {
+    RecordFiles.check(log);
+    try (Options options = new Options()) {
+      if (RocksDB.listColumnFamilies(options, NativePaths.of(log)).size() == 1) {
+        throw new DataLostException("the Raft log has lost its configuration entries");
+      }
+    } catch (RocksDBException e) {
+      throw RocksDbFailures.of(log, e);
     }
   }
 
