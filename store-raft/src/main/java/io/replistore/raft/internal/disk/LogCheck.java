@@ -2,7 +2,6 @@ package io.replistore.raft.internal.disk;
 
 import io.replistore.api.error.DataLostException;
 import io.replistore.core.storage.rocksdb.NativePaths;
-import io.replistore.core.storage.rocksdb.RecordFiles;
 import io.replistore.core.storage.rocksdb.RocksDbFailures;
 import io.replistore.raft.internal.bootstrap.ClusterIdGuard;
 import io.replistore.raft.internal.jraft.MemberDisk;
@@ -78,6 +77,13 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     }
 
     @Override
+    void beforeOpen() {
+      if (!isNew(directory.newestSnapshotIndex())) {
+        checkFamilies(directory.logDirectory());
+      }
+    }
+
+    @Override
     public boolean init(LogStorageOptions options) {
       long snapshotIndex = directory.newestSnapshotIndex();
       checkFiles(snapshotIndex);
@@ -95,11 +101,13 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     return new VoteFile(directory, logTerm, listener::onFailure);
   }
 
-  private void checkFiles(long snapshotIndex) {
+  private boolean isNew(long snapshotIndex) {
     long base = directory.identity().base() == 0 ? 0 : ClusterIdGuard.BASE_INDEX;
-    boolean isNew =
-        !directory.identity().hasTakenPart() && Math.max(appliedIndex, snapshotIndex) <= base;
-    if (isNew) {
+    return !directory.identity().hasTakenPart() && Math.max(appliedIndex, snapshotIndex) <= base;
+  }
+
+  private void checkFiles(long snapshotIndex) {
+    if (isNew(snapshotIndex)) {
       return;
     }
     if (!directory.hasLog()) {
@@ -108,7 +116,6 @@ final class LogCheck extends DefaultJRaftServiceFactory {
     if (!directory.hasMeta()) {
       throw new DataLostException("the vote file is missing");
     }
-    checkFamilies(directory.logDirectory());
   }
 
   /**
@@ -117,7 +124,7 @@ final class LogCheck extends DefaultJRaftServiceFactory {
    * may be a quorum by itself.
    */
   private static void checkFamilies(Path log) {
-    RecordFiles.check(log);
+
     try (Options options = new Options()) {
       if (RocksDB.listColumnFamilies(options, NativePaths.of(log)).size() == 1) {
         throw new DataLostException("the Raft log has lost its configuration entries");

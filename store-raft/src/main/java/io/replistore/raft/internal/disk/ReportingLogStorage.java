@@ -50,10 +50,14 @@ class ReportingLogStorage extends RocksDBLogStorage {
     this.listener = listener;
   }
 
+  /** Called once RocksDB can safely read the files, and before opening changes them. */
+  void beforeOpen() {}
+
   /** Verifies the whole log once, so that corruption is detected before the log is relied on. */
   @Override
   public boolean init(LogStorageOptions options) {
     RecordFiles.check(directory);
+    beforeOpen();
     if (!super.init(options)) {
       return false;
     }
