@@ -174,11 +174,7 @@ class OperationsRegressionTest {
   @Test
   void repair_stateOfAMemberThatJoinedByDiscovery_asksTheLeader(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster();
-    Discovery discovery =
-        Discovery.of(
-            cluster.members().stream().map(SimulatedMember::address).toArray(String[]::new));
-    SimulatedMember d = cluster.join("d", config -> config.join().discover(discovery));
-    cluster.leader().store().cluster().membership().addLearner(MemberId.of("d"), d.address());
+    SimulatedMember d = addLearnerByDiscovery(cluster);
     cluster.awaitHealthy();
 
     assertRepairsItself(simulation, cluster, d);
@@ -187,13 +183,12 @@ class OperationsRegressionTest {
   @Test
   void replacedDirectory_withoutATableOrContacts_repairsItself(Simulation simulation) {
     SimulatedCluster cluster = simulation.cluster();
-    Discovery discovery =
-        Discovery.of(
-            cluster.members().stream().map(SimulatedMember::address).toArray(String[]::new));
-    SimulatedMember d = cluster.join("d", config -> config.join().discover(discovery));
-    cluster.leader().store().cluster().membership().addLearner(MemberId.of("d"), d.address());
-    d.store().cluster().awaitReady(TIMEOUT);
+    SimulatedMember d = addLearnerByDiscovery(cluster);
+    while (d.store().status().appliedIndex() < 3) {
+      simulation.sleep(Duration.ofMillis(1));
+    }
     d.kill(); // Before its table is flushed.
+
     d.disk().takeSnapshot();
     d.disk().lose();
     cluster.awaitHealthy();
@@ -270,6 +265,15 @@ class OperationsRegressionTest {
     cluster.awaitHealthy();
 
     assertThat(a.store().monitoring().repairs()).isEqualTo(1);
+  }
+
+  private static SimulatedMember addLearnerByDiscovery(SimulatedCluster cluster) {
+    Discovery discovery =
+        Discovery.of(
+            cluster.members().stream().map(SimulatedMember::address).toArray(String[]::new));
+    SimulatedMember d = cluster.join("d", config -> config.join().discover(discovery));
+    cluster.leader().store().cluster().membership().addLearner(MemberId.of("d"), d.address());
+    return d;
   }
 
   private static void assertRepairsItself(
