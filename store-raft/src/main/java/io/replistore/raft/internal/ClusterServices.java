@@ -149,7 +149,8 @@ final class ClusterServices {
             context,
             reports,
             replication,
-            () -> Math.max(state.machine().appliedIndex(), node.appliedIndex()));
+            () -> Math.max(state.machine().appliedIndex(), node.appliedIndex()),
+            node::takeSlowestReadNanos);
     autopilotView = new AutopilotView(context, autopilot, reporter);
     readiness =
         new Readiness(

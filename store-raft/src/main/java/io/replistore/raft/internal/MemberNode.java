@@ -15,6 +15,7 @@ import io.replistore.raft.internal.repair.Repairer;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
   private final LocalState state;
   private final AtomicBoolean isRemoved = new AtomicBoolean();
   private final CompletableFuture<JRaftNode> whenStarted = new CompletableFuture<>();
+  private final AtomicLong slowestReadNanos = new AtomicLong();
   private volatile @Nullable JRaftNode started;
   private volatile OptionalLong syncBeganNanos = OptionalLong.empty();
 
@@ -141,6 +143,11 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
     return syncBeganNanos;
   }
 
+  /** The longest read from the log's files since the last call. */
+  long takeSlowestReadNanos() {
+    return slowestReadNanos.getAndSet(0);
+  }
+
   /** A node stops waiting for its own shutdown, but a hung write still uses the directory. */
   void awaitSync() {
     boolean interrupted = false;
@@ -174,6 +181,11 @@ final class MemberNode implements Supplier<@Nullable JRaftNode> {
         // jraft creates the log's thread, and its error handler ends that thread if memory is out.
         Thread.currentThread().setUncaughtExceptionHandler(whenLogThreadEnds);
         state.timings().onLogStep(LogStep.SYNC, nanos);
+      }
+
+      @Override
+      public void onRead(long nanos) {
+        slowestReadNanos.accumulateAndGet(nanos, Math::max);
       }
     };
   }

@@ -223,6 +223,24 @@ class OperationsRegressionTest {
   }
 
   @Test
+  void leader_sendsOldEntriesFromASlowDisk_handsOver(Simulation simulation) {
+    SimulatedCluster cluster = simulation.cluster();
+    SimulatedMember slow = cluster.leader();
+    SimulatedMember behind =
+        cluster.members().stream().filter(m -> m != slow).findAny().orElseThrow();
+    behind.stop();
+    for (int i = 0; i < 100; i++) {
+      slow.store().kv().put("k", "v" + i);
+    }
+
+    slow.disk().slowDownReads(Duration.ofSeconds(3));
+    behind.restart();
+    simulation.sleep(Duration.ofSeconds(30));
+
+    assertThat(behind.store().kv().get("k").utf8()).isEqualTo("v99");
+  }
+
+  @Test
   void replacedDirectory_nameWasForgottenMeanwhile_repairsItselfAndRejoins(Simulation simulation) {
     SimulatedCluster cluster =
         simulation.cluster(o -> o.config(c -> c.voters(3).patience(Duration.ofSeconds(2))));

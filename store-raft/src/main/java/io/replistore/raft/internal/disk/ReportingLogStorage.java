@@ -139,7 +139,10 @@ class ReportingLogStorage extends RocksDBLogStorage {
   @Override
   protected byte[] getValueFromRocksDB(byte[] key) throws RocksDBException {
     try {
-      return super.getValueFromRocksDB(key);
+      long began = System.nanoTime();
+      byte[] value = super.getValueFromRocksDB(key);
+      listener.onRead(System.nanoTime() - began);
+      return value;
     } catch (RocksDBException e) {
       listener.onFailure(RocksDbFailures.of(directory, e));
       throw new LogEntryCorruptedException("cannot read a Raft log entry", e);

@@ -42,6 +42,9 @@ public interface MemberDisk extends ClusterIdGuard.Storage, Standing.Storage, Au
 
     /** Entries were written and synced, which took {@code nanos}. */
     default void onSynced(long nanos) {}
+
+    /** An entry was read from the disk, which took {@code nanos}. */
+    default void onRead(long nanos) {}
   }
 
   /** The last index in the newest snapshot, 0 without one. */

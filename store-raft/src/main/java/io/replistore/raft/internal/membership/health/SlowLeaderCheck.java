@@ -4,14 +4,15 @@ import io.replistore.api.cluster.MemberReport;
 import io.replistore.raft.internal.context.MemberContext;
 import io.replistore.raft.internal.context.ReplicationControl;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transfers leadership when the leader applies entries much later than another voter, as on a disk
- * with slow reads. Every write waits for the leader's outcome, so the whole cluster would time out
- * although a majority is healthy. A command that is slow on all members changes nothing.
+ * Transfers leadership when the leader delays a healthy majority, as on a disk with slow reads: it
+ * applies entries much later than another voter, or takes long to read the entries that it sends. A
+ * command that is slow on all members changes nothing.
  */
 public final class SlowLeaderCheck {
   private static final Logger log = LoggerFactory.getLogger(SlowLeaderCheck.class);
@@ -25,20 +26,28 @@ public final class SlowLeaderCheck {
   /** So that one pause of this process is not enough. */
   private static final long ROUND_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
+  /**
+   * If all disks are slow, a transfer does not help. So each within this time doubles the limit.
+   */
+  private static final long BACKOFF_NANOS = Duration.ofMinutes(10).toNanos();
+
   private final MemberContext context;
   private final MemberReports reports;
   private final ReplicationControl control;
   private final LongSupplier ownAppliedIndex;
+  private final LongSupplier slowestReadNanos;
 
   /** What another voter had applied at {@link #sinceNanos}; 0 for nothing. */
   private long target;
 
   private long sinceNanos;
   private long checkedNanos;
+  private long transferredNanos;
+  private long debtNanosMax = DEBT_NANOS_MAX;
 
   /**
-   * The time spent late, less half of the other time. A leader waits for its own apply before it
-   * proposes more, so it is late again and again instead of ever later.
+   * The time spent late, less a quarter of the other time. A leader waits for its own apply before
+   * it proposes more, so it is late again and again instead of ever later.
    */
   private long debtNanos;
 
@@ -46,7 +55,9 @@ public final class SlowLeaderCheck {
       MemberContext context,
       MemberReports reports,
       ReplicationControl control,
-      LongSupplier ownAppliedIndex) {
+      LongSupplier ownAppliedIndex,
+      LongSupplier slowestReadNanos) {
+    this.slowestReadNanos = slowestReadNanos;
     this.context = context;
     this.reports = reports;
     this.control = control;
@@ -57,27 +68,41 @@ public final class SlowLeaderCheck {
   public void check() {
     long now = context.ticker().nanos();
     long applied = ownAppliedIndex.getAsLong();
+    long readNanos = Math.min(slowestReadNanos.getAsLong(), ROUND_NANOS_MAX);
     long elapsed = Math.min(now - checkedNanos, ROUND_NANOS_MAX);
     checkedNanos = now;
+    if (now - transferredNanos > BACKOFF_NANOS) {
+      debtNanosMax = DEBT_NANOS_MAX;
+    }
     if (!context.leadership().view().isLeading()) {
       target = 0;
       debtNanos = 0;
-    } else if (applied >= target) {
+      return;
+    }
+    boolean isPrompt = applied >= target;
+    if (isPrompt) {
       // A member with a different history can report any index.
       target = Math.min(appliedByOtherVoter(), reports.ownCommittedIndex());
       sinceNanos = now;
-      debtNanos = Math.max(0, debtNanos - elapsed / 2);
+    }
+    if (readNanos >= LATE_NANOS) {
+      debtNanos += Math.max(readNanos, elapsed);
     } else if (now - sinceNanos >= LATE_NANOS) {
       debtNanos += elapsed;
-      if (debtNanos >= DEBT_NANOS_MAX && control.transfer()) {
-        debtNanos = 0;
-        log.warn(
-            "leader applies entries late; transferring leadership store={} member={} applied={} appliedElsewhere={}",
-            context.members().cluster(),
-            context.members().self(),
-            applied,
-            target);
-      }
+    } else if (isPrompt) {
+      debtNanos = Math.max(0, debtNanos - elapsed / 4);
+    }
+    if (debtNanos >= debtNanosMax && control.transfer()) {
+      debtNanos = 0;
+      debtNanosMax *= 2;
+      transferredNanos = now;
+      log.warn(
+          "leader is slow; transferring leadership store={} member={} applied={} appliedElsewhere={} logReadMillis={}",
+          context.members().cluster(),
+          context.members().self(),
+          applied,
+          target,
+          TimeUnit.NANOSECONDS.toMillis(readNanos));
     }
   }
 
