@@ -256,6 +256,11 @@ public final class Members {
     return joins && table().isEmpty() ? List.copyOf(callers) : List.of();
   }
 
+  /** Everyone that this member can ask about the cluster: the other members and the callers. */
+  public List<MemberId> contacts() {
+    return Stream.concat(others().stream(), callers().stream()).distinct().toList();
+  }
+
   public boolean contains(MemberId id) {
     return current().get(id).isPresent();
   }

@@ -173,7 +173,7 @@ public final class SettingsReporter {
   private List<String> someAddresses() {
     List<String> all = new ArrayList<>(members.addresses().discovered());
     all.addAll(members.addresses().reported());
-    members.others().forEach(id -> members.addresses().next(id).ifPresent(all::add));
+    members.contacts().forEach(id -> members.addresses().next(id).ifPresent(all::add));
     List<String> others =
         all.stream().distinct().filter(one -> !one.equals(members.selfAddress())).toList();
     List<String> some = new ArrayList<>();

@@ -26,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,7 +187,7 @@ public final class HealthMonitor {
     MemberId leader = leadership.view().leader();
     return leader != null && !leader.equals(members.self()) && members.contains(leader)
         ? List.of(leader)
-        : Stream.concat(members.others().stream(), members.callers().stream()).distinct().toList();
+        : members.contacts();
   }
 
   private CompletableFuture<Void> query(List<MemberId> ids) {
