@@ -274,7 +274,10 @@ final class FullBudgetsProcess {
     repeat(
         () -> {
           if (!full.contains(Row.GATEWAY)) {
-            post("/v3/kv/range", body, body.length() + 1);
+            // Enough to fill the row before the first of them times out, also on a busy machine.
+            for (int i = 0; i < 8; i++) {
+              post("/v3/kv/range", body, body.length() + 1);
+            }
             probes.add(post("/v3/kv/range", body, body.length()));
           }
           for (Socket probe : probes) {
